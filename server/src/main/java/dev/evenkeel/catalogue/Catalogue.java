@@ -39,7 +39,9 @@ public final class Catalogue {
   private record Entry(Table table, BinaryItem item) {}
 
   private final SystemTable items;
-  private final ReentrantLock changing = new ReentrantLock();
+
+  /// Fair: looks that follow one another without a rest keep no change waiting.
+  private final ReentrantLock changing = new ReentrantLock(true);
 
   /// Up to where the view has what changed in the system table; 0 before it was asked. Changed with
   /// `changing` held.

@@ -5,7 +5,6 @@ import dev.evenkeel.model.ApiException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 
 /// Brings the view of the catalogue up to date for those who would fail by what it shows, such as a
 /// request for a table that it does not have. However many there are, one at a time looks, for all
@@ -16,7 +15,6 @@ public final class CatchUps {
 
   private final Environment environment;
   private final Catalogue catalogue;
-  private final LongSupplier newest;
   private final ReentrantLock looking = new ReentrantLock();
   private final AtomicLong calls = new AtomicLong();
 
@@ -27,12 +25,9 @@ public final class CatchUps {
   /// When the last look began.
   private long looked;
 
-  /// @param newest up to where the catalogue has changed, as somebody else finds out; −1 where that
-  ///   has to be asked of the system partition
-  public CatchUps(Environment environment, Catalogue catalogue, LongSupplier newest) {
+  public CatchUps(Environment environment, Catalogue catalogue) {
     this.environment = environment;
     this.catalogue = catalogue;
-    this.newest = newest;
     this.looked = environment.clock().monotonicNanos() - REST.toNanos();
   }
 
@@ -46,10 +41,7 @@ public final class CatchUps {
       if (answered < call) {
         rest();
         long begun = calls.get();
-        long changed = newest.getAsLong();
-        if (changed < 0 || changed > catalogue.position()) {
-          catalogue.refresh();
-        }
+        catalogue.refresh();
         answered = begun;
       }
     } finally {

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The system table as what it is: items of a partition like any other.
@@ -45,9 +46,18 @@ public final class SystemPartition implements SystemTable {
           List.of());
 
   private final RequestRouter router;
+  private final Relay relay;
 
-  public SystemPartition(RequestRouter router) {
+  /// Tells what has changed in the partition's place, so that not every node has to ask there.
+  @FunctionalInterface
+  public interface Relay {
+    /// @param source asks the partition itself
+    TogetherOutcome.News news(long since, LongFunction<TogetherOutcome.News> source);
+  }
+
+  public SystemPartition(RequestRouter router, Relay relay) {
     this.router = router;
+    this.relay = relay;
   }
 
   @Override
@@ -80,27 +90,31 @@ public final class SystemPartition implements SystemTable {
 
   @Override
   public News news(long since) {
-    CompletableFuture<TogetherOutcome> outcome = new CompletableFuture<>();
-    router.read(new Request.ReadNews(ID, since), outcome::complete);
-    if (!(await(outcome)
-        instanceof TogetherOutcome.News(long slot, boolean isWhole, var keys, var items))) {
-      throw ApiException.internal("the catalogue cannot be read: nobody says what has changed");
-    }
+    TogetherOutcome.News news = relay.news(since, this::readNews);
     Set<Bytes> gone = new HashSet<>();
     List<BinaryItem> changed = new ArrayList<>();
-    for (int i = 0; i < keys.size(); i++) {
-      @Nullable BinaryItem item = items.get(i);
+    for (int i = 0; i < news.keys().size(); i++) {
+      @Nullable BinaryItem item = news.items().get(i);
       if (item == null) {
-        gone.add(keys.get(i));
+        gone.add(news.keys().get(i));
       } else {
         changed.add(item);
       }
     }
     return new News(
-        slot,
-        isWhole,
+        news.slot(),
+        news.isWhole(),
         changed,
         key -> gone.contains(new Bytes(StoredKeys.item(ID, new AttributeValue.S(key), null))));
+  }
+
+  private TogetherOutcome.News readNews(long since) {
+    CompletableFuture<TogetherOutcome> outcome = new CompletableFuture<>();
+    router.read(new Request.ReadNews(ID, since), outcome::complete);
+    if (await(outcome) instanceof TogetherOutcome.News news) {
+      return news;
+    }
+    throw ApiException.internal("the catalogue cannot be read: nobody says what has changed");
   }
 
   @Override

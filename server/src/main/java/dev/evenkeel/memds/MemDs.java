@@ -7,6 +7,7 @@ import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.message.Question;
 import dev.evenkeel.message.Route;
 import dev.evenkeel.message.Spread;
+import dev.evenkeel.message.TogetherOutcome;
 import dev.evenkeel.paxos.Member;
 import dev.evenkeel.rpc.CallOutcome;
 import dev.evenkeel.rpc.Messenger;
@@ -117,13 +118,15 @@ public final class MemDs implements AutoCloseable {
     return spread;
   }
 
-  /// Up to where the catalogue has changed, as that server finds out; −1 where it does not answer.
-  /// Blocks.
-  public long catalogueAt(long server) {
-    return ask(server, new NodeMessage.CatalogueAt(0))
-            instanceof NodeMessage.CatalogueAt(long position)
-        ? position
-        : -1;
+  /// What has changed in the catalogue behind a slot, as that server finds out; null where it does
+  /// not say. Blocks.
+  public TogetherOutcome.@Nullable News news(long server, long since) {
+    return switch (ask(server, new NodeMessage.CatalogueAt(since))) {
+      case NodeMessage.Answer(TogetherOutcome.News news) -> news;
+      case NodeMessage.CatalogueAt(long position) when position == since ->
+          new TogetherOutcome.News(since, true, List.of(), List.of());
+      case null, default -> null;
+    };
   }
 
   /// Asks a server for the route of a group.

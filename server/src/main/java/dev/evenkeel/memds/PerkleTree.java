@@ -409,6 +409,15 @@ public final class PerkleTree {
     }
   }
 
+  /// All entries whose keys are in `[from, to)`, in their order.
+  public void forEach(byte[] from, byte[] to, Consumer<byte[]> action) {
+    byte[] entry = ceiling(from);
+    while (entry != null && Arrays.compareUnsigned(key(entry), to) < 0) {
+      action.accept(entry);
+      entry = higher(key(entry));
+    }
+  }
+
   private static void forEach(Object part, Consumer<byte[]> action) {
     if (part instanceof Node node) {
       if (node.own != null) {

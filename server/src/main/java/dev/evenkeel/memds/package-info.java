@@ -26,6 +26,9 @@
 /// the same, whatever else they have, and a change costs one path. Servers look for what differs
 /// from the root down.
 ///
+/// **Names.** A server follows the catalogue at the system partition, and all other nodes follow it
+/// at a server ([TableNames]), where they also ask when a client names a table that they lack.
+///
 /// Invariants:
 /// - Of two routes of a group the one of the higher ballot counts, then the one of the later
 ///   configuration. Of two partitions that begin at the same key the one with the higher group is

@@ -136,9 +136,10 @@ public sealed interface NodeMessage {
   /// Answers [Fetching].
   record Fetched(long bytes) implements NodeMessage {}
 
-  /// Up to where the catalogue has changed; answered with the same.
+  /// Up to where the sender knows the catalogue. A MemDS server tells what has changed since, as an
+  /// [Answer]; where it cannot, or the sender names no slot, only up to where it knows it itself.
   ///
-  /// @param position in the answer: a slot of the system partition, −1 where it is not known
+  /// @param position a slot of the system partition; 0 for none, −1 where it cannot be found out
   record CatalogueAt(long position) implements NodeMessage {}
 
   /// What a router has let tables be used; answered with [Grants].

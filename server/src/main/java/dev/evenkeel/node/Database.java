@@ -265,13 +265,12 @@ public final class Database implements AutoCloseable {
       throws IOException {
     RegionReplicas replicas = new RegionReplicas(nodes, zones);
     RequestRouter router = new RequestRouter(environment, options.telemetry, replicas);
-    SystemPartition system = new SystemPartition(router);
+    SystemPartition system = new SystemPartition(router, nodes.getFirst().whereabouts()::news);
     boolean isShared = zones.mayGrow() || nodes.size() < zones.zones().size();
     Known known = known(environment, nodes, zones, system, options, isShared);
     Catalogue catalogue = known.catalogue;
     RegionView region = new RegionView(nodes, zones, catalogue);
-    CatchUps catchUps =
-        new CatchUps(environment, catalogue, () -> nodes.getFirst().whereabouts().catalogueAt());
+    CatchUps catchUps = new CatchUps(environment, catalogue);
     nodes.getFirst().whereabouts().tellCatalogue(catchUps::newest);
     @Nullable ArchiveRole archiving =
         options.archive == null

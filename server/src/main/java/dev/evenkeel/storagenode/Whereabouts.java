@@ -1,14 +1,17 @@
 package dev.evenkeel.storagenode;
 
 import dev.evenkeel.memds.MemDs;
+import dev.evenkeel.memds.TableNames;
 import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.message.Route;
 import dev.evenkeel.message.Spread;
+import dev.evenkeel.message.TogetherOutcome;
 import dev.evenkeel.replica.NodeParts;
 import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.routing.RouteMap;
 import dev.evenkeel.telemetry.Telemetry;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,7 @@ public final class Whereabouts implements AutoCloseable {
   private final Presence presence;
   private final Announcements announcements;
   private final MemDs memds;
+  private final TableNames names = new TableNames();
   private volatile LongSupplier catalogue = () -> -1;
 
   Whereabouts(
@@ -125,11 +129,26 @@ public final class Whereabouts implements AutoCloseable {
     catalogue = newest;
   }
 
-  /// Up to where the catalogue has changed, as a MemDS server finds out; −1 where this node is one
-  /// itself, or none answers. Blocks.
-  public long catalogueAt() {
-    List<Long> servers = keepsMap() ? List.of() : servers();
-    return servers.isEmpty() ? -1 : memds.catalogueAt(servers.getFirst());
+  /// What has changed in the catalogue behind a slot, up to this call at least. Blocks.
+  ///
+  /// @param since 0 for one who knows nothing yet
+  /// @param source asks the system partition: MemDS servers do, and others where MemDS does not say
+  public TogetherOutcome.News news(long since, LongFunction<TogetherOutcome.News> source) {
+    List<Long> servers = keepsMap() || since == 0 ? List.of() : servers();
+    TogetherOutcome.@Nullable News news =
+        servers.isEmpty() ? null : memds.news(servers.getFirst(), since);
+    if (news == null) {
+      news = source.apply(since);
+    }
+    names.learn(since, news);
+    return news;
+  }
+
+  /// Only when this node has caught up: a table that is ACTIVE anywhere is found everywhere.
+  private NodeMessage tellNews(long since) {
+    long position = catalogue.getAsLong();
+    TogetherOutcome.@Nullable News news = since == 0 || position < 0 ? null : names.since(since);
+    return news == null ? new NodeMessage.CatalogueAt(position) : new NodeMessage.Answer(news);
   }
 
   MemDs memds() {
@@ -145,7 +164,7 @@ public final class Whereabouts implements AutoCloseable {
       }
       case NodeMessage.Compare(var prefix, var hash) -> memds.map().compare(prefix, hash);
       case NodeMessage.HowSpread() -> new NodeMessage.Spreads(memds.map().spread());
-      case NodeMessage.CatalogueAt _ -> new NodeMessage.CatalogueAt(catalogue.getAsLong());
+      case NodeMessage.CatalogueAt(long since) -> tellNews(since);
       default -> throw new IllegalArgumentException("no question for others: " + question);
     };
   }

@@ -20,9 +20,7 @@ final class SecondLookTest {
         here.all.stream()
             .<Operation>map(each ->
                 new SecondLook(
-                    each,
-                    here.environment.tasks(),
-                    new CatchUps(here.environment, here.catalogue, () -> -1)))
+                    each, here.environment.tasks(), new CatchUps(here.environment, here.catalogue)))
             .toList();
     CompletableFuture<Response> answer = new CompletableFuture<>();
     new Operations(operations, (_, _) -> {}, (_, _) -> {})

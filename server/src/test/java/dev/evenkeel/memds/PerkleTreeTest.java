@@ -107,6 +107,23 @@ class PerkleTreeTest {
     }
   }
 
+  @Test
+  void goesThroughARangeInItsOrder() {
+    for (int step = 0; step < STEPS; step++) {
+      change();
+      byte[] from = key();
+      byte[] to = key();
+      List<byte[]> keys = new ArrayList<>();
+
+      tree.forEach(from, to, entry -> keys.add(PerkleTree.key(entry)));
+
+      byte[] end = Arrays.compareUnsigned(from, to) < 0 ? to : from;
+      assertThat(keys.toArray())
+          .as("seed %d", seed)
+          .isEqualTo(model.subMap(from, end).keySet().toArray());
+    }
+  }
+
   /// Whatever the way to it was.
   @Test
   void theHashFollowsFromTheEntriesAlone() {

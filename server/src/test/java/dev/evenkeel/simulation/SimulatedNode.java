@@ -155,7 +155,7 @@ public final class SimulatedNode<S> {
   }
 
   /// Starts straight-line code in the present life.
-  void fork(String kind, Runnable body) {
+  public void fork(String kind, Runnable body) {
     if (tasks == null) {
       throw new IllegalStateException(name + " is down");
     }

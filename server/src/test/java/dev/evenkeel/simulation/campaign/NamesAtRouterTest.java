@@ -1,0 +1,91 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.catalogue.SystemPartition;
+import dev.evenkeel.codec.StoredKeys;
+import dev.evenkeel.message.NodeMessage;
+import dev.evenkeel.message.TogetherOutcome;
+import dev.evenkeel.model.AttributeValue;
+import dev.evenkeel.model.AttributeValue.Bytes;
+import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.workload.Session;
+import dev.evenkeel.storagenode.StorageNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// A router knows at once of tables that came and went elsewhere, whatever MemDS does.
+@ExtendWith(Silence.class)
+class NamesAtRouterTest {
+  private static final String ORDERS = "{\"TableName\":\"orders\"}";
+
+  private final RegionCalls calls = RegionCalls.begin(1, 3, 1, ZonedRegion::addRouter);
+  private final List<ZonedNode> nodes = List.copyOf(calls.region().nodes());
+
+  private Answer call(ZonedNode node, String operation, String body) {
+    List<Answer> answers = new ArrayList<>();
+    calls.region().call(node, operation, body, answers::add);
+    calls.await(() -> !answers.isEmpty());
+    return answers.getFirst();
+  }
+
+  private void assertFoundAtOnce() {
+    calls.rest(3 * RegionCalls.SECOND);
+    assertThat(call(nodes.getLast(), "DescribeTable", ORDERS).error())
+        .isEqualTo("ResourceNotFoundException");
+    OneGroup.isOk(call(nodes.getFirst(), "CreateTable", Session.creation("orders")));
+    OneGroup.isOk(call(nodes.getLast(), "DescribeTable", ORDERS));
+  }
+
+  @Test
+  void memDsTellsThemInTheSystemPartitionsPlace() {
+    long[] since = new long[1];
+    calls
+        .region()
+        .whenReceived(message -> {
+          if (message instanceof NodeMessage.CatalogueAt(long position) && since[0] == 0) {
+            since[0] = position;
+          }
+          return message;
+        });
+    assertFoundAtOnce();
+    StorageNode router = Objects.requireNonNull(nodes.getLast().storage());
+    List<TogetherOutcome.News> told = new ArrayList<>();
+
+    nodes
+        .getLast()
+        .machine()
+        .fork(
+            "names",
+            () ->
+                told.add(
+                    router
+                        .whereabouts()
+                        .news(
+                            since[0],
+                            _ -> {
+                              throw new AssertionError("the system partition is asked");
+                            })));
+    calls.await(() -> !told.isEmpty());
+
+    assertThat(told.getFirst().keys())
+        .contains(
+            new Bytes(
+                StoredKeys.item(SystemPartition.ID, new AttributeValue.S("table/orders"), null)));
+  }
+
+  @Test
+  void theSystemPartitionDoesWhereMemDsCannot() {
+    calls
+        .region()
+        .whenReceived(message ->
+            message instanceof NodeMessage.CatalogueAt ? new NodeMessage.CatalogueAt(0) : message);
+
+    assertFoundAtOnce();
+  }
+}
