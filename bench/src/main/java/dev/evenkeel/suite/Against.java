@@ -4,7 +4,6 @@ import dev.evenkeel.bench.BenchFailure;
 import dev.evenkeel.bench.Workload;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /// What a whole GetItem costs here, against another commit of the project. Both servers run at once
@@ -40,23 +39,13 @@ final class Against {
   }
 
   private static Figure figure(Rounds rounds, String commit) {
-    double[] ratios = rounds.cpuRatios();
-    Arrays.sort(ratios);
     double ratio = rounds.cpuRatio();
     return new Figure(
         "CPU per consistent GetItem, against " + commit,
         Text.of("%.3f ×", ratio),
         Text.of("≤ %.2f ×", COST_MAX),
         ratio <= COST_MAX,
-        Text.of(
-            "%d pairs in %d starts, the middle half %.3f–%.3f, all %.3f–%.3f; %s",
-            ratios.length,
-            STARTS,
-            ratios[ratios.length / 4],
-            ratios[ratios.length - 1 - ratios.length / 4],
-            ratios[0],
-            ratios[ratios.length - 1],
-            rounds.cpuDetail(commit, "here")));
+        Text.of("%d starts, %s; %s", STARTS, rounds.cpuSpread(), rounds.cpuDetail(commit, "here")));
   }
 
   private static Load load(Plan plan, Server server, Workload workload) {

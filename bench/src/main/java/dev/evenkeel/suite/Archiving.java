@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 
 /// What it costs PutItem that the log goes into an archive on the same disk: two servers, in turns.
 final class Archiving {
@@ -70,12 +69,6 @@ final class Archiving {
   }
 
   private static Figure cost(Rounds rounds) {
-    double[] ratios =
-        IntStream.range(0, Plan.PAIRS)
-            .mapToDouble(
-                i -> rounds.second().get(i).throughput() / rounds.first().get(i).throughput())
-            .sorted()
-            .toArray();
     double ratio = rounds.throughputRatio();
     return new Figure(
         "throughput of PutItem with an archive, against without",
@@ -83,9 +76,8 @@ final class Archiving {
         "≥ 0.9 ×",
         ratio >= KEPT_MIN,
         Text.of(
-            "the middle half %.2f–%.2f; %s; %s",
-            ratios[ratios.length / 4],
-            ratios[ratios.length - 1 - ratios.length / 4],
+            "%s; %s; %s",
+            rounds.throughputSpread(),
             rounds.throughputDetail("without", "with"),
             rounds.cpuDetail("without", "with")));
   }

@@ -85,7 +85,8 @@ final class Backups {
         "≥ 3 ×",
         ratio >= RESTORED_MIN,
         Text.of(
-            "restored %.1f thousand/s (%s), written %.1f thousand/s (%s)",
+            "%s; restored %.1f thousand/s (%s), written %.1f thousand/s (%s)",
+            Median.spread(above, below),
             Median.of(restored, Double::doubleValue),
             Text.range(above),
             Median.of(written, Double::doubleValue),

@@ -17,8 +17,26 @@ final class Median {
 
   /// Of ratios, pair by pair: of `above[i] / below[i]`.
   static double ofRatios(double[] above, double[] below) {
+    return of(Arrays.stream(ratios(above, below)).boxed().toList(), Double::doubleValue);
+  }
+
+  /// How far those ratios lie apart, for the report.
+  static String spread(double[] above, double[] below) {
+    double[] ratios = ratios(above, below);
+    Arrays.sort(ratios);
+    int last = ratios.length - 1;
+    return Text.of(
+        "%d pairs, the middle half %.2f–%.2f, all %.2f–%.2f",
+        ratios.length,
+        ratios[ratios.length / 4],
+        ratios[last - ratios.length / 4],
+        ratios[0],
+        ratios[last]);
+  }
+
+  private static double[] ratios(double[] above, double[] below) {
     double[] ratios = new double[above.length];
     Arrays.setAll(ratios, i -> above[i] / below[i]);
-    return of(Arrays.stream(ratios).boxed().toList(), Double::doubleValue);
+    return ratios;
   }
 }

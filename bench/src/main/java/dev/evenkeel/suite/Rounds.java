@@ -3,7 +3,6 @@ package dev.evenkeel.suite;
 import dev.evenkeel.bench.BenchFailure;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /// Two loads in turns.
@@ -35,12 +34,12 @@ record Rounds(List<Load.Sample> first, List<Load.Sample> second) {
     return Median.ofRatios(cpu(second), cpu(first));
   }
 
-  /// The same, round by round.
-  double[] cpuRatios() {
-    double[] ratios = cpu(second);
-    double[] below = cpu(first);
-    Arrays.setAll(ratios, round -> ratios[round] / below[round]);
-    return ratios;
+  String cpuSpread() {
+    return Median.spread(cpu(second), cpu(first));
+  }
+
+  String throughputSpread() {
+    return Median.spread(throughput(second), throughput(first));
   }
 
   /// How many times the second's throughput is that of the first.

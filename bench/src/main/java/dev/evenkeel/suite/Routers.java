@@ -44,9 +44,9 @@ final class Routers {
     Load routed = region.load(region.router(), Workload.GET);
     direct.run(plan.warmup());
     routed.run(plan.warmup());
-    double[] one = new double[plan.rounds()];
-    double[] two = new double[plan.rounds()];
-    for (int round = 0; round < plan.rounds(); round++) {
+    double[] one = new double[Plan.PAIRS];
+    double[] two = new double[Plan.PAIRS];
+    for (int round = 0; round < Plan.PAIRS; round++) {
       one[round] = micros(direct);
       two[round] = micros(routed);
     }
@@ -56,7 +56,9 @@ final class Routers {
         Text.of("%.2f ×", ratio),
         Text.of("≤ %.1f ×", COST_MAX),
         ratio <= COST_MAX,
-        Text.of("node alone %s µs, with a router %s µs", Text.range(one), Text.range(two)));
+        Text.of(
+            "%s; node alone %s µs, with a router %s µs",
+            Median.spread(two, one), Text.range(one), Text.range(two)));
   }
 
   private double micros(Load load) throws IOException, BenchFailure {
@@ -69,7 +71,7 @@ final class Routers {
   private List<Figure> forgetting() throws IOException, BenchFailure {
     Load load = region.load(region.router(), Workload.GET);
     load.run(plan.warmup());
-    int rounds = 2 * plan.rounds();
+    int rounds = Plan.PAIRS;
     double[] before = new double[rounds];
     double[] after = new double[rounds];
     double[] asked = new double[rounds];
