@@ -37,6 +37,7 @@
     <micrometer.version>1.17.2</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <zstd.version>1.6.0-1</zstd.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.50.0</errorprone.version>

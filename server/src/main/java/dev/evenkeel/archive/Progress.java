@@ -53,7 +53,7 @@ final class Progress {
               .putLong(mark.slot)
               .array());
     }
-    records.write(archive.objects(), name);
+    records.write(archive.objects(), name, Packing.GZIP);
   }
 
   private void resume(RegionArchive archive, String name) throws IOException {

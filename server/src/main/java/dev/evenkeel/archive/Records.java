@@ -1,53 +1,24 @@
 package dev.evenkeel.archive;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.environment.ObjectStore;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 
 /// Byte strings in objects of the archive, compressed and under a checksum; see the package for
 /// their form. One thread at a time.
 final class Records {
-  private static final int BUFFER_BYTES = 1 << 16;
-
-  /// Where gzip has a time, which no reader looks at.
-  private static final int SEAL_AT = 4;
-
-  /// Backups of earlier versions have no seal.
-  private static final int UNSEALED = 0;
-
-  private final ByteArrayOutputStream object = new ByteArrayOutputStream();
-  private final DataOutputStream out;
+  private final List<byte[]> records = new ArrayList<>();
   private long bytes;
 
-  Records() throws IOException {
-    out = new DataOutputStream(new Quick(object));
-  }
-
-  /// Half the processor time for a tenth more bytes.
-  private static final class Quick extends GZIPOutputStream {
-    Quick(ByteArrayOutputStream out) throws IOException {
-      super(out, BUFFER_BYTES);
-      def.setLevel(Deflater.BEST_SPEED);
-    }
-  }
-
-  void add(byte[] record) throws IOException {
-    out.writeInt(record.length);
-    out.write(record);
+  /// @param record must not change afterwards
+  void add(byte[] record) {
+    records.add(record);
     bytes += record.length;
   }
 
@@ -56,17 +27,21 @@ final class Records {
     return bytes;
   }
 
-  /// Stores them; nothing is added afterwards.
   void write(ObjectStore archive, String name) throws IOException {
-    out.close();
-    archive.put(name, ByteBuffer.wrap(object.toByteArray()).putInt(SEAL_AT, seal(name)).array());
+    write(archive, name, Packing.ZSTANDARD);
   }
 
-  /// Binds an object to its name: a sound one in the place of another does not pass.
-  private static int seal(String name) {
-    CRC32C crc = new CRC32C();
-    crc.update(name.getBytes(UTF_8));
-    return (int) crc.getValue();
+  void write(ObjectStore archive, String name, Packing packing) throws IOException {
+    ByteArrayOutputStream object = new ByteArrayOutputStream();
+    try (DataOutputStream out =
+        new DataOutputStream(
+            new BufferedOutputStream(packing.pack(object), Packing.BUFFER_BYTES))) {
+      for (byte[] record : records) {
+        out.writeInt(record.length);
+        out.write(record);
+      }
+    }
+    archive.put(name, packing.sealed(name, object.toByteArray()));
   }
 
   /// @throws IOException when the object is missing or damaged
@@ -81,12 +56,7 @@ final class Records {
   /// @throws IOException when the object is damaged
   static List<byte[]> parse(String name, byte[] content) throws IOException {
     List<byte[]> records = new ArrayList<>();
-    try (DataInputStream in = open(content)) {
-      int seal = ByteBuffer.wrap(content).getInt(SEAL_AT);
-      if (seal != UNSEALED && seal != seal(name)) {
-        throw new IOException("it was written under another name");
-      }
-      // The checksum is tested where the end is found.
+    try (DataInputStream in = new DataInputStream(Packing.open(name, content))) {
       for (int first = in.read(); first >= 0; first = in.read()) {
         int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
         byte[] record = in.readNBytes(Math.max(0, length));
@@ -99,11 +69,5 @@ final class Records {
       throw new IOException("the archive's " + name + " is damaged: " + e.getMessage(), e);
     }
     return records;
-  }
-
-  private static DataInputStream open(byte[] content) throws IOException {
-    return new DataInputStream(
-        new BufferedInputStream(
-            new GZIPInputStream(new ByteArrayInputStream(content), BUFFER_BYTES), BUFFER_BYTES));
   }
 }

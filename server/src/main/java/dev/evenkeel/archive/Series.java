@@ -20,7 +20,7 @@ final class Series implements Closeable {
   private boolean isFinished;
 
   /// @param folder without a slash at its end; nobody else writes there
-  Series(ObjectStore archive, String folder) throws IOException {
+  Series(ObjectStore archive, String folder) {
     this.archive = archive;
     this.folder = folder;
   }

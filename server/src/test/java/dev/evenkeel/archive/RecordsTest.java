@@ -13,13 +13,22 @@ import java.util.Objects;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@ParameterizedClass
+@EnumSource(Packing.class)
 class RecordsTest {
   private static final String NAME = "backups/1/000000";
   private static final List<String> TEXTS = List.of("first", "", "third ".repeat(100));
 
   private final MemoryObjects archive = new MemoryObjects();
+  private final Packing packing;
   private byte[] object = {};
+
+  RecordsTest(Packing packing) {
+    this.packing = packing;
+  }
 
   @BeforeEach
   void write() throws IOException {
@@ -27,7 +36,7 @@ class RecordsTest {
     for (String text : TEXTS) {
       records.add(text.getBytes(UTF_8));
     }
-    records.write(archive, NAME);
+    records.write(archive, NAME, packing);
     object = Objects.requireNonNull(archive.get(NAME));
   }
 
@@ -78,7 +87,7 @@ class RecordsTest {
 
   @Test
   void aSoundObjectInThePlaceOfAnotherDoesNotPass() throws IOException {
-    new Records().write(archive, "backups/1/000001");
+    new Records().write(archive, "backups/1/000001", packing);
     assertDamaged(Objects.requireNonNull(archive.get("backups/1/000001")));
   }
 
