@@ -125,11 +125,15 @@ public final class Archivist implements AutoCloseable {
                     && progress.of(each.group()).equals(Progress.Mark.NONE));
   }
 
-  /// A table that is being restored waits for what was committed by now.
+  /// A table that is being restored to a time waits for what was committed by now.
   private boolean isAwaited() {
     return parts.catalogue().tables().stream()
         .map(Table::restoration)
-        .anyMatch(each -> each != null && each.phase() == Restoration.Phase.LOADING);
+        .anyMatch(each ->
+            each != null
+                && each.phase() == Restoration.Phase.LOADING
+                && each.backupArn().isEmpty()
+                && !each.waits());
   }
 
   private void attempt(String what, SideBySide.Job job) {

@@ -2,13 +2,19 @@ package dev.evenkeel.archive;
 
 import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.environment.ObjectStore;
+import dev.evenkeel.message.ItemWrite;
+import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.Backup;
+import dev.evenkeel.model.KeySchema;
 import dev.evenkeel.model.Partition;
+import dev.evenkeel.model.TableSchema;
 import dev.evenkeel.storage.Cursor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Items as objects of the archive.
 final class Pieces {
@@ -48,12 +54,39 @@ final class Pieces {
     }
   }
 
-  /// @throws IOException when the piece is missing or damaged
-  static List<BinaryItem> read(ObjectStore archive, String folder, int piece) throws IOException {
-    List<BinaryItem> items = new ArrayList<>();
-    for (byte[] item : Series.read(archive, folder, piece)) {
-      items.add(BinaryItem.parse(item));
+  /// One object of a backup. It has an item at least, and has them in the order of their keys.
+  record Piece(String folder, int number) {
+    /// Its items, as writes to a table.
+    ///
+    /// @throws IOException when it is missing or damaged
+    List<ItemWrite> read(ObjectStore archive, TableSchema table) throws IOException {
+      List<ItemWrite> puts = new ArrayList<>();
+      for (byte[] item : Series.read(archive, folder, number)) {
+        puts.add(put(table, BinaryItem.parse(item)));
+      }
+      return puts;
     }
-    return items;
+  }
+
+  /// Those of some parts, in the order of their keys.
+  static List<Piece> of(List<Backup.Part> parts) {
+    List<Piece> pieces = new ArrayList<>();
+    for (Backup.Part part : parts) {
+      for (int number = 0; number < part.pieces(); number++) {
+        pieces.add(new Piece(part.folder(), number));
+      }
+    }
+    return pieces;
+  }
+
+  private static ItemWrite put(TableSchema table, BinaryItem item) {
+    KeySchema.@Nullable KeyAttribute sort = table.keys().sort();
+    AttributeValue partition = item.get(table.keys().partition().name());
+    return new ItemWrite(
+        table,
+        Objects.requireNonNull(partition, "an item has its key"),
+        sort == null ? null : item.get(sort.name()),
+        null,
+        new ItemWrite.Change.Put(item));
   }
 }

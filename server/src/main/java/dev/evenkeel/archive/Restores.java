@@ -1,33 +1,26 @@
 package dev.evenkeel.archive;
 
-import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.environment.Routine;
-import dev.evenkeel.message.ItemWrite;
-import dev.evenkeel.message.Request;
-import dev.evenkeel.message.WriteOutcome;
+import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.model.ApiException;
-import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.Backup;
 import dev.evenkeel.model.Derivation;
-import dev.evenkeel.model.KeySchema;
 import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.Restoration;
 import dev.evenkeel.model.Restoration.Phase;
 import dev.evenkeel.model.Table;
-import dev.evenkeel.model.TableSchema;
 import dev.evenkeel.router.RequestRouter;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the items of backups into the tables that are made of them, where the system partition is
-/// led; and deletes the objects of backups that nobody wants any more.
+/// Sees to it that tables get the items of the backups that they are made of, where the system
+/// partition is led; and deletes the objects of backups that nobody wants any more.
 public final class Restores implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Restores.class.getName());
   private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
@@ -38,37 +31,48 @@ public final class Restores implements AutoCloseable {
   /// A time that is younger may not be archived yet, and nothing is wrong.
   private static final Duration YOUNG = Duration.ofSeconds(10);
 
-  /// Pieces that are written at the same time.
-  private static final int AT_ONCE = 4;
+  /// From one question to the replicas that are being preloaded to the next, at least.
+  private static final Duration ASKED_AFTER = Duration.ofMillis(20);
 
-  /// Of each, what is under way: clients' writes wait behind it in the log.
-  private static final int BYTES_AT_ONCE = 192 << 10;
+  /// It is not worth mentioning that a table's first snapshots take so long.
+  private static final Duration SNAPSHOTS_WITHIN = Duration.ofMinutes(1);
 
-  /// How far it has come is noted after so many.
+  /// Of the time that a table has taken so far, it waits this part until the next question.
+  private static final int PATIENCE_DIVISOR = 50;
+
+  /// How far it has come is noted after so many pieces.
   private static final int NOTED_AFTER = 32;
 
   private final ArchiveParts parts;
-  private final RequestRouter router;
-  private final Opening partitions;
+  private final LoggedItems logged;
+  private final Groups groups;
   private final RandomGenerator random;
   private final Routine routine;
 
   /// Until when tables rest, by their numbers; on the monotonic clock. The routine's.
   private final Map<Long, Long> resting = new HashMap<>();
 
-  /// Makes the partitions of a table ready for requests. Blocks.
-  @FunctionalInterface
-  public interface Opening {
+  /// Tables that are being preloaded, by their numbers. The routine's.
+  private final Map<Long, Preloading> preloading = new HashMap<>();
+
+  /// Founds the groups of a table. Blocks.
+  public interface Groups {
+    /// With the items of a backup.
+    ///
+    /// @return takes them a step further at each call; null where they were founded empty
+    @Nullable Supplier<NodeMessage.Preloaded> preload(Partitioning table) throws IOException;
+
+    /// Makes them ready for requests.
     void open(Partitioning table) throws IOException, InterruptedException;
   }
 
-  /// One object of a backup.
-  private record Piece(String folder, int number) {}
+  /// @param since on the monotonic clock
+  private record Preloading(Supplier<NodeMessage.Preloaded> step, long since) {}
 
-  public Restores(ArchiveParts parts, RequestRouter router, Opening partitions) {
+  public Restores(ArchiveParts parts, RequestRouter router, Groups groups) {
     this.parts = parts;
-    this.router = router;
-    this.partitions = partitions;
+    this.logged = new LoggedItems(parts, router);
+    this.groups = groups;
     this.random = parts.environment().entropy().stream("restores");
     this.routine = Routine.onCall(parts.environment().tasks(), "restores", this::look);
     parts.catalogue().onChange(routine::wake);
@@ -88,16 +92,40 @@ public final class Restores implements AutoCloseable {
     boolean isDone = true;
     resting.values().removeIf(until -> until <= parts.time().monotonicNanos());
     for (Table table : parts.catalogue().tables()) {
-      Restoration restoration = table.restoration();
-      if (restoration != null && restoration.phase() == Phase.LOADING) {
+      if (isLoading(table)) {
         isDone &=
             parts.isSeat().getAsBoolean() && !resting.containsKey(table.id()) && isLoaded(table);
       }
     }
     isDone &= areForgotten();
-    if (!isDone && !routine.isClosed()) {
+    preloading.keySet().removeIf(number -> !isLoading(parts.catalogue().owner(number)));
+    if (isDone || routine.isClosed()) {
+      return;
+    }
+    Duration rest = rest();
+    if (rest.compareTo(AGAIN_AFTER) < 0) {
+      parts.environment().tasks().pause(rest);
+      routine.wake();
+    } else {
       routine.wakeAfter(AGAIN_AFTER);
     }
+  }
+
+  private static boolean isLoading(@Nullable Table table) {
+    return table != null
+        && table.restoration() != null
+        && table.restoration().phase() == Phase.LOADING;
+  }
+
+  /// A small table is done at once, and a large one is not asked for all the time.
+  private Duration rest() {
+    long now = parts.time().monotonicNanos();
+    long least =
+        preloading.values().stream()
+            .mapToLong(each -> now - each.since)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    return Duration.ofNanos(Math.max(least / PATIENCE_DIVISOR, ASKED_AFTER.toNanos()));
   }
 
   /// @return whether nothing is left to delete
@@ -150,7 +178,7 @@ public final class Restores implements AutoCloseable {
     }
   }
 
-  /// @return false where the backup is not whole yet, or the node is about to stop
+  /// @return whether the table has all its items
   private boolean load(Table table) throws IOException, InterruptedException {
     Restoration restoration = Objects.requireNonNull(table.restoration());
     @Nullable Backup backup = parts.backups().find(restoration.backup());
@@ -168,82 +196,83 @@ public final class Restores implements AutoCloseable {
     if (!parts.here().getFirst().peers().areCurrent()) {
       throw new IOException("not all nodes are upgraded yet");
     }
-    partitions.open(table.schema().partitioning());
-    List<Piece> pieces = pieces(backup);
-    Table now = table;
-    for (int done = restoration.done(); done < pieces.size(); done += NOTED_AFTER) {
-      int end = Math.min(pieces.size(), done + NOTED_AFTER);
-      write(table.schema(), pieces.subList(done, end));
-      Table next = now.withRestoration(restoration.progress(end, pieces.size()));
-      if (routine.isClosed() || !parts.catalogue().replace(now, next)) {
-        return false;
+    @Nullable Preloading preload = preloading(table);
+    return preload == null ? writeNext(table, backup) : advance(table, backup, preload);
+  }
+
+  private @Nullable Preloading preloading(Table table) throws IOException {
+    if (!preloading.containsKey(table.id())) {
+      @Nullable Supplier<NodeMessage.Preloaded> step =
+          groups.preload(table.schema().partitioning());
+      if (step != null) {
+        preloading.put(table.id(), new Preloading(step, parts.time().monotonicNanos()));
       }
-      now = next;
     }
-    // Its partitions are told before any client comes, and take no more of this from then on.
-    Restoration loaded = restoration.progress(pieces.size(), pieces.size()).with(Phase.LOADED);
+    return preloading.get(table.id());
+  }
+
+  private boolean advance(Table table, Backup backup, Preloading preload) throws IOException {
+    NodeMessage.Preloaded standing = preload.step.get();
+    if (!standing.problem().isEmpty()) {
+      throw new IOException(standing.problem());
+    }
+    if (standing.isDurable()) {
+      if (isArchived(table)) {
+        return finish(table, backup);
+      }
+      if (parts.time().monotonicNanos() - preload.since > SNAPSHOTS_WITHIN.toNanos()) {
+        throw new IOException("its first snapshots are not in the archive yet");
+      }
+    }
+    note(
+        table,
+        backup,
+        (int) (backup.pieces() * ((double) standing.bytes() / Math.max(1, backup.bytes()))));
+    return false;
+  }
+
+  /// No log has its items. If it were in use without snapshots, the region could not be brought
+  /// back to any time from then on.
+  private boolean isArchived(Table table) throws IOException {
+    return !parts.options().isWhole()
+        || new Coverage(parts.archive()).latest(table.schema().partitioning()) > 0;
+  }
+
+  /// See [LoggedItems].
+  private boolean writeNext(Table table, Backup backup) throws IOException, InterruptedException {
+    groups.open(table.schema().partitioning());
+    int done = Objects.requireNonNull(table.restoration()).done();
+    int end = Math.min(backup.pieces(), done + NOTED_AFTER);
+    logged.write(table.schema(), Pieces.of(backup.parts()).subList(done, end));
+    if (end == backup.pieces()) {
+      return finish(table, backup);
+    }
+    note(table, backup, end);
+    return false;
+  }
+
+  private void note(Table table, Backup backup, int done) {
+    Restoration restoration = Objects.requireNonNull(table.restoration());
+    if (restoration.waits() || done >= restoration.done() + NOTED_AFTER) {
+      parts
+          .catalogue()
+          .replace(table, table.withRestoration(restoration.progress(done, backup.pieces())));
+    }
+  }
+
+  /// Its partitions are told before any client comes, and take no items of a backup from then on.
+  private boolean finish(Table table, Backup backup) {
+    Restoration loaded =
+        Objects.requireNonNull(table.restoration())
+            .progress(backup.pieces(), backup.pieces())
+            .with(Phase.LOADED);
     boolean isNoted =
         parts
             .catalogue()
-            .replace(now, now.withRestoration(loaded).withDerivation(Derivation::raised));
+            .replace(table, table.withRestoration(loaded).withDerivation(Derivation::raised));
     if (isNoted && backup.moment() != null) {
       parts.backups().change(backup.id(), made -> made.with(Backup.State.DELETED));
     }
     return isNoted;
-  }
-
-  private static List<Piece> pieces(Backup backup) {
-    List<Piece> pieces = new ArrayList<>();
-    for (Backup.Part part : backup.parts()) {
-      for (int number = 0; number < part.pieces(); number++) {
-        pieces.add(new Piece(part.folder(), number));
-      }
-    }
-    return pieces;
-  }
-
-  private void write(TableSchema table, List<Piece> pieces) throws IOException {
-    SideBySide.run(
-        parts.environment().tasks(),
-        "restore",
-        AT_ONCE,
-        pieces.stream().<SideBySide.Job>map(piece -> () -> write(table, piece)).toList());
-  }
-
-  private void write(TableSchema table, Piece piece) throws IOException {
-    List<ItemWrite> writes = new ArrayList<>();
-    long bytes = 0;
-    for (BinaryItem item : Pieces.read(parts.archive().objects(), piece.folder, piece.number)) {
-      writes.add(put(table, item));
-      bytes += writes.getLast().bytes();
-      if (bytes >= BYTES_AT_ONCE || writes.size() == Request.WRITES_MAX) {
-        send(writes);
-        writes.clear();
-        bytes = 0;
-      }
-    }
-    send(writes);
-  }
-
-  private void send(List<ItemWrite> writes) throws IOException {
-    for (WriteOutcome.Part part : router.load(writes)) {
-      if (part instanceof WriteOutcome.Part.NotDone(var outcome)) {
-        throw new IOException(
-            outcome instanceof WriteOutcome.Unavailable(var why)
-                ? why
-                : "an item was not taken: " + outcome);
-      }
-    }
-  }
-
-  private static ItemWrite put(TableSchema table, BinaryItem item) {
-    KeySchema.@Nullable KeyAttribute sort = table.keys().sort();
-    AttributeValue partition = item.get(table.keys().partition().name());
-    return new ItemWrite(
-        table,
-        Objects.requireNonNull(partition, "an item has its key"),
-        sort == null ? null : item.get(sort.name()),
-        null,
-        new ItemWrite.Change.Put(item));
   }
 }

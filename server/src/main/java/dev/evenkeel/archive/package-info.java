@@ -4,7 +4,7 @@
 /// the log of each group ─▶ Archivist ─▶ batches, and snapshots now and then
 ///                                           │ Rebuild: a snapshot, then the log up to a time
 ///                                           ▼
-/// a table's leaders ─▶ BackupWriter ─▶   a backup   ─▶ Restores ─▶ another table
+/// a table's leaders ─▶ BackupWriter ─▶   a backup   ─▶ Preloader ─▶ the replicas of another table
 ///                      Recovery ──────▶
 /// ```
 ///
@@ -18,8 +18,10 @@
 /// regions/<region>/progress/<node>      up to when the groups are archived that it leads
 /// regions/<region>/rehearsals/<node>    how its last rehearsal went
 ///
-/// object   = gzip ( (length of a record (4) ‖ record)* )    some 4 MB before compression;
-///            in the place of gzip's time: crc32c of the object's name
+/// records  = (length of a record (4) ‖ record)*             some 4 MB
+/// seal     = crc32c of the object's name
+/// object   = skippable frame (seal) ‖ zstd (records)        with zstd's checksum
+///          = gzip (records), the seal in its time's place   progress; all of earlier versions
 /// entry    = paxos.RecordFormat, without its ballot
 /// snapshot = (how many objects with pairs (4)), replica's state
 /// progress = (group (8) ‖ time (8) ‖ slot (8))*
@@ -41,6 +43,10 @@
 /// ledger of transactions says of a moment later: a transaction has happened in all partitions or
 /// in none. The result is saved as a backup, and goes into a table like any other.
 ///
+/// **Restoring.** Every replica of the new table reads its range of the backup itself
+/// ([Preloader]), so the items pass through no log and no single node. [Restores] asks them how far
+/// they are.
+///
 /// **Rehearsals.** Again and again a node puts partitions together that it leads and compares them
 /// with what it stores, pair by pair ([Comparison]).
 ///
@@ -50,7 +56,8 @@
 /// - A log has all of a time only if it goes on behind it, or progress names its last slot.
 /// - A snapshot serves for times after its newest entry only; a part of a backup is one partition's
 ///   items at one moment.
-/// - A table that is being restored is CREATING until it has every item and its indexes are filled.
+/// - A table that is being restored is CREATING until a quorum of each group has its items durably,
+///   and its indexes are filled.
 /// - Every step can be taken again: what a node left that died meanwhile is never read.
 /// - Log and snapshots go only when no time needs them any more that can be restored ([Cleaner]).
 ///

@@ -133,7 +133,13 @@ public final class Autoadmin implements AutoCloseable {
     RegionView region = setup.region;
     ends.add(
         TableLifecycle.start(
-                environment, region.catalogue(), deleted, partitions, setup.problems, this::isSaved)
+                environment.tasks(),
+                region.peers().time(),
+                region.catalogue(),
+                deleted,
+                partitions,
+                setup.problems,
+                this::isSaved)
             ::close);
     RetiredPartitions retired =
         new RetiredPartitions(environment.tasks(), region.peers().time(), deleted, partitions);

@@ -2,12 +2,16 @@ package dev.evenkeel.autoadmin;
 
 import dev.evenkeel.catalogue.SystemTable;
 import dev.evenkeel.codec.BinaryItem;
+import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.AttributeValue.L;
 import dev.evenkeel.model.AttributeValue.S;
+import dev.evenkeel.model.Partition;
 import dev.evenkeel.model.Partitioning;
+import dev.evenkeel.paxos.Ballot;
 import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.paxos.Member;
+import dev.evenkeel.replica.Preload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Where the groups of a table or an index begin, as the item `placement/<number>` of the system
 /// table says it: `nodes`, one in each zone, for a table of one partition; for one of several
-/// `zones`, the nodes of each, among which the groups spread by their numbers.
+/// `zones`, the nodes of each, among which the groups spread by their numbers. Groups that begin
+/// with a backup's items have `preloaded` in the place of `zones`: a version that knows nothing of
+/// that must not open them empty.
 ///
 /// @param byZone nodes of the region
 /// @param item what says so
@@ -31,15 +37,18 @@ record Placement(List<List<Long>> byZone, BinaryItem item) {
   private static final String PREFIX = "placement/";
   private static final String NODES = "nodes";
   private static final String ZONES = "zones";
+  private static final String PRELOADED = "preloaded";
 
   /// Decided now, unless it was before. Blocks.
   ///
   /// @param known the nodes of the region by zone
-  static Placement of(Partitioning table, SystemTable items, Supplier<List<List<Long>>> known)
+  /// @param preloads whether the groups are to begin with items
+  static Placement of(
+      Partitioning table, SystemTable items, Supplier<List<List<Long>>> known, boolean preloads)
       throws IOException {
     Placement placed = find(table, items);
     if (placed == null) {
-      items.putIf(decided(table, known.get()), null);
+      items.putIf(decided(table, known.get(), preloads), null);
       placed = find(table, items);
     }
     if (placed == null) {
@@ -57,7 +66,7 @@ record Placement(List<List<Long>> byZone, BinaryItem item) {
     if (item.get(NODES) instanceof L(var nodes)) {
       return new Placement(numbers(nodes).stream().map(List::of).toList(), item);
     }
-    if (item.get(ZONES) instanceof L(var zones)) {
+    if (item.get(item.get(PRELOADED) == null ? ZONES : PRELOADED) instanceof L(var zones)) {
       List<List<Long>> byZone = new ArrayList<>();
       zones.forEach(zone -> byZone.add(zone instanceof L(var nodes) ? numbers(nodes) : List.of()));
       return new Placement(byZone, item);
@@ -74,6 +83,18 @@ record Placement(List<List<Long>> byZone, BinaryItem item) {
             : byZone.stream().map(List::getFirst).toList();
     return Configuration.first(
         nodes.stream().map(node -> new Member(node, Member.Kind.STORAGE)).toList());
+  }
+
+  boolean isPreloaded() {
+    return item.get(PRELOADED) != null;
+  }
+
+  /// What the first members of a group are told.
+  NodeMessage.Open opening(Partition partition) {
+    Configuration first = first(partition.group());
+    return isPreloaded()
+        ? new NodeMessage.Open(partition, Preload.SLOT, true, first, Ballot.NONE, true)
+        : new NodeMessage.Open(partition, 0, false, first);
   }
 
   /// Blocks.
@@ -93,14 +114,14 @@ record Placement(List<List<Long>> byZone, BinaryItem item) {
     return List.copyOf(chosen);
   }
 
-  private static BinaryItem decided(Partitioning table, List<List<Long>> byZone) {
+  private static BinaryItem decided(Partitioning table, List<List<Long>> byZone, boolean preloads) {
     Map<String, AttributeValue> item = new LinkedHashMap<>();
     item.put(SystemTable.KEY, new S(PREFIX + table.table()));
     item.put(SystemTable.VERSION, AttributeValue.N.of(1));
-    if (table.count() == 1) {
+    if (table.count() == 1 && !preloads) {
       item.put(NODES, texts(chosen(byZone, table.table())));
     } else {
-      item.put(ZONES, new L(byZone.stream().map(Placement::texts).toList()));
+      item.put(preloads ? PRELOADED : ZONES, new L(byZone.stream().map(Placement::texts).toList()));
     }
     return BinaryItem.of(item);
   }

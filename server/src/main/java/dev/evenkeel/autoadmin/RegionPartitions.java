@@ -15,14 +15,11 @@ import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.paxos.Member;
 import dev.evenkeel.router.RequestRouter;
 import dev.evenkeel.routing.Zones;
-import dev.evenkeel.rpc.CallOutcome;
 import dev.evenkeel.rpc.NodeIdentity;
 import dev.evenkeel.storagenode.StorageNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Partitions on the storage nodes of the region: each is a group with a storage replica in each of
@@ -39,14 +37,11 @@ import org.jspecify.annotations.Nullable;
 /// Where the replicas of a table or an index begin is decided once, by a conditional write of its
 /// [Placement]: steps that are repeated, or taken by two nodes, open the same groups.
 public final class RegionPartitions implements Partitions {
-  private static final Duration ASK_WITHIN = Duration.ofSeconds(2);
   private static final Duration LOOK = Duration.ofMillis(5);
   private static final int LOOKS_MAX = 1_000;
 
-  /// Partitions whose members are asked at the same time.
-  private static final int AT_ONCE = 100;
-
   private final List<StorageNode> here;
+  private final NodeCalls calls;
   private final RequestRouter router;
   private final SystemTable items;
   private final DroppedNumbers dropped;
@@ -62,6 +57,7 @@ public final class RegionPartitions implements Partitions {
       Zones zones,
       Tasks tasks) {
     this.here = here;
+    this.calls = new NodeCalls(here);
     this.router = router;
     this.items = items;
     this.dropped = dropped;
@@ -71,10 +67,10 @@ public final class RegionPartitions implements Partitions {
 
   @Override
   public void create(Partitioning table) throws IOException, InterruptedException {
-    Placement placement = Placement.of(table, items, this::byZone);
-    for (int from = 0; from < table.count(); from += AT_ONCE) {
+    Placement placement = Placement.of(table, items, this::byZone, false);
+    for (int from = 0; from < table.count(); from += NodeCalls.AT_ONCE) {
       List<Opening> openings = new ArrayList<>();
-      for (int i = from; i < Math.min(table.count(), from + AT_ONCE); i++) {
+      for (int i = from; i < Math.min(table.count(), from + NodeCalls.AT_ONCE); i++) {
         openings.add(open(table.partition(i), placement));
       }
       for (Opening opening : openings) {
@@ -84,13 +80,23 @@ public final class RegionPartitions implements Partitions {
     awaitLeaders(table);
   }
 
+  /// Has the groups of a table begin with the items of a backup. Blocks.
+  ///
+  /// @return see [PreloadedGroups#advance]; null where they begin empty, since an earlier version
+  ///   has begun the restoration
+  public @Nullable Supplier<NodeMessage.Preloaded> preload(Partitioning table) throws IOException {
+    Placement placement = Placement.of(table, items, this::byZone, true);
+    return placement.isPreloaded() ? new PreloadedGroups(calls, placement, table)::advance : null;
+  }
+
   /// What the first members of a group answer when they are told to open it.
-  private record Opening(Configuration first, Map<Long, CompletableFuture<String>> problems) {
+  private record Opening(Configuration first, Map<Long, CompletableFuture<NodeMessage>> answers) {
     void requireQuorum() throws IOException {
       List<String> problems = new ArrayList<>();
-      this.problems.forEach((node, problem) -> {
-        if (!problem.join().isEmpty()) {
-          problems.add(NodeIdentity.text(node) + ": " + problem.join());
+      answers.forEach((node, answer) -> {
+        String problem = NodeCalls.problem(answer.join());
+        if (!problem.isEmpty()) {
+          problems.add(NodeIdentity.text(node) + ": " + problem);
         }
       });
       if (first.members().size() - problems.size() < first.quorum()) {
@@ -101,8 +107,8 @@ public final class RegionPartitions implements Partitions {
 
   private Opening open(Partition partition, Placement placement) {
     Configuration first = placement.first(partition.group());
-    NodeMessage.Open open = new NodeMessage.Open(partition, 0, false, first);
-    return new Opening(first, ask(first.members().stream().map(Member::node).toList(), open));
+    NodeMessage.Open open = placement.opening(partition);
+    return new Opening(first, calls.ask(first.members().stream().map(Member::node).toList(), open));
   }
 
   private void awaitLeaders(Partitioning table) throws IOException, InterruptedException {
@@ -146,7 +152,7 @@ public final class RegionPartitions implements Partitions {
         route.configuration().members().forEach(member -> members.add(member.node()));
       }
     }
-    ask(members, new NodeMessage.Drop(group)).values().forEach(CompletableFuture::join);
+    calls.ask(members, new NodeMessage.Drop(group)).values().forEach(CompletableFuture::join);
   }
 
   @Override
@@ -231,49 +237,5 @@ public final class RegionPartitions implements Partitions {
       nodes.put(NodeIdentity.node(node.self()), node.self());
     }
     return nodes;
-  }
-
-  /// @return for each node, once it has answered: empty when it was done, else why not
-  private Map<Long, CompletableFuture<String>> ask(Collection<Long> nodes, NodeMessage request) {
-    Map<Long, CompletableFuture<String>> answers = new LinkedHashMap<>();
-    for (long node : nodes) {
-      CompletableFuture<String> answer = new CompletableFuture<>();
-      answers.put(node, answer);
-      if (local(node) == null) {
-        here.getFirst()
-            .messenger()
-            .call(node, request, ASK_WITHIN, outcome -> answer.complete(problem(outcome)));
-      }
-    }
-    // Those that are asked by message work meanwhile.
-    answers.forEach((node, answer) -> {
-      @Nullable StorageNode local = local(node);
-      if (local != null) {
-        answer.complete(
-            switch (request) {
-              case NodeMessage.Open open -> local.open(open);
-              case NodeMessage.Drop(var group) -> local.drop(group);
-              default -> throw new IllegalArgumentException("not asked here: " + request);
-            });
-      }
-    });
-    return answers;
-  }
-
-  private static String problem(CallOutcome<NodeMessage> outcome) {
-    return switch (outcome) {
-      case CallOutcome.Answered<NodeMessage>(var answer) ->
-          answer instanceof NodeMessage.Done(var problem) ? problem : "it answered something else";
-      case CallOutcome.Failed<NodeMessage>(var reason) -> "no answer: " + reason;
-    };
-  }
-
-  private @Nullable StorageNode local(long identity) {
-    for (StorageNode node : here) {
-      if (node.self() == identity) {
-        return node;
-      }
-    }
-    return null;
   }
 }

@@ -2,7 +2,8 @@ package dev.evenkeel.autoadmin;
 
 import dev.evenkeel.catalogue.Catalogue;
 import dev.evenkeel.catalogue.DeletedTables;
-import dev.evenkeel.environment.Environment;
+import dev.evenkeel.environment.Clock;
+import dev.evenkeel.environment.Tasks;
 import dev.evenkeel.model.Restoration;
 import dev.evenkeel.model.Restoration.Phase;
 import dev.evenkeel.model.Table;
@@ -24,7 +25,8 @@ public final class TableLifecycle implements AutoCloseable {
   /// A table whose partition has no leader for so long, or no room, is deleted all the same.
   private static final Duration RETIRED_WITHIN = Duration.ofSeconds(30);
 
-  private final Environment environment;
+  private final Tasks tasks;
+  private final Clock time;
   private final Catalogue catalogue;
   private final DeletedTables deleted;
   private final Partitions partitions;
@@ -33,14 +35,16 @@ public final class TableLifecycle implements AutoCloseable {
   private final List<Reconciler> loops;
 
   private TableLifecycle(
-      Environment environment,
+      Tasks tasks,
+      Clock time,
       Catalogue catalogue,
       DeletedTables deleted,
       Partitions partitions,
       Problems problems,
       Predicate<Table> isSaved) {
     this.isSaved = isSaved;
-    this.environment = environment;
+    this.tasks = tasks;
+    this.time = time;
     this.catalogue = catalogue;
     this.deleted = deleted;
     this.partitions = partitions;
@@ -56,16 +60,18 @@ public final class TableLifecycle implements AutoCloseable {
 
   /// Starts the loops, which first finish what a former run left undone.
   ///
+  /// @param time the region's
   /// @param isSaved whether somebody still needs the items of a table that is to be deleted
   public static TableLifecycle start(
-      Environment environment,
+      Tasks tasks,
+      Clock time,
       Catalogue catalogue,
       DeletedTables deleted,
       Partitions partitions,
       Problems problems,
       Predicate<Table> isSaved) {
     TableLifecycle lifecycle =
-        new TableLifecycle(environment, catalogue, deleted, partitions, problems, isSaved);
+        new TableLifecycle(tasks, time, catalogue, deleted, partitions, problems, isSaved);
     lifecycle.loops.forEach(Reconciler::start);
     return lifecycle;
   }
@@ -77,7 +83,7 @@ public final class TableLifecycle implements AutoCloseable {
   }
 
   private Reconciler loop(String name, Predicate<Table> due, Reconciler.Step step) {
-    return new Reconciler(environment.tasks(), catalogue, name, due, step, problems);
+    return new Reconciler(tasks, catalogue, name, due, step, problems);
   }
 
   private void create(Table table) throws IOException, InterruptedException {
@@ -113,9 +119,7 @@ public final class TableLifecycle implements AutoCloseable {
   private void finish(Table table) {
     TableSettings.@Nullable Recovery before = table.settings().recovery();
     TableSettings.@Nullable Recovery recovery =
-        before == null
-            ? null
-            : new TableSettings.Recovery(before.days(), environment.clock().wallMillis());
+        before == null ? null : new TableSettings.Recovery(before.days(), time.wallMillis());
     catalogue.replace(
         table,
         table
@@ -138,7 +142,7 @@ public final class TableLifecycle implements AutoCloseable {
         partitions.drop(index.definition().partitioning());
       }
     }
-    catalogue.replace(table, updated(table, environment.clock().wallMillis()));
+    catalogue.replace(table, updated(table, time.wallMillis()));
   }
 
   /// After all that was to be carried out.
@@ -185,7 +189,7 @@ public final class TableLifecycle implements AutoCloseable {
     if (isSaved.test(table)) {
       throw new IOException("a backup of it is being made");
     }
-    long since = deleted.keep(table, environment.clock().wallMillis());
+    long since = deleted.keep(table, time.wallMillis());
     if (since == DeletedTables.NOTHING) {
       partitions.drop(table.schema().partitioning());
     } else {
@@ -204,7 +208,7 @@ public final class TableLifecycle implements AutoCloseable {
     try {
       partitions.retire(table.schema().partitioning());
     } catch (IOException e) {
-      if (environment.clock().wallMillis() - since < RETIRED_WITHIN.toMillis()) {
+      if (time.wallMillis() - since < RETIRED_WITHIN.toMillis()) {
         throw e;
       }
       partitions.drop(table.schema().partitioning());

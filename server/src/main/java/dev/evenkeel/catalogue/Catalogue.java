@@ -38,6 +38,9 @@ public final class Catalogue {
 
   private record Entry(Table table, BinaryItem item) {}
 
+  /// @param owner the table itself, or that of the index
+  private record Divided(Partitioning partitioning, Table owner) {}
+
   private final SystemTable items;
 
   /// Fair: looks that follow one another without a rest keep no change waiting.
@@ -53,7 +56,7 @@ public final class Catalogue {
   private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 
   /// How tables and global indexes are divided, by their numbers.
-  private final Map<Long, Partitioning> divided = new ConcurrentHashMap<>();
+  private final Map<Long, Divided> divided = new ConcurrentHashMap<>();
 
   private Catalogue(SystemTable items) {
     this.items = items;
@@ -186,7 +189,14 @@ public final class Catalogue {
   /// How a table or a global index is divided, by its number; null where this view does not have
   /// it.
   public @Nullable Partitioning partitioning(long number) {
-    return divided.get(number);
+    @Nullable Divided found = divided.get(number);
+    return found == null ? null : found.partitioning;
+  }
+
+  /// The table of that number, or with a global index of it; null where this view does not have it.
+  public @Nullable Table owner(long number) {
+    @Nullable Divided found = divided.get(number);
+    return found == null ? null : found.owner;
   }
 
   /// Whether that is the group of a table that this view has.
@@ -337,7 +347,7 @@ public final class Catalogue {
         .table()
         .partitionings()
         .forEach(each -> {
-          divided.put(each.table(), each);
+          divided.put(each.table(), new Divided(each, entry.table()));
           gone.remove(each.table());
         });
     divided.keySet().removeAll(gone);

@@ -20,8 +20,8 @@ public record About(
     Map map,
     boolean admits,
     int version) {
-  /// That of this program. 1: uses, grants, and writes that load a table.
-  public static final int VERSION = 1;
+  /// That of this program. 1: uses, grants, and writes that load a table. 2: preloads.
+  public static final int VERSION = 2;
 
   /// Of a node that has said nothing.
   public static final About NOTHING = new About("", 0, 0, new TreeMap<>(), Map.TOLD, false, 0);
@@ -29,6 +29,11 @@ public record About(
   /// Whether it understands all that this program says.
   public boolean isCurrent() {
     return version >= VERSION;
+  }
+
+  /// Whether it can be told what tables use.
+  public boolean knowsUses() {
+    return version >= 1;
   }
 
   /// How a node comes to know where partitions are. Numbers are those of messages.

@@ -136,6 +136,18 @@ public sealed interface NodeMessage {
   /// Answers [Fetching].
   record Fetched(long bytes) implements NodeMessage {}
 
+  /// Has a replica of a group that begins with a backup's items read them from the archive, and
+  /// make them durable. Answered at once, with [Preloaded]; with [Done] where there is no such
+  /// replica.
+  record Preloads(long group) implements NodeMessage {}
+
+  /// Answers [Preloads].
+  ///
+  /// @param bytes of the items that are there
+  /// @param isDurable whether all are, and would outlive a crash
+  /// @param problem why it does not go on; empty where it does
+  record Preloaded(long bytes, boolean isDurable, String problem) implements NodeMessage {}
+
   /// Up to where the sender knows the catalogue. A MemDS server tells what has changed since, as an
   /// [Answer]; where it cannot, or the sender names no slot, only up to where it knows it itself.
   ///

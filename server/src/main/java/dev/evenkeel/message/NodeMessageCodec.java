@@ -55,6 +55,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
   static final int CATALOGUE_AT = 36;
   static final int USES = 37;
   static final int GRANTS = 38;
+  static final int PRELOADS = 39;
+  static final int PRELOADED = 40;
 
   // Numbers of fields.
   private static final int KIND = 1;
@@ -132,6 +134,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
         out.varint(KIND, FETCHED);
         out.varint(NUMBER, bytes);
       }
+      case NodeMessage.Preloads(long group) -> kind(PRELOADS, group, out);
+      case NodeMessage.Preloaded preloaded -> encode(preloaded, out);
       case NodeMessage.Where(var questions) -> {
         out.varint(KIND, WHERE);
         questions.forEach(question -> encode(question, out));
@@ -271,6 +275,13 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       out.flag(UNLED, true);
     }
     encode(open.partition(), out);
+  }
+
+  private static void encode(NodeMessage.Preloaded preloaded, MessageOutput out) {
+    out.varint(KIND, PRELOADED);
+    out.varint(NUMBER, preloaded.bytes());
+    out.flag(FLAG, preloaded.isDurable());
+    out.text(TEXT, preloaded.problem());
   }
 
   private static void encode(NodeMessage.Fetch fetch, MessageOutput out) {
@@ -418,6 +429,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
         case SPARES -> new NodeMessage.Spares(group);
         case FETCHING -> new NodeMessage.Fetching(group);
         case FETCHED -> new NodeMessage.Fetched(number);
+        case PRELOADS -> new NodeMessage.Preloads(group);
+        case PRELOADED -> new NodeMessage.Preloaded(number, flag, text);
         case WHERE -> new NodeMessage.Where(questions);
         case CLAIMS -> new NodeMessage.Claims(group);
         case ROUTES -> new NodeMessage.Routes(routes);

@@ -56,6 +56,7 @@
 /// 33 compared   parts, routes           34 how spread
 /// 35 spreads    text: see [Spread]      36 catalogue at  target: position
 /// 37 uses       body: uses              38 grants  body: grants
+/// 39 preloads   group                   40 preloaded  number: bytes, flag: durable, text: problem
 ///
 /// route         group, configuration, node: leader, number: generation,
 ///               table, from, to but for all of a table with the group's number

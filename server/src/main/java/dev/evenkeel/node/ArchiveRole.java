@@ -8,18 +8,21 @@ import dev.evenkeel.archive.ArchivedRegions;
 import dev.evenkeel.archive.Archivist;
 import dev.evenkeel.archive.BackupWriter;
 import dev.evenkeel.archive.Cleaner;
+import dev.evenkeel.archive.Preloader;
 import dev.evenkeel.archive.RegionArchive;
 import dev.evenkeel.archive.Rehearsals;
 import dev.evenkeel.archive.Restores;
 import dev.evenkeel.archive.Scratch;
 import dev.evenkeel.archive.Windows;
 import dev.evenkeel.autoadmin.Autoadmin;
+import dev.evenkeel.autoadmin.RegionPartitions;
 import dev.evenkeel.autoadmin.RegionView;
 import dev.evenkeel.cli.ArchiveLimits;
 import dev.evenkeel.cli.ArchivePlace;
 import dev.evenkeel.cli.Settings;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.environment.ObjectStore;
+import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.router.RequestRouter;
@@ -30,6 +33,8 @@ import dev.evenkeel.telemetry.Telemetry;
 import dev.evenkeel.wal.LogOptions;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// What a process does for the archive, and with it.
 final class ArchiveRole {
@@ -137,14 +142,29 @@ final class ArchiveRole {
     archivist.start();
     BackupWriter writer = new BackupWriter(parts);
     writer.start();
-    Restores restores = new Restores(parts, router, autoadmin.partitions()::create);
+    Preloader preloader = new Preloader(parts);
+    preloader.start();
+    Restores restores = new Restores(parts, router, new Founding(autoadmin.partitions()));
     restores.start();
     Cleaner cleaner = new Cleaner(parts);
     cleaner.start();
     Rehearsals rehearsals = new Rehearsals(parts);
     rehearsals.start();
     return new Running(
-        List.of(archivist, writer, restores, cleaner, rehearsals),
+        List.of(archivist, writer, preloader, restores, cleaner, rehearsals),
         new ArchiveStatus(archivist, rehearsals));
+  }
+
+  private record Founding(RegionPartitions partitions) implements Restores.Groups {
+    @Override
+    public @Nullable Supplier<NodeMessage.Preloaded> preload(Partitioning table)
+        throws IOException {
+      return partitions.preload(table);
+    }
+
+    @Override
+    public void open(Partitioning table) throws IOException, InterruptedException {
+      partitions.create(table);
+    }
   }
 }

@@ -45,6 +45,7 @@ import dev.evenkeel.index.Propagator;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.CapacityMode;
 import dev.evenkeel.model.Partitioning;
+import dev.evenkeel.model.Table;
 import dev.evenkeel.model.TableStreams;
 import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.router.RequestRouter;
@@ -428,13 +429,9 @@ public final class Database implements AutoCloseable {
 
   /// Of the table with that number, or with such an index.
   private static long ageSeconds(Catalogue catalogue, long number, Clock clock) {
-    return catalogue.tables().stream()
-        .filter(table -> table.partitionings().stream().anyMatch(each -> each.table() == number))
-        .mapToLong(table ->
-            TimeUnit.MILLISECONDS.toSeconds(clock.wallMillis() - table.identity().createdMillis()))
-        .filter(age -> age > 0)
-        .findFirst()
-        .orElse(0);
+    @Nullable Table table = catalogue.owner(number);
+    long millis = table == null ? 0 : clock.wallMillis() - table.identity().createdMillis();
+    return TimeUnit.MILLISECONDS.toSeconds(Math.max(0, millis));
   }
 
   /// A process that only routes has no zone among those where replicas are.

@@ -15,11 +15,11 @@ public record Ballot(long round, long node) implements Comparable<Ballot> {
     return byRound != 0 ? byRound : Long.compareUnsigned(node, other.node);
   }
 
-  boolean isAbove(Ballot other) {
+  public boolean isAbove(Ballot other) {
     return compareTo(other) > 0;
   }
 
-  boolean isBelow(Ballot other) {
+  public boolean isBelow(Ballot other) {
     return compareTo(other) < 0;
   }
 

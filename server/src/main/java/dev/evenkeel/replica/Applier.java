@@ -332,8 +332,7 @@ final class Applier implements ChosenEntry.Follower {
         requireNext(entry, next.appliedSlot());
         next = ChosenEntry.apply(entry, next, store, batch, this);
         // By this a recovery tells whether what its log has is what was applied.
-        next =
-            entry.ballot().compareTo(next.promised()) > 0 ? next.withPromise(entry.ballot()) : next;
+        next = entry.ballot().isAbove(next.promised()) ? next.withPromise(entry.ballot()) : next;
       }
       batch.put(stateKey, next.encode());
       store.write(batch);

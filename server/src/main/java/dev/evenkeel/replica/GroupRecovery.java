@@ -140,7 +140,7 @@ public final class GroupRecovery implements LogReplay {
   }
 
   private static void promise(Group group, Ballot ballot) {
-    if (ballot.compareTo(group.promised) > 0) {
+    if (ballot.isAbove(group.promised)) {
       group.promised = ballot;
     }
   }
@@ -304,7 +304,7 @@ public final class GroupRecovery implements LogReplay {
     return state != null
         && state.isServing()
         && group.unproven.headMap(state.appliedSlot(), true).values().stream()
-            .anyMatch(ballot -> ballot.compareTo(group.applied) < 0);
+            .anyMatch(ballot -> ballot.isBelow(group.applied));
   }
 
   /// Of two replicas that keep the same items, the one of the larger partition was dropped before

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,9 @@ final class Restore {
   private final List<Entry> chosenMeanwhile = new ArrayList<>(0);
 
   private final LongAdder fetchedBytes = new LongAdder();
+
+  /// What fills the store in the place of pieces; null for nothing. Changed on the serial executor.
+  private volatile @Nullable Preload preload;
 
   /// How far a snapshot has come, as the replica's state holds it.
   ///
@@ -88,6 +92,7 @@ final class Restore {
   /// writes for now is told later.
   void begin(long slot, Configuration configuration, Ballot promised) {
     boolean isWaiting = beginning != null;
+    preload = null;
     chosenMeanwhile.clear();
     beginning = replica.state().basedAnew(slot, configuration, promised);
     if (!isWaiting) {
@@ -147,13 +152,50 @@ final class Restore {
     return fetchedBytes.sum();
   }
 
+  /// See [Preload#begin].
+  @Nullable Preload beginPreload(Executor files) {
+    ReplicaState state = replica.state();
+    boolean lacksAll = state.phase() == ReplicaState.Phase.RESTORING && state.cursor().length == 0;
+    boolean fits = state.membership().base() == Preload.SLOT && !isAwaited();
+    preload = lacksAll && fits ? new Preload(replica, node, files, preload) : null;
+    return preload;
+  }
+
+  /// Any thread.
+  @Nullable Preload preload() {
+    return preload;
+  }
+
+  private boolean isBeingPreloaded() {
+    @Nullable Preload now = preload;
+    return now != null && now.goesOn();
+  }
+
+  /// The store has all that the group begins with.
+  void preloaded(Growth totals) throws IOException {
+    byte[] ended = new Cursor(true, Preload.SLOT, new byte[0]).encode();
+    replica
+        .applier()
+        .replace(
+            replica.state().restoring(Preload.SLOT, totals, ReplicaState.Order.NONE, ended), null);
+    preload = null;
+    finish();
+  }
+
+  /// Deletes all that the store holds of the partition. Any thread.
+  void clear(Batch batch) {
+    for (StoredKeys.Range range : PartitionKeys.everything(replica.partition())) {
+      batch.deleteRange(range.from(), range.to());
+    }
+  }
+
   private void run() {
     try {
       while (!onSerial(this::isFinished)) {
         boolean moved =
             Cursor.decode(replica.state().cursor()).ended
                 ? replay()
-                : node.copying().copy(this::fetchPiece) >= 0;
+                : !isBeingPreloaded() && node.copying().copy(this::fetchPiece) >= 0;
         if (!moved) {
           node.environment().tasks().pause(AGAIN_AFTER);
         }
@@ -231,7 +273,8 @@ final class Restore {
   private boolean install(Cursor at, NodeMessage.Piece piece) throws IOException {
     ReplicaState state = replica.state();
     boolean first = state.cursor().length == 0;
-    boolean moved = !Arrays.equals(at.next, Cursor.decode(state.cursor()).next);
+    Cursor now = Cursor.decode(state.cursor());
+    boolean moved = now.ended || !Arrays.equals(at.next, now.next);
     long atLeast = first ? state.membership().base() : state.appliedSlot();
     if (state.isServing() || moved || piece.applied() < atLeast) {
       return false;
@@ -249,9 +292,8 @@ final class Restore {
             : state.restoring(state.appliedSlot(), state.totals(), state.order(), next.encode());
     try (Batch batch = node.store().batch()) {
       if (first) {
-        for (StoredKeys.Range range : PartitionKeys.everything(replica.partition())) {
-          batch.deleteRange(range.from(), range.to());
-        }
+        preload = null;
+        clear(batch);
       }
       SnapshotPieces.unpack(piece.pairs(), batch);
       replica.applier().replace(after, batch);

@@ -56,6 +56,11 @@ public final class StoreProgress {
     return appends;
   }
 
+  /// Has the next checkpoint take the replica in, whether or not it has appended anything.
+  public void want() {
+    unsaved = true;
+  }
+
   public boolean isUnsaved() {
     return unsaved;
   }

@@ -18,7 +18,7 @@
 ///
 /// A **split** ([Splitting]) is the group's last entry: applying it writes the states of two
 /// children beside the items, which are theirs from then on; what the parent keeps is its changes
-/// ([Lineage]).
+/// ([Lineage]). The group of a **restored** table begins with items that no log has ([Preload]).
 ///
 /// ```
 /// state = version (1: 0x04, or 0x05) ‖ partition (with 0x05: see codec.PartitionCodec) ‖ phase (1)

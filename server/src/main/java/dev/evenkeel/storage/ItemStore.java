@@ -21,6 +21,11 @@ public interface ItemStore extends AutoCloseable {
   /// A new, empty batch of this store.
   Batch batch();
 
+  /// A new, empty bulk of this store. May wait for the disk.
+  default Bulk bulk() throws IOException {
+    return new BatchBulk(this, batch());
+  }
+
   /// Applies the batch atomically, in the order of its calls. It is visible when this returns, and
   /// durable after the next [#flush]. The batch can be cleared and used again. Never waits for the
   /// disk.
@@ -50,6 +55,12 @@ public interface ItemStore extends AutoCloseable {
 
   /// Returns when everything written before the call is durable.
   void flush() throws IOException;
+
+  /// Whether it has enough to write out already: work that can wait should, so that the store takes
+  /// what cannot.
+  default boolean isBusy() {
+    return false;
+  }
 
   /// About how many bytes the range takes, in memory and on disk, after compression.
   long approximateBytes(byte[] from, byte[] to);

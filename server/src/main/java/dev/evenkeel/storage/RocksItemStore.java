@@ -63,6 +63,7 @@ public final class RocksItemStore implements ItemStore {
     RocksTuning tuning = new RocksTuning(settings, memory);
     try {
       RocksDB database = RocksDB.open(tuning.options(), settings.folder().toString());
+      RocksBulk.sweep(settings.folder());
       return new RocksItemStore(new RocksFailure(settings.folder(), onFailure), tuning, database);
     } catch (RocksDBException e) {
       tuning.close();
@@ -108,6 +109,16 @@ public final class RocksItemStore implements ItemStore {
   @Override
   public Batch batch() {
     return new RocksBatch();
+  }
+
+  @Override
+  public Bulk bulk() throws IOException {
+    begin();
+    try {
+      return new RocksBulk(database, uses, tuning.options(), RocksBulk.file(folder));
+    } finally {
+      uses.end();
+    }
   }
 
   @Override
@@ -207,6 +218,22 @@ public final class RocksItemStore implements ItemStore {
           gauge("rocksdb.total-sst-files-size"),
           gauge("rocksdb.estimate-pending-compaction-bytes"),
           gauge("rocksdb.is-write-stopped") + gauge("rocksdb.actual-delayed-write-rate") != 0);
+    } finally {
+      uses.end();
+    }
+  }
+
+  @Override
+  public boolean isBusy() {
+    if (!uses.begin()) {
+      return false;
+    }
+    try {
+      return gauge("rocksdb.num-immutable-mem-table") > 0
+          || Integer.parseInt(database.getProperty("rocksdb.num-files-at-level0"))
+              >= RocksTuning.LEVEL0_BUSY_FILES;
+    } catch (RocksDBException e) {
+      throw new IllegalStateException("RocksDB does not count the files of a level", e);
     } finally {
       uses.end();
     }

@@ -30,6 +30,9 @@ final class RocksTuning implements AutoCloseable {
   /// for a write, while a read for an absent key still asks few filters.
   private static final int LEVEL0_COMPACTION_FILES = 8;
 
+  /// See [ItemStore#isBusy].
+  static final int LEVEL0_BUSY_FILES = 20;
+
   private static final int LEVEL0_SLOWDOWN_FILES = 24;
   private static final int LEVEL0_STOP_FILES = 40;
 

@@ -17,7 +17,8 @@
 /// may be longer, since the store on disk writes full memory tables out on its own. So a replica
 /// stores the applied slot in the same batch as the changes of that slot, finds it again after a
 /// restart, and replays the log from there. The log may be truncated up to what was applied before
-/// a flush that returned.
+/// a flush that returned. Only a [Bulk] may become durable out of turn: whoever commits one notes
+/// in a later write that it counts.
 ///
 /// **Reads.** [ItemStore#lookup] answers from memory or says that the disk is needed, so that an
 /// event loop can serve what is in memory itself and send the rest to a pool; both see the newest

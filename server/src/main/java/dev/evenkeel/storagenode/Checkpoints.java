@@ -107,7 +107,8 @@ final class Checkpoints implements AutoCloseable {
     keptSegments = isLong ? Math.max(keptSegments, segments) : 0;
   }
 
-  private void checkpointUnlessClosed() {
+  /// Takes one now. Blocks.
+  void checkpointUnlessClosed() {
     taking.lock();
     try {
       if (!routine.isClosed()) {

@@ -147,6 +147,7 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
         StorageReplica replica = node.replica(group);
         answer.accept(new NodeMessage.Fetched(replica == null ? 0 : replica.restoredBytes()));
       }
+      case NodeMessage.Preloads(var group) -> answer.accept(node.preloading().answer(group));
       case NodeMessage.Fetch fetch -> blocking(() -> answer.accept(piece(fetch)));
       case NodeMessage.Uses(var uses) ->
           answer.accept(new NodeMessage.Grants(node.admission(from, uses)));

@@ -67,7 +67,7 @@ public final class Peers {
   public List<Long> admitting() {
     List<Long> chosen = that(About::admits);
     return chosen.isEmpty()
-        ? that(about -> about.isCurrent() && about.map() == About.Map.KEEPS)
+        ? that(about -> about.knowsUses() && about.map() == About.Map.KEEPS)
         : chosen;
   }
 

@@ -58,6 +58,7 @@ public final class StorageNode implements AutoCloseable {
   private final ReplicaRegister replicas = new ReplicaRegister();
   private final RouteMap routes = new RouteMap();
   private final Checkpoints checkpoints;
+  private final Preloading preloading;
   private final Ticker ticker;
   private final Departures departures;
   private final Healing healing;
@@ -230,6 +231,7 @@ public final class StorageNode implements AutoCloseable {
             () -> routes.directory() != null,
             setup.storage);
     this.checkpoints = new Checkpoints(parts, replicas.all(), ended, setup.storage);
+    this.preloading = new Preloading(setup.environment.tasks(), replicas, checkpoints);
     this.births = new Births(parts, this::register);
     this.openings =
         new Openings(
@@ -389,6 +391,10 @@ public final class StorageNode implements AutoCloseable {
     double pending = (double) log.pendingBytes() / PENDING_BYTES_MAX;
     double processors = parts.environment().processorShare() / PROCESSORS_MAX;
     return stalled.isEmpty() ? Math.max(pending, processors) : 1;
+  }
+
+  public Preloading preloading() {
+    return preloading;
   }
 
   /// What clients may use of the partitions here.
@@ -580,6 +586,7 @@ public final class StorageNode implements AutoCloseable {
   /// This node takes the place of another that was here: who followed that follows this one.
   public void succeed(StorageNode former) {
     followers.addAll(former.followers);
+    preloading.succeed(former.preloading);
     replicas.all().stream().filter(StorageReplica::serves).forEach(parts.watch()::recorded);
   }
 }

@@ -15,9 +15,20 @@ final class Blueprint {
   static final Map<String, Set<String>> LIBRARIES = new TreeMap<>();
 
   /// Packages that touch the real world: the one that implements the environment, and the edges.
-  /// All others are deterministic and run in the simulation.
+  /// All others are deterministic and run in the simulation. `RocksBulk` looks after files that are
+  /// about to be RocksDB's, which no simulation has.
   static final Set<String> OUTSIDE =
-      Set.of("runtime", "pem", "http", "auth", "client", "transfer", "cli", "node", "bench");
+      Set.of(
+          "runtime",
+          "pem",
+          "http",
+          "auth",
+          "client",
+          "transfer",
+          "cli",
+          "node",
+          "bench",
+          "storage.RocksBulk");
 
   static {
     arrow("model");
@@ -130,7 +141,8 @@ final class Blueprint {
         "model",
         "environment",
         "telemetry");
-    // Whoever leads a partition saves it, and restored items are written like others.
+    // Whoever leads a partition saves it, and replicas of a restored table are filled where they
+    // are.
     arrow(
         "archive",
         "catalogue",
@@ -188,6 +200,7 @@ final class Blueprint {
     // runtime: connections between nodes are part of the real environment.
     LIBRARIES.put("io.netty", Set.of("http", "bench", "node", "runtime"));
     LIBRARIES.put("org.rocksdb", Set.of("storage", "node"));
+    LIBRARIES.put("com.github.luben.zstd", Set.of("archive"));
     LIBRARIES.put("software.amazon.awssdk", Set.of("runtime"));
     LIBRARIES.put("tools.jackson", Set.of("api", "auth", "bench", "client", "transfer"));
     LIBRARIES.put("picocli", Set.of("cli", "bench"));

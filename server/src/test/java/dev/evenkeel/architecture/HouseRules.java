@@ -77,11 +77,12 @@ record HouseRules(String root, JavaClasses classes) {
         .getDetails();
   }
 
-  /// Calls that `banned` matches, except from the packages in `exempt`.
+  /// Calls that `banned` matches, except from the packages and types in `exempt`.
   List<String> calls(Predicate<JavaAccess<?>> banned, Set<String> exempt) {
     Collection<String> violations = new TreeSet<>();
     for (JavaClass type : ours()) {
-      if (exempt.contains(role(type).orElseThrow())) {
+      String role = role(type).orElseThrow();
+      if (exempt.contains(role) || exempt.contains(role + "." + type.getSimpleName())) {
         continue;
       }
       for (JavaAccess<?> access : accesses(type)) {

@@ -102,7 +102,8 @@ final class TableLifecycleTest {
 
   private TableLifecycle start() {
     return TableLifecycle.start(
-        environment,
+        environment.tasks(),
+        environment.clock(),
         catalogue,
         new DeletedTables(items),
         partitions,

@@ -96,6 +96,8 @@ class NodeMessageCodecTest {
     all.add(new NodeMessage.Compare(new byte[] {3}, route.hash()));
     all.add(new NodeMessage.Compared(List.of(new MapPart(new byte[] {4}, 300, -5)), List.of(part)));
     all.add(new NodeMessage.CatalogueAt(-1));
+    all.add(new NodeMessage.Preloads(GROUP));
+    all.add(new NodeMessage.Preloaded(1L << 40, true, "no"));
     all.add(
         new NodeMessage.Uses(
             List.of(new Use(15, new Use.Terms(1L << 40, 0), 3, Long.MAX_VALUE, 1, 2))));

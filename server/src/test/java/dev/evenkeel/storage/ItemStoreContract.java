@@ -59,6 +59,23 @@ abstract class ItemStoreContract {
   }
 
   @Test
+  void bulkIsThereOnceItIsCommittedAndIsChangedLikeAnythingElse() throws IOException {
+    put("b", "old");
+    try (Bulk bulk = store().bulk()) {
+      bulk.put(key("a"), key("1"));
+      bulk.put(key("b"), key("2"));
+      bulk.seal();
+      assertThat(items("a", "z", false)).containsExactly("b=old");
+      bulk.commit();
+    }
+    assertThat(store().lookup(key("a"))).isNotEqualTo(Lookup.ABSENT);
+    put("a", "new");
+    store().flush();
+    subject.crash();
+    assertThat(items("a", "z", false)).containsExactly("a=new", "b=2");
+  }
+
+  @Test
   void laterChangeOfABatchWins() throws IOException {
     put("b", "old");
     try (Batch batch = store().batch()) {

@@ -38,6 +38,24 @@ class RocksItemStoreTest extends ItemStoreContract {
   }
 
   @Test
+  void bulkThatOutlivesItsStoreLeavesNothing() throws IOException {
+    RocksSettings settings = RocksSettings.of(parent.resolve("other"));
+    RocksItemStore former = StoreInFolder.open(settings);
+    try (Bulk bulk = former.bulk()) {
+      bulk.put(key("a"), key("1"));
+      former.close();
+      bulk.seal();
+      assertThatThrownBy(bulk::commit).isInstanceOf(IOException.class);
+      assertThat(settings.folder()).isDirectoryContaining("glob:**.bulk");
+
+      try (RocksItemStore store = StoreInFolder.open(settings)) {
+        assertThat(store.get(key("a"))).isNull();
+        assertThat(settings.folder()).isDirectoryNotContaining("glob:**.bulk");
+      }
+    }
+  }
+
+  @Test
   void folderWithoutParentIsRefused() {
     RocksSettings nowhere = RocksSettings.of(parent.resolve("missing/store"));
     assertThatThrownBy(() -> StoreInFolder.open(nowhere))

@@ -15,6 +15,21 @@ class ArchiveBugsTest {
   static Stream<PlantedBug> bugs() {
     return Stream.of(
         new PlantedBug(
+            "takes preloaded items for durable before they are",
+            "replica/Preload.java",
+            "replica.progress().durableSlot() >= SLOT",
+            "true"),
+        new PlantedBug(
+            "leaves the last bulk of a preload out",
+            "replica/Preload.java",
+            "addToBulk(List.of(), 0);",
+            ""),
+        new PlantedBug(
+            "goes on with a preload that has lost items",
+            "replica/Preload.java",
+            "isSpoilt = true;",
+            ""),
+        new PlantedBug(
             "skips an entry behind each batch",
             "archive/GroupArchivist.java",
             "reached(batch.last(), batch.micros());",
@@ -61,6 +76,7 @@ class ArchiveBugsTest {
   /// @return what was found, or empty
   static String verdict(long run) {
     try {
+      PreloadScenario.run(run);
       RecoveryScenario.run(run);
       RecoveryScenario.runLost(run);
       return "";

@@ -228,8 +228,8 @@ class ReplicaBugsTest {
             new PlantedBug(
                 "lays a snapshot over what was there",
                 "replica/Restore.java",
-                "      if (first) {\n        for",
-                "      if (first && at.ended()) {\n        for"),
+                "      if (first) {\n        preload",
+                "      if (first && at.ended()) {\n        preload"),
             LaggingReplicaTest.class),
         new Met(
             new PlantedBug(

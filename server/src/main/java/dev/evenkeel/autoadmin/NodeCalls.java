@@ -1,0 +1,76 @@
+package dev.evenkeel.autoadmin;
+
+import dev.evenkeel.message.NodeMessage;
+import dev.evenkeel.rpc.CallOutcome;
+import dev.evenkeel.storagenode.StorageNode;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Asks storage nodes about their replicas, those of this process and others alike.
+///
+/// @param here the storage nodes of this process
+record NodeCalls(List<StorageNode> here) {
+  /// Partitions whose members are asked at the same time.
+  static final int AT_ONCE = 100;
+
+  private static final Duration ASK_WITHIN = Duration.ofSeconds(2);
+
+  /// Blocks while those of this process work.
+  ///
+  /// @return the answer of each node; a [NodeMessage.Done] that says why where none comes
+  Map<Long, CompletableFuture<NodeMessage>> ask(Collection<Long> nodes, NodeMessage request) {
+    Map<Long, CompletableFuture<NodeMessage>> answers = new LinkedHashMap<>();
+    for (long node : nodes) {
+      CompletableFuture<NodeMessage> answer = new CompletableFuture<>();
+      answers.put(node, answer);
+      if (local(node) == null) {
+        here.getFirst()
+            .messenger()
+            .call(node, request, ASK_WITHIN, outcome -> answer.complete(answer(outcome)));
+      }
+    }
+    // Those that are asked by message work meanwhile.
+    answers.forEach((node, answer) -> {
+      @Nullable StorageNode local = local(node);
+      if (local != null) {
+        answer.complete(answer(local, request));
+      }
+    });
+    return answers;
+  }
+
+  /// Empty where it was done, or goes on; else why not.
+  static String problem(NodeMessage answer) {
+    return switch (answer) {
+      case NodeMessage.Done(var problem) -> problem;
+      case NodeMessage.Preloaded preloaded -> preloaded.problem();
+      default -> "it answered something else";
+    };
+  }
+
+  private static NodeMessage answer(StorageNode local, NodeMessage request) {
+    return switch (request) {
+      case NodeMessage.Open open -> new NodeMessage.Done(local.open(open));
+      case NodeMessage.Drop(var group) -> new NodeMessage.Done(local.drop(group));
+      case NodeMessage.Preloads(var group) -> local.preloading().answer(group);
+      default -> throw new IllegalArgumentException("not asked here: " + request);
+    };
+  }
+
+  private static NodeMessage answer(CallOutcome<NodeMessage> outcome) {
+    return switch (outcome) {
+      case CallOutcome.Answered<NodeMessage>(var answer) -> answer;
+      case CallOutcome.Failed<NodeMessage>(var reason) ->
+          new NodeMessage.Done("no answer: " + reason);
+    };
+  }
+
+  private @Nullable StorageNode local(long identity) {
+    return here.stream().filter(node -> node.self() == identity).findFirst().orElse(null);
+  }
+}

@@ -1,0 +1,24 @@
+package dev.evenkeel.storage;
+
+import java.io.IOException;
+
+/// The bulk of a store without files: a batch like any other.
+record BatchBulk(ItemStore store, Batch batch) implements Bulk {
+  @Override
+  public void put(byte[] key, byte[] value) {
+    batch.put(key, value);
+  }
+
+  @Override
+  public void seal() {}
+
+  @Override
+  public void commit() throws IOException {
+    store.write(batch);
+  }
+
+  @Override
+  public void close() {
+    batch.close();
+  }
+}

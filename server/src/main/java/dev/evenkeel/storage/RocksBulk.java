@@ -1,0 +1,106 @@
+package dev.evenkeel.storage;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.rocksdb.EnvOptions;
+import org.rocksdb.IngestExternalFileOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileWriter;
+
+/// A file in RocksDB's own format, which the database takes over as it is, on the lowest level that
+/// has room for its keys.
+final class RocksBulk implements Bulk {
+  private static final System.Logger LOGGER = System.getLogger(RocksBulk.class.getName());
+  private static final String SUFFIX = ".bulk";
+
+  private final RocksDB database;
+  private final Uses uses;
+  private final Path file;
+  private final SstFileWriter writer;
+
+  /// @param uses of the database, which may be closed while this is open
+  RocksBulk(RocksDB database, Uses uses, Options options, Path file) throws IOException {
+    this.database = database;
+    this.uses = uses;
+    this.file = file;
+    try (EnvOptions files = new EnvOptions().setBytesPerSync(options.bytesPerSync())) {
+      this.writer = new SstFileWriter(files, options);
+    }
+    try {
+      writer.open(file.toString());
+    } catch (RocksDBException e) {
+      close();
+      throw failed(e);
+    }
+  }
+
+  /// A new one in the folder of a store.
+  static Path file(Path folder) throws IOException {
+    return Files.createTempFile(folder, "", SUFFIX);
+  }
+
+  /// Deletes the files that a former life has not committed.
+  static void sweep(Path folder) {
+    try (DirectoryStream<Path> left = Files.newDirectoryStream(folder, "*" + SUFFIX)) {
+      left.forEach(RocksBulk::delete);
+    } catch (IOException e) {
+      LOGGER.log(System.Logger.Level.WARNING, "unfinished files may stay in " + folder + ": " + e);
+    }
+  }
+
+  @Override
+  public void put(byte[] key, byte[] value) throws IOException {
+    try {
+      writer.put(key, value);
+    } catch (RocksDBException e) {
+      throw failed(e);
+    }
+  }
+
+  @Override
+  public void seal() throws IOException {
+    try {
+      writer.finish();
+    } catch (RocksDBException e) {
+      throw failed(e);
+    }
+  }
+
+  @Override
+  public void commit() throws IOException {
+    if (!uses.begin()) {
+      throw new IOException("the ordered store is closed");
+    }
+    try (IngestExternalFileOptions options = new IngestExternalFileOptions().setMoveFiles(true)) {
+      database.ingestExternalFile(List.of(file.toString()), options);
+    } catch (RocksDBException e) {
+      throw failed(e);
+    } finally {
+      uses.end();
+    }
+  }
+
+  private IOException failed(RocksDBException cause) {
+    return new IOException(
+        "cannot add a file to " + file.getParent() + ": " + cause.getMessage(), cause);
+  }
+
+  @Override
+  public void close() {
+    writer.close();
+    delete(file);
+  }
+
+  private static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      LOGGER.log(System.Logger.Level.WARNING, file + " stays until the next start: " + e);
+    }
+  }
+}

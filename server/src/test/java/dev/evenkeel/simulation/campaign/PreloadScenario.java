@@ -1,0 +1,144 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.fault.Kills;
+import dev.evenkeel.simulation.fault.Moves;
+import dev.evenkeel.simulation.fault.StoreTrouble;
+import dev.evenkeel.simulation.fault.UnreliableObjects;
+import dev.evenkeel.simulation.fault.ZonePowerLosses;
+import dev.evenkeel.simulation.invariant.ReplicasAgree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+
+/// A table with a local index is restored into other partitions than it had, while nodes die and
+/// stores and the archive fail. As soon as it is ACTIVE all nodes lose power.
+final class PreloadScenario {
+  private static final int ITEMS = 150;
+  private static final int COLLECTIONS = 30;
+  private static final Pattern ARN = Pattern.compile("\"BackupArn\":\"([^\"]+)\"");
+  private static final Pattern TOTAL = Pattern.compile("\"(ItemCount|\\w+SizeBytes)\":\\d+");
+
+  final RegionCalls calls;
+  private final String backup;
+  private final List<String> had;
+
+  /// Up to where the backup is made.
+  PreloadScenario(RegionCalls calls) {
+    this.calls = calls;
+    calls.call(
+        "CreateTable",
+        """
+        {"TableName":"tab","BillingMode":"PAY_PER_REQUEST",
+         "AttributeDefinitions":[{"AttributeName":"p","AttributeType":"S"},
+           {"AttributeName":"s","AttributeType":"N"},{"AttributeName":"l","AttributeType":"N"}],
+         "KeySchema":[{"AttributeName":"p","KeyType":"HASH"},{"AttributeName":"s","KeyType":"RANGE"}],
+         "LocalSecondaryIndexes":[{"IndexName":"local","Projection":{"ProjectionType":"KEYS_ONLY"},
+           "KeySchema":[{"AttributeName":"p","KeyType":"HASH"},{"AttributeName":"l","KeyType":"RANGE"}]}]}
+        """);
+    calls.awaitActive("tab");
+    for (int i = 0; i < ITEMS; i++) {
+      calls.call(
+          "PutItem",
+          """
+          {"TableName":"tab","Item":{"p":{"S":"%d"},"s":{"N":"%d"},"l":{"N":"%d"},"v":{"S":"%s"}}}
+          """
+              .formatted(i % COLLECTIONS, i, -i, "x".repeat(20_000)));
+    }
+    calls.call("SplitPartition", "{\"TableName\":\"tab\"}");
+    this.backup =
+        ARN.matcher(
+                calls
+                    .call("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"first\"}")
+                    .body())
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+    calls.until(
+        "DescribeBackup", "{\"BackupArn\":\"" + backup + "\"}", said -> said.contains("AVAILABLE"));
+    this.had = content("tab");
+  }
+
+  /// Returns at once.
+  void restore() {
+    calls
+        .region()
+        .call(
+            "RestoreTableFromBackup",
+            "{\"TargetTableName\":\"copy\",\"BackupArn\":\"" + backup + "\"}",
+            answer -> {
+              if (!answer.isOk() && !answer.error().startsWith("TableAlreadyExists")) {
+                restore();
+              }
+            });
+  }
+
+  void assertRestored() {
+    assertThat(content("copy")).isEqualTo(had);
+  }
+
+  /// Digests of the items and of the index, collection by collection, and the totals.
+  private List<String> content(String table) {
+    List<String> content = new ArrayList<>();
+    for (int i = 0; i < COLLECTIONS; i++) {
+      for (String index : List.of("", "\"IndexName\":\"local\",")) {
+        content.add(
+            Integer.toHexString(calls.call("Query", query(table, index, i)).body().hashCode()));
+      }
+    }
+    calls.rest(2 * RegionCalls.SECOND);
+    TOTAL
+        .matcher(calls.call("DescribeTable", "{\"TableName\":\"" + table + "\"}").body())
+        .results()
+        .forEach(total -> content.add(total.group()));
+    return content;
+  }
+
+  private static String query(String table, String index, int collection) {
+    return """
+    {"TableName":"%s",%s"ConsistentRead":true,"KeyConditionExpression":"p = :p",
+     "ExpressionAttributeValues":{":p":{"S":"%d"}}}
+    """
+        .formatted(table, index, collection);
+  }
+
+  static void run(long seed) {
+    RegionCalls calls =
+        RegionCalls.begin(
+            seed,
+            3 + (int) (seed % 2),
+            1,
+            each -> {
+              if (seed % 3 != 0) {
+                each.archiveAll(new UnreliableObjects(each.archive(), each.simulator()));
+              }
+            });
+    PreloadScenario scenario = new PreloadScenario(calls);
+    ZonedRegion region = calls.region();
+    RandomGenerator chance = calls.simulator().stream("preload");
+    long mean = RegionCalls.SECOND / 10 + chance.nextLong(3 * RegionCalls.SECOND);
+    region.nodes().forEach(node -> node.machine().store().refuses(chance.nextDouble(0.2)));
+    new Kills().begin(region, mean);
+    new StoreTrouble().begin(region, mean);
+    new ZonePowerLosses().begin(region, mean);
+    new Moves().begin(region, mean);
+    calls.simulator().after(5 * mean, "heal", region::heal);
+
+    scenario.restore();
+    calls.awaitActive("copy");
+
+    region.heal();
+
+    region.nodes().forEach(node -> node.losePower(CrashLoss.EVERYTHING, 0));
+    calls.await(region::serves);
+    ReplicasAgree agreement = new ReplicasAgree(region);
+    calls.await(agreement::isAtRest);
+    agreement.check();
+    scenario.assertRestored();
+  }
+}
