@@ -10,6 +10,7 @@
 ///
 /// ```
 /// backups/<id>/<group>-<chance>/000000 …                items of one partition
+/// keys/…                                                see auth.ArchivedKeys
 /// regions/<region>/log/<group>/<last slot>-<first slot>-<time>-<bytes>-<digest>
 /// regions/<region>/snapshots/<group>/<time>-<slot>-<chance>              written last, counts for:
 /// regions/<region>/pairs/<group>/<time>-<slot>-<chance>/000000 …         key, value, key, value …

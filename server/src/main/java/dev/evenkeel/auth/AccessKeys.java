@@ -104,6 +104,15 @@ public final class AccessKeys {
     return keys.isEmpty();
   }
 
+  KeyRing ring() {
+    return ring;
+  }
+
+  /// There is one from the first change on. Blocks on the disk.
+  byte[] masterKey() throws IOException {
+    return files.masterKey();
+  }
+
   /// The key of that id, or null.
   public @Nullable AccessKey find(String id) {
     return keys.get(id);

@@ -1,10 +1,11 @@
 package dev.evenkeel.auth;
 
+import dev.evenkeel.text.SavedText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class KeyFiles {
   private static final Set<OpenOption> CREATE_NEW =
       Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+
+  /// A longer file is no master key, however it was saved.
+  private static final int MASTER_BYTES_MAX = 1_024;
 
   private final Path folder;
   private final Path keys;
@@ -125,8 +129,15 @@ final class KeyFiles {
     }
   }
 
-  private byte[] masterKey() throws IOException {
-    String text = Files.readString(master, StandardCharsets.US_ASCII).strip();
+  byte[] masterKey() throws IOException {
+    return masterKey(master);
+  }
+
+  static byte[] masterKey(Path master) throws IOException {
+    String text;
+    try (InputStream in = Files.newInputStream(master)) {
+      text = SavedText.of(in.readNBytes(MASTER_BYTES_MAX)).text().strip();
+    }
     byte[] key;
     try {
       key = Base64.getDecoder().decode(text);

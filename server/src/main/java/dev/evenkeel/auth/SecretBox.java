@@ -13,8 +13,9 @@ import javax.crypto.spec.SecretKeySpec;
 final class SecretBox {
   static final int KEY_BYTES = 32;
   private static final String CIPHER = "AES/GCM/NoPadding";
-  private static final int NONCE_BYTES = 12;
+  static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;
+  static final int SEALED_BYTES_MIN = NONCE_BYTES + TAG_BITS / Byte.SIZE;
 
   private final SecretKey key;
   private final SecureRandom random;

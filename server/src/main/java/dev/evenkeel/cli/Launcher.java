@@ -2,6 +2,7 @@ package dev.evenkeel.cli;
 
 import dev.evenkeel.auth.AccessKeys;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -20,6 +21,12 @@ public interface Launcher {
   ///
   /// @throws Refusal when they cannot be read
   AccessKeys accessKeys(Settings settings) throws Refusal;
+
+  /// Gives that node, which has an archive, the access keys that a lost one has left there.
+  ///
+  /// @param masterKey a copy of the lost node's
+  /// @throws Refusal when they cannot be had
+  void restoreKeys(Settings settings, Path masterKey) throws Refusal;
 
   /// A node that answers requests.
   interface Running extends AutoCloseable {

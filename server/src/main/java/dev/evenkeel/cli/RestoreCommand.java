@@ -3,6 +3,7 @@ package dev.evenkeel.cli;
 import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.AttributeValue.N;
 import dev.evenkeel.model.AttributeValue.S;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -63,8 +64,17 @@ final class RestoreCommand {
   private static final class Region extends StartCommand {
     @Mixin private Source source = new Source();
 
+    @Option(
+        names = "--master-key",
+        paramLabel = "FILE",
+        description = "A copy of a lost node's keys/master.key: brings the access keys back too.")
+    private @Nullable Path masterKey;
+
+    private final Launcher nodes;
+
     Region(Launcher launcher, Surroundings surroundings) {
       super(launcher, surroundings);
+      this.nodes = launcher;
     }
 
     @Override
@@ -73,6 +83,9 @@ final class RestoreCommand {
         throw Refusal.misuse("--archive is missing: where did the lost region have it?");
       }
       @Nullable Instant time = source.time();
+      if (masterKey != null) {
+        nodes.restoreKeys(settings, masterKey);
+      }
       return node -> node.restore(source.region, time) + "\n";
     }
   }

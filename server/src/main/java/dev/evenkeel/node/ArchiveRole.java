@@ -27,6 +27,10 @@ import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.router.RequestRouter;
 import dev.evenkeel.rpc.NodeIdentity;
+import dev.evenkeel.runtime.FolderObjects;
+import dev.evenkeel.runtime.MemoryObjects;
+import dev.evenkeel.runtime.S3Bucket;
+import dev.evenkeel.runtime.S3Objects;
 import dev.evenkeel.storagenode.ArchiveBacklog;
 import dev.evenkeel.storagenode.StorageOptions;
 import dev.evenkeel.telemetry.Telemetry;
@@ -74,8 +78,20 @@ final class ArchiveRole {
         Math.toIntExact(Math.min(segments, Integer.MAX_VALUE)), limits.refusesWrites());
   }
 
+  /// @param parts closes it
+  /// @return null where there is none
+  static @Nullable ObjectStore open(Settings settings, Parts parts) {
+    return switch (settings.archive()) {
+      case ArchivePlace.Nowhere() -> null;
+      case ArchivePlace.Memory() -> new MemoryObjects();
+      case ArchivePlace.Folder(var path) -> new FolderObjects(path, bytesMax(settings));
+      case ArchivePlace.Bucket(var name, var prefix, var endpoint) ->
+          parts.add(new S3Objects(new S3Bucket(name, prefix, endpoint)));
+    };
+  }
+
   /// What an archive in a folder may take; 0 for anything.
-  static long bytesMax(Settings settings) {
+  private static long bytesMax(Settings settings) {
     long told = settings.archiveLimits().bytesMax();
     if (told > 0 || settings.isArchiveTold()) {
       return told;

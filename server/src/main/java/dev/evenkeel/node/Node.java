@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.api.table.TableOperations;
 import dev.evenkeel.auth.AccessKeys;
+import dev.evenkeel.auth.ArchivedKeys;
 import dev.evenkeel.auth.Authenticator;
 import dev.evenkeel.auth.Sessions;
 import dev.evenkeel.cli.ArchivePlace;
@@ -19,11 +20,7 @@ import dev.evenkeel.http.HttpOptions;
 import dev.evenkeel.http.NodeState;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.runtime.EndpointTls;
-import dev.evenkeel.runtime.FolderObjects;
-import dev.evenkeel.runtime.MemoryObjects;
 import dev.evenkeel.runtime.RealEnvironment;
-import dev.evenkeel.runtime.S3Bucket;
-import dev.evenkeel.runtime.S3Objects;
 import dev.evenkeel.runtime.SpareMemory;
 import dev.evenkeel.storagenode.StorageNode;
 import dev.evenkeel.telemetry.Telemetry;
@@ -31,7 +28,6 @@ import dev.evenkeel.wal.LogOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,7 +128,7 @@ final class Node implements Launcher.Running {
     @Nullable ServerTls files = settings.tls();
     tls = files == null ? null : EndpointTls.open(files.certificate(), files.key());
     // Below all who use it, and so the last to be closed.
-    @Nullable ObjectStore archive = archive();
+    @Nullable ObjectStore archive = ArchiveRole.open(settings, parts);
     Region region = region(directory);
     Region.Opened opened = region.open();
     Database database =
@@ -179,6 +175,11 @@ final class Node implements Launcher.Running {
                     environment.clock(),
                     environment.tasks()::inTurns)));
     accessKeys.watch(environment.tasks(), KEYS_LOOKED_AT_EVERY, () -> tellKeys(region));
+    if (archive != null && settings.isArchiveTold()) {
+      ArchivedKeys archived = new ArchivedKeys(accessKeys, archive);
+      repeat(
+          new Routine(environment.tasks(), "archived-keys", KEYS_LOOKED_AT_EVERY, archived::save));
+    }
     @Nullable EndpointTls certificates = tls;
     if (certificates != null) {
       repeat(
@@ -277,17 +278,6 @@ final class Node implements Launcher.Running {
         settings.partitionBytesMax(),
         settings.capacity(),
         archive == null ? null : ArchiveRole.options(settings, archive));
-  }
-
-  private @Nullable ObjectStore archive() {
-    return switch (settings.archive()) {
-      case ArchivePlace.Nowhere() -> null;
-      case ArchivePlace.Memory() -> new MemoryObjects();
-      case ArchivePlace.Folder(Path path) ->
-          new FolderObjects(path, ArchiveRole.bytesMax(settings));
-      case ArchivePlace.Bucket(String name, String prefix, URI endpoint) ->
-          parts.add(new S3Objects(new S3Bucket(name, prefix, endpoint)));
-    };
   }
 
   /// A node serves without its archive, too; the operator is told at once, not by the first backup.

@@ -1,9 +1,11 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.auth.AccessKeys;
+import dev.evenkeel.auth.ArchivedKeys;
 import dev.evenkeel.cli.Launcher;
 import dev.evenkeel.cli.Refusal;
 import dev.evenkeel.cli.Settings;
+import dev.evenkeel.environment.ObjectStore;
 import dev.evenkeel.runtime.RealEnvironment;
 import dev.evenkeel.telemetry.JsonLines;
 import dev.evenkeel.telemetry.Logs;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 
@@ -33,6 +36,16 @@ public final class NodeLauncher implements Launcher {
       return AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
     } catch (IOException e) {
       throw Refusal.because(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public void restoreKeys(Settings settings, Path masterKey) throws Refusal {
+    try (Parts parts = new Parts()) {
+      ObjectStore archive = Objects.requireNonNull(ArchiveRole.open(settings, parts));
+      new ArchivedKeys(accessKeys(settings), archive).restore(masterKey);
+    } catch (IOException e) {
+      throw Refusal.because("the access keys cannot be restored: " + e.getMessage());
     }
   }
 

@@ -171,7 +171,7 @@ final class Blueprint {
     // A server shows certificates, and a client believes them.
     arrow("pem", "text");
     arrow("runtime", "environment", "pem");
-    arrow("auth", "model", "environment");
+    arrow("auth", "text", "model", "environment");
     // Operations build requests (ItemWrite, PageRead) and read their outcomes.
     // The operations know what a request consumes, and word what is throttled.
     arrow(

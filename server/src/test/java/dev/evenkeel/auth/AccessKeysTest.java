@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.environment.Clock;
+import dev.evenkeel.runtime.MemoryObjects;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +52,40 @@ class AccessKeysTest {
     assertThat(keys.list()).isEmpty();
     assertThat(keys.remove("AKIANONE")).isFalse();
     assertThat(folder.resolve("access-keys.json")).doesNotExist();
+  }
+
+  @Test
+  void archivedKeysComeBackAsTheyWereLastAndOnlyWithTheirMasterKey() throws IOException {
+    MemoryObjects archive = new MemoryObjects();
+    AccessKeys lost = AccessKeys.open(folder, CLOCK);
+    ArchivedKeys archived = new ArchivedKeys(lost, archive);
+    AccessKey kept = lost.add("builder", SECRET);
+    AccessKey revoked = lost.add();
+    archived.save();
+    lost.remove(revoked.id());
+    archived.save();
+    Path copy =
+        Files.writeString(
+            data.resolve("copy"),
+            Files.readString(folder.resolve("master.key")) + "\r\n",
+            StandardCharsets.UTF_16);
+    AccessKeys found = AccessKeys.open(data.resolve("new"), CLOCK);
+    ArchivedKeys restoring = new ArchivedKeys(found, archive);
+
+    restoring.restore(copy);
+
+    assertThat(found.list()).containsExactly(kept);
+    assertThatThrownBy(() -> restoring.restore(data.resolve("new/master.key")))
+        .hasMessageContaining("no access keys that");
+    String name = archive.list("keys/", "").getFirst();
+    byte[] object = Objects.requireNonNull(archive.get(name));
+    assertThat(new String(object, StandardCharsets.ISO_8859_1)).doesNotContain(SECRET, "builder");
+    for (int length = 0; length < object.length; length++) {
+      archive.put(name, Arrays.copyOf(object, length));
+      assertThatThrownBy(() -> restoring.restore(copy))
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining(name);
+    }
   }
 
   @Test

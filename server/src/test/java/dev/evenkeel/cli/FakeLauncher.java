@@ -88,4 +88,9 @@ final class FakeLauncher implements Launcher {
     @Override
     public void close() {}
   }
+
+  @Override
+  public void restoreKeys(Settings settings, Path masterKey) throws Refusal {
+    throw Refusal.because("there is no archive");
+  }
 }
