@@ -9,6 +9,7 @@ import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.rpc.CallOutcome;
 import java.time.Duration;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +52,10 @@ final class Departures {
   /// Asks whether the group can spare a replica that knows itself to be no member, and lets it go
   /// then.
   void ask(StorageReplica replica) {
-    @Nullable Long knowing = knowing(replica);
-    if (knowing == null) {
-      return;
-    }
+    knowing(replica).forEach(other -> ask(replica, other));
+  }
+
+  private void ask(StorageReplica replica, long knowing) {
     replica.step(_ -> {
       long appends = replica.progress().appends();
       parts
@@ -82,18 +83,17 @@ final class Departures {
         && problem.isEmpty();
   }
 
-  /// The group's leader; of a group that has ended no node says that it leads, and any member
-  /// knows.
-  private @Nullable Long knowing(StorageReplica replica) {
-    Set<Long> connected = parts.messenger().connected();
+  /// The group's leader knows, and of a group that has ended any member. All are asked, since any
+  /// of them may have left the group unheard.
+  private Set<Long> knowing(StorageReplica replica) {
+    Set<Long> nodes = new TreeSet<>();
+    replica.configuration().members().forEach(member -> nodes.add(member.node()));
     @Nullable Route route = node.routes().find(replica.group());
-    return route != null && connected.contains(route.leader())
-        ? Long.valueOf(route.leader())
-        : replica.configuration().members().stream()
-            .map(Member::node)
-            .filter(connected::contains)
-            .findFirst()
-            .orElse(null);
+    if (route != null) {
+      route.configuration().members().forEach(member -> nodes.add(member.node()));
+    }
+    nodes.retainAll(parts.messenger().connected());
+    return nodes;
   }
 
   /// Answers whether the group can spare that node's replica, as its leader knows.
