@@ -1,29 +1,89 @@
 package dev.evenkeel.admission;
 
+import dev.evenkeel.message.About;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /// What the partitions of a node have in common: whether they are held to what a partition takes,
-/// and which tables have to give way while the node has too much to do. Any thread.
+/// and which tables have to give way while the node, or that of a follower, has too much to do. Any
+/// thread.
 public final class NodeLimits {
+  /// What a node has said counts for so long: some heartbeats.
+  private static final long SAID_NANOS = 1_000_000_000;
+
   private final LongSupplier clock;
   private final Shedding shedding;
   private volatile LongPredicate clients = _ -> false;
+  private volatile LongPredicate indexes = _ -> false;
   private volatile boolean enforces;
 
+  /// Other nodes that shed, by identity. Most of the time there is none.
+  private final Map<Long, Said> crowded = new ConcurrentHashMap<>();
+
+  /// @param at on this node's clock
+  private record Said(Map<Long, Long> shares, long at) {}
+
   /// @param clock the node's monotonic one, in nanoseconds
-  public NodeLimits(LongSupplier clock, Shedding shedding) {
+  /// @param pressure see [Shedding]
+  public NodeLimits(LongSupplier clock, DoubleSupplier pressure) {
     this.clock = clock;
-    this.shedding = shedding;
+    this.shedding = new Shedding(clock, pressure);
   }
 
   /// Until it is called nobody is refused.
   ///
   /// @param tables which tables and indexes are those of clients: all others are always served
+  /// @param ofIndexes which of them are global indexes
   /// @param enforced whether their partitions are held to what a partition takes
-  public void begin(LongPredicate tables, boolean enforced) {
+  public void begin(LongPredicate tables, LongPredicate ofIndexes, boolean enforced) {
+    indexes = ofIndexes;
     enforces = enforced;
     clients = tables;
+  }
+
+  /// Of a node that is opened anew.
+  public void beginLike(NodeLimits former) {
+    begin(former.clients, former.indexes, former.enforces);
+  }
+
+  /// See [About#shed]. Where throughput is only counted, a node asks nothing of others.
+  public SortedMap<Long, Long> shed() {
+    return enforces ? shedding.shares() : new TreeMap<>();
+  }
+
+  /// Another node has said the same of itself.
+  public void heard(long node, Map<Long, Long> shed) {
+    if (shed.isEmpty()) {
+      crowded.remove(node);
+    } else {
+      crowded.put(node, new Said(shed, now()));
+    }
+  }
+
+  /// Of a table's writes the share that all those nodes have room for.
+  double room(long table, LongPredicate members) {
+    if (crowded.isEmpty()) {
+      return 1;
+    }
+    long now = now();
+    crowded.values().removeIf(said -> now - said.at > SAID_NANOS);
+    long least = About.WHOLE_SHARE;
+    for (Map.Entry<Long, Said> each : crowded.entrySet()) {
+      if (members.test(each.getKey())) {
+        least = Math.min(least, each.getValue().shares.getOrDefault(table, least));
+      }
+    }
+    return (double) least / About.WHOLE_SHARE;
+  }
+
+  /// Whether leaders can be asked to take fewer writes of it: those of an index are never refused.
+  boolean givesWay(long table) {
+    return enforces && isOfClients(table) && !indexes.test(table);
   }
 
   boolean isOfClients(long table) {
@@ -32,10 +92,6 @@ public final class NodeLimits {
 
   boolean enforces() {
     return enforces;
-  }
-
-  LongSupplier clock() {
-    return clock;
   }
 
   long now() {

@@ -1,6 +1,7 @@
 package dev.evenkeel.admission;
 
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// What clients use of one partition, where a replica answers them: at most 3,000 units of reads
@@ -19,6 +20,13 @@ public final class PartitionUse {
 
   /// Null until a client comes: most partitions are idle.
   private volatile @Nullable Sides sides;
+
+  /// Writes that followers have room for; less than one between requests. The leader's serial
+  /// executor only.
+  private double room;
+
+  /// What a request of late has consumed; any will do.
+  private int lastUnits;
 
   /// @param table the number of the table or the index whose partition it is
   public PartitionUse(NodeLimits node, long table) {
@@ -57,20 +65,40 @@ public final class PartitionUse {
     return !node.isOfClients(table) || may(sides(), sides().reads);
   }
 
-  /// Whether a write goes on.
-  public boolean mayWrite() {
-    return !node.isOfClients(table) || may(sides(), sides().writes);
+  /// Whether a write goes on. One thread at a time.
+  ///
+  /// @param members which nodes have to take it too
+  public boolean mayWrite(LongPredicate members) {
+    return !node.isOfClients(table) || (may(sides(), sides().writes) && haveRoom(members));
+  }
+
+  /// The least share counts, and that of this node is taken off already.
+  private boolean haveRoom(LongPredicate members) {
+    room += Math.min(1, node.room(table, members) / sides().tenant.share());
+    if (room >= 1) {
+      room--;
+      return true;
+    }
+    sides().writes.wanted.add(2);
+    return false;
+  }
+
+  /// The replica has applied writes that another node has admitted.
+  public void followed(long halves) {
+    if (node.givesWay(table)) {
+      node.shedding().followed(sides().tenant, halves);
+    }
   }
 
   /// Whether writes go on that fill a table which is being restored: as many as the node has room
   /// for.
   public boolean mayLoad() {
 
-    return node.shedding().serves(sides().tenant, node.clock());
+    return node.shedding().serves(sides().tenant);
   }
 
   private boolean may(Sides all, Side side) {
-    if (node.shedding().serves(all.tenant, node.clock())
+    if (node.shedding().serves(all.tenant)
         && (!node.enforces() || side.bucket.hasAny(node.now()))) {
       return true;
     }
@@ -98,8 +126,16 @@ public final class PartitionUse {
     if (node.enforces()) {
       side.bucket.correct(halves);
     }
+    if (halves > 0) {
+      lastUnits = (int) (halves / 2);
+    }
     side.wanted.add(halves);
     all.tenant.taken.add(halves);
+  }
+
+  /// A guess of what the next request will consume, in whole units.
+  public int lastUnits() {
+    return lastUnits;
   }
 
   /// Reads that clients have wanted so far, refused ones among them.

@@ -1,9 +1,12 @@
 package dev.evenkeel.admission;
 
+import dev.evenkeel.message.About;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -15,7 +18,7 @@ import java.util.function.LongSupplier;
 /// is slowed down by a neighbour. A table that is alone on the node has nobody to give way to.
 ///
 /// Only requests of clients are asked about here. Any thread.
-public final class Shedding {
+final class Shedding {
   private static final long LOOK_NANOS = 100_000_000;
 
   /// Requests of which one looks at the clock. A node with fewer has little to do.
@@ -35,9 +38,10 @@ public final class Shedding {
   /// What the others have to take together to be worth protecting.
   private static final double OTHERS = 0.02;
 
+  private final LongSupplier clock;
   private final DoubleSupplier pressure;
   private final Map<Long, Tenant> tenants = new ConcurrentHashMap<>();
-  private final AtomicLong lookedAt = new AtomicLong();
+  private final AtomicLong lookedAt;
 
   /// Requests so far; those that come at the same moment may count as one.
   private int asked;
@@ -45,8 +49,11 @@ public final class Shedding {
   /// Whether any table is served less than it asks. Most of the time none is.
   private volatile boolean sheds;
 
+  /// @param clock the node's monotonic one, in nanoseconds
   /// @param pressure how much the node has to do, as a share of what it can; any thread, quick
-  public Shedding(DoubleSupplier pressure) {
+  Shedding(LongSupplier clock, DoubleSupplier pressure) {
+    this.clock = clock;
+    this.lookedAt = new AtomicLong(clock.getAsLong());
     this.pressure = pressure;
   }
 
@@ -60,6 +67,10 @@ public final class Shedding {
 
     /// Of its requests.
     private volatile double share = 1;
+
+    double share() {
+      return share;
+    }
 
     private void serve(double factor) {
       double next = share * factor;
@@ -75,7 +86,32 @@ public final class Shedding {
   }
 
   /// Whether a request on that table is served now.
-  boolean serves(Tenant tenant, LongSupplier clock) {
+  boolean serves(Tenant tenant) {
+    count();
+    return !sheds || tenant.isServed();
+  }
+
+  /// The node has taken a write that another leads, and which it could not refuse.
+  void followed(Tenant tenant, long halves) {
+    tenant.taken.add(halves);
+    count();
+  }
+
+  /// See [About#shed].
+  SortedMap<Long, Long> shares() {
+    SortedMap<Long, Long> shares = new TreeMap<>();
+    if (sheds) {
+      count();
+      tenants.forEach((table, tenant) -> {
+        if (tenant.share < 1) {
+          shares.put(table, Math.round(tenant.share * About.WHOLE_SHARE));
+        }
+      });
+    }
+    return shares;
+  }
+
+  private void count() {
     if (++asked % LOOKS_ONE_IN == 0 || sheds) {
       long now = clock.getAsLong();
       long last = lookedAt.get();
@@ -83,7 +119,6 @@ public final class Shedding {
         look((double) (now - last) / LOOK_NANOS);
       }
     }
-    return !sheds || tenant.isServed();
   }
 
   /// That of a table, which stays the same.

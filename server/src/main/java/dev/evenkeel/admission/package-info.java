@@ -16,6 +16,9 @@
 /// It counts what was used, not what it granted, so what went wrong in one second is made good in
 /// the next ones. Bursts belong to the table: what it leaves of 300 s of its provisioned rate.
 ///
+/// **Followers** cannot refuse a write. They count it, and their heartbeats say which tables they
+/// would shed; leaders then refuse that share for them.
+///
 /// Amounts are half units, as in [dev.evenkeel.model.Capacity]; times are on the monotonic clock of
 /// whoever counts, and never compared between nodes.
 ///

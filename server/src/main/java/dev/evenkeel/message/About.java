@@ -9,6 +9,8 @@ import java.util.TreeMap;
 /// @param replicas that it has
 /// @param bytes of items in them, as of some seconds ago
 /// @param busy half units a second that clients use of the partitions which they use most, by group
+/// @param shed the tables that it has too little room for, by number: the share of their requests
+///   that it serves, in thousandths
 /// @param map what it has to do with the map of all partitions
 /// @param admits whether it is a server of global admission control
 /// @param version of the messages that it understands; a node ends the connection on any other
@@ -17,14 +19,19 @@ public record About(
     int replicas,
     long bytes,
     SortedMap<Long, Long> busy,
+    SortedMap<Long, Long> shed,
     Map map,
     boolean admits,
     int version) {
   /// That of this program. 1: uses, grants, and writes that load a table. 2: preloads.
   public static final int VERSION = 2;
 
+  /// See `shed`.
+  public static final long WHOLE_SHARE = 1_000;
+
   /// Of a node that has said nothing.
-  public static final About NOTHING = new About("", 0, 0, new TreeMap<>(), Map.TOLD, false, 0);
+  public static final About NOTHING =
+      new About("", 0, 0, new TreeMap<>(), new TreeMap<>(), Map.TOLD, false, 0);
 
   /// Whether it understands all that this program says.
   public boolean isCurrent() {

@@ -88,6 +88,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
   private static final int BUSY = 27;
   private static final int ADMITS = 28;
   private static final int VERSION = 29;
+  private static final int SHED = 30;
 
   @Override
   public void encode(NodeMessage message, MessageOutput out) {
@@ -207,11 +208,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     if (!beat.about().zone().isEmpty()) {
       out.text(ZONE, beat.about().zone());
     }
-    if (!beat.about().busy().isEmpty()) {
-      ByteBuffer busy = ByteBuffer.allocate(2 * Long.BYTES * beat.about().busy().size());
-      beat.about().busy().forEach((group, units) -> busy.putLong(group).putLong(units));
-      out.bytes(BUSY, busy.array());
-    }
+    pairs(BUSY, beat.about().busy(), out);
+    pairs(SHED, beat.about().shed(), out);
     if (beat.about().admits()) {
       out.varint(ADMITS, 1);
     }
@@ -220,6 +218,14 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     }
     if (beat.about().map() != About.Map.TOLD) {
       out.varint(ROLE, beat.about().map().number());
+    }
+  }
+
+  private static void pairs(int field, SortedMap<Long, Long> pairs, MessageOutput out) {
+    if (!pairs.isEmpty()) {
+      ByteBuffer bytes = ByteBuffer.allocate(2 * Long.BYTES * pairs.size());
+      pairs.forEach((key, value) -> bytes.putLong(key).putLong(value));
+      out.bytes(field, bytes.array());
     }
   }
 
@@ -330,7 +336,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     private long round;
     private boolean unled;
     private int replicas;
-    private SortedMap<Long, Long> busy = new TreeMap<>();
+    private byte[] busy = NO_BYTES;
+    private byte[] shed = NO_BYTES;
     private long bytes;
     private String zone = "";
     private boolean slow;
@@ -377,7 +384,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
         case ROLE -> role = in.count();
         case ADMITS -> admits = in.flag();
         case VERSION -> version = in.count();
-        case BUSY -> busy = busy(ByteBuffer.wrap(in.bytes()));
+        case BUSY -> busy = in.bytes();
+        case SHED -> shed = in.bytes();
         case ROUTE -> routes.add(Fields.of(in.message()).route());
         case PART -> parts.add(Fields.of(in.message()).part());
         case QUESTION -> questions.add(Fields.of(in.message()).question());
@@ -385,12 +393,13 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       }
     }
 
-    private static SortedMap<Long, Long> busy(ByteBuffer bytes) {
-      SortedMap<Long, Long> busy = new TreeMap<>();
+    private static SortedMap<Long, Long> pairs(byte[] field) {
+      ByteBuffer bytes = ByteBuffer.wrap(field);
+      SortedMap<Long, Long> pairs = new TreeMap<>();
       while (bytes.remaining() >= 2 * Long.BYTES) {
-        busy.put(bytes.getLong(), bytes.getLong());
+        pairs.put(bytes.getLong(), bytes.getLong());
       }
-      return busy;
+      return pairs;
     }
 
     private static Configuration configuration(ByteBuffer bytes) throws IOException {
@@ -407,7 +416,15 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
                 SupportFormat.decodeHeartbeat(ByteBuffer.wrap(body)),
                 number,
                 new Disks.State(flag, stalled, slow),
-                new About(zone, replicas, bytes, busy, About.Map.of(role), admits, version));
+                new About(
+                    zone,
+                    replicas,
+                    bytes,
+                    pairs(busy),
+                    pairs(shed),
+                    About.Map.of(role),
+                    admits,
+                    version));
         case SUPPORTS ->
             new NodeMessage.Supports(SupportFormat.decodeSupported(ByteBuffer.wrap(body)));
         case FAREWELL -> new NodeMessage.Farewell();

@@ -11,6 +11,7 @@ public sealed interface TogetherOutcome extends Outcome
         TogetherOutcome.Conflict,
         TogetherOutcome.News,
         NotLeader,
+        Refused,
         Unreadable {
   /// As they are together.
   ///

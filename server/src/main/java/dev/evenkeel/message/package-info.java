@@ -33,13 +33,14 @@
 /// 24 route (message)      25 part (message)    26 question (message)            say something
 /// 27 busy (bytes: (group (8) ‖ half units a second (8))*), only where there is one
 /// 28 admits (varint)      29 version (varint)  only where they say something
+/// 30 shed (bytes: (table (8) ‖ thousandths (8))*), only where there is one
 ///
 ///  1 beat       body: support,           9 answer  body: outcome
 ///               number: wall clock, µs  13 open    group, configuration, number: slot,
 ///               flag: disk is full,                flag: joins, round and node: promised
 ///               stalled, slow,                     unled
 ///               replicas, bytes, zone,
-///               map, busy, admits, version
+///               map, busy, shed, admits, version
 ///  2 supports   body: support           14 drop    group
 ///  3 farewell                           15 has     group
 ///  4 protocol   group, body: message    16 done    text: problem

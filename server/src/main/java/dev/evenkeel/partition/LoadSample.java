@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Remembers the keys of some of the requests of late, so that the key can be told that halves
 /// them. Any thread; what several do at the same moment may count as one, which does no harm.
 public final class LoadSample {
-  /// One request in so many is remembered.
+  /// One request is remembered for so many units: a few large ones fill a partition too.
   private static final int ONE_IN = 64;
 
   private static final int KEPT = 256;
@@ -23,14 +23,18 @@ public final class LoadSample {
   /// Of the newer half of the keys: with more of them behind all of the older half they grow.
   private static final double GROWING = 0.9;
 
-  private int requests;
+  private int units;
 
   /// Null until there is something to remember: most partitions are idle.
   private volatile @Nullable AtomicReferenceArray<byte @Nullable []> keys;
 
   /// Whether the request that comes now is to be remembered: then [#remember] is to be called.
-  public boolean isDue() {
-    return ++requests % ONE_IN == 0;
+  ///
+  /// @param expected units that it will take
+  public boolean isDue(long expected) {
+    int step = Math.clamp(expected, 1, ONE_IN);
+    units += step;
+    return Math.floorMod(units, ONE_IN) < step;
   }
 
   /// @param key as it is stored
@@ -40,7 +44,7 @@ public final class LoadSample {
       known = new AtomicReferenceArray<>(KEPT);
       keys = known;
     }
-    known.set(Math.floorMod(requests / ONE_IN, KEPT), key);
+    known.set(Math.floorMod(Math.floorDiv(units, ONE_IN), KEPT), key);
   }
 
   /// Where the partition is to be split, so that each part has half of the requests; null where
@@ -64,7 +68,7 @@ public final class LoadSample {
   private List<Bytes> seen() {
     AtomicReferenceArray<byte @Nullable []> known = keys;
     List<Bytes> seen = new ArrayList<>(KEPT);
-    int newest = requests / ONE_IN;
+    int newest = Math.floorDiv(units, ONE_IN);
     for (int i = 1; known != null && i <= KEPT; i++) {
       byte[] key = known.get(Math.floorMod(newest + i, KEPT));
       if (key != null) {

@@ -3,6 +3,7 @@ package dev.evenkeel.replica;
 import dev.evenkeel.codec.SchemaCodec;
 import dev.evenkeel.codec.StoredKeys;
 import dev.evenkeel.message.Unsettled;
+import dev.evenkeel.model.Capacity;
 import dev.evenkeel.model.PartitionSchema;
 import dev.evenkeel.partition.ChangedKeys;
 import dev.evenkeel.partition.Command;
@@ -87,6 +88,9 @@ final class Applier implements ChosenEntry.Follower {
 
   /// Whether change records were applied since [#takeRecorded].
   private boolean recorded;
+
+  /// See [#takeHalves].
+  private long halves;
 
   /// Told of the children of a split when the store has them, and before anybody sees that the
   /// group has ended.
@@ -180,6 +184,13 @@ final class Applier implements ChosenEntry.Follower {
   boolean takeRecorded() {
     boolean taken = recorded;
     recorded = false;
+    return taken;
+  }
+
+  /// About how many half units of writes were applied since this was asked before.
+  long takeHalves() {
+    long taken = halves;
+    halves = 0;
     return taken;
   }
 
@@ -297,6 +308,10 @@ final class Applier implements ChosenEntry.Follower {
       write(entries);
       for (Entry entry : entries) {
         chosen.remove();
+        halves +=
+            entry.value() instanceof Value.Command(var bytes)
+                ? Capacity.writeHalves(0, bytes.length)
+                : 0;
         end(entry);
       }
       voided.clear();

@@ -43,6 +43,10 @@ final class Applying {
       applier.apply();
       problem(null);
       stall = STALL_MIN;
+      long halves = applier.takeHalves();
+      if (halves > 0 && !replica.participant().leads()) {
+        replica.use().followed(halves);
+      }
       if (applier.takeRecorded()) {
         node.watch().recorded(replica);
       }

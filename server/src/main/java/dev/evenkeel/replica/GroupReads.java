@@ -1,12 +1,16 @@
 package dev.evenkeel.replica;
 
+import dev.evenkeel.admission.PartitionUse;
 import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.codec.PartitionKeys;
 import dev.evenkeel.environment.Environment;
+import dev.evenkeel.message.Refused;
 import dev.evenkeel.message.Request;
 import dev.evenkeel.message.TogetherOutcome;
 import dev.evenkeel.message.Unreadable;
+import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue.Bytes;
+import dev.evenkeel.model.Capacity;
 import dev.evenkeel.partition.Locks;
 import dev.evenkeel.partition.RecentChanges;
 import dev.evenkeel.storage.ItemStore;
@@ -26,10 +30,12 @@ final class GroupReads {
   private static final int LOOKS_MAX = 4;
 
   private final StorageReplica replica;
+  private final Reads reads;
   private final ItemStore store;
   private final Environment environment;
 
-  GroupReads(StorageReplica replica, NodeParts node) {
+  GroupReads(StorageReplica replica, NodeParts node, Reads reads) {
+    this.reads = reads;
     this.replica = replica;
     this.store = node.store();
     this.environment = node.environment();
@@ -37,10 +43,30 @@ final class GroupReads {
 
   void answer(Request.Together request, Consumer<TogetherOutcome> done) {
     switch (request) {
-      case Request.ReadTogether(_, var keys) -> read(keys, 1, done);
+      case Request.ReadTogether(_, var keys) -> admit(keys, done);
       case Request.StillTogether(_, var keys, long since) -> done.accept(still(keys, since));
       case Request.ReadNews(_, long since) -> news(since, done);
     }
+  }
+
+  /// Like a transaction that writes, it is refused only where throughput is enforced.
+  private void admit(List<byte[]> keys, Consumer<TogetherOutcome> done) {
+    keys.forEach(reads::remember);
+    PartitionUse use = reads.use();
+    if (use.isLimited() && !use.mayRead()) {
+      done.accept(new Refused(ApiException.busyPartition()));
+      return;
+    }
+    read(
+        keys,
+        1,
+        outcome -> {
+          if (outcome instanceof TogetherOutcome.Items(_, var items)) {
+            items.forEach(item ->
+                use.hasRead(Capacity.HALVES * Capacity.readHalves(BinaryItem.sizeOf(item), true)));
+          }
+          done.accept(outcome);
+        });
   }
 
   private void news(long since, Consumer<TogetherOutcome> done) {

@@ -32,6 +32,7 @@ import dev.evenkeel.paxos.Lease;
 import dev.evenkeel.storage.ItemStore;
 import dev.evenkeel.storage.Lookup;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -61,8 +62,23 @@ final class Reads {
 
   /// A write is a part of the load like a read.
   void remember(ItemWrite write) {
-    if (load.isDue()) {
+    if (load.isDue(use.lastUnits())) {
       load.remember(write.storedKey());
+    }
+  }
+
+  void remember(byte[] key) {
+    if (load.isDue(use.lastUnits())) {
+      load.remember(key);
+    }
+  }
+
+  /// A page counts for the partition key at which it begins; the first of a scan has none.
+  private void remember(PageRead read) {
+    byte[] from = read.range().from();
+    if (load.isDue(use.lastUnits()) && from.length > Long.BYTES + StoredKeys.HASH_BYTES) {
+      int behindHash = PartitionKeys.place(from).length() - StoredKeys.HASH_BYTES;
+      load.remember(Arrays.copyOf(from, from.length - behindHash));
     }
   }
 
@@ -73,9 +89,7 @@ final class Reads {
       done.accept(notLeader());
       return;
     }
-    if (load.isDue()) {
-      load.remember(key);
-    }
+    remember(key);
     if (StoredKeys.isItem(key) && !use.mayRead()) {
       done.accept(new Refused(ApiException.busyPartition()));
       return;
@@ -114,6 +128,7 @@ final class Reads {
     try {
       Page page = PageReader.readMemory(store, read);
       if (page != null) {
+        remember(read);
         used(page.bytes() + page.fetchedBytes(), consistent);
       }
       return counts(lease) ? page : null;
@@ -125,6 +140,7 @@ final class Reads {
 
   /// See [StorageReplica#read(PageRead, boolean, BooleanSupplier)].
   PageOutcome page(PageRead read, boolean consistent, BooleanSupplier abandoned) {
+    remember(read);
     if (!use.mayRead()) {
       return new Refused(ApiException.busyPartition());
     }

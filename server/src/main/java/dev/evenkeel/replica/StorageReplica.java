@@ -123,9 +123,9 @@ public final class StorageReplica implements LocalReplica, LogListener {
     this.applying = new Applying(this, node, applier, serial);
     this.restore = new Restore(this, node);
     this.progress = new StoreProgress(this, node, records);
-    this.writes = new Writes(this, node, newest, records);
     this.reads = new Reads(this, node);
-    this.groupReads = new GroupReads(this, node);
+    this.writes = new Writes(this, node, newest, records, reads);
+    this.groupReads = new GroupReads(this, node, reads);
   }
 
   /// A replica of a partition that a split has made.
@@ -284,7 +284,6 @@ public final class StorageReplica implements LocalReplica, LogListener {
 
   @Override
   public void write(ItemWrite write, long until, Consumer<WriteOutcome> done) {
-    reads.remember(write);
     serial.execute(() -> writes.write(write, new Writes.Waiting(done, until)));
   }
 

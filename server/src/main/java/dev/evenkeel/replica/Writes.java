@@ -4,6 +4,7 @@ import dev.evenkeel.environment.Environment;
 import dev.evenkeel.message.ItemWrite;
 import dev.evenkeel.message.NotLeader;
 import dev.evenkeel.message.Request;
+import dev.evenkeel.message.TransactionAction;
 import dev.evenkeel.message.WriteOutcome;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Capacity;
@@ -15,8 +16,10 @@ import dev.evenkeel.partition.Verdict;
 import dev.evenkeel.paxos.Lease;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The writes of a group, at its leader: may they be taken, what does the partition make of them
@@ -34,8 +37,10 @@ final class Writes {
   private final NewestState newest;
   private final AcceptorLog records;
   private final NodeParts.Watch watch;
+  private final Reads reads;
   private final Judge judge;
   private final Splitting splitting;
+  private final LongPredicate isMember;
 
   /// Why no writes of items are taken, or null. Any thread.
   private volatile @Nullable ApiException overload;
@@ -48,12 +53,19 @@ final class Writes {
   /// Commit time of the newest command.
   private long clock;
 
-  Writes(StorageReplica replica, NodeParts node, NewestState newest, AcceptorLog records) {
+  Writes(
+      StorageReplica replica,
+      NodeParts node,
+      NewestState newest,
+      AcceptorLog records,
+      Reads reads) {
+    this.reads = reads;
     this.replica = replica;
     this.environment = node.environment();
     this.newest = newest;
     this.records = records;
     this.watch = node.watch();
+    this.isMember = other -> replica.configuration().contains(other);
     this.judge =
         new Judge(replica.partition(), replica.store(), newest, () -> replica.state().totals());
     this.splitting = new Splitting(replica, node, judge, newest);
@@ -109,27 +121,59 @@ final class Writes {
   }
 
   void write(ItemWrite write, Waiting done) {
+    reads.remember(write);
     if (write.change() instanceof ItemWrite.Change.Expire || mayWrite()) {
       conclude(judge.of(write), Kind.ITEMS, done, false);
     } else {
-      done.accept(new WriteOutcome.Rejected(ApiException.busyPartition()));
+      done.accept(busy());
     }
+  }
+
+  void change(Request.Change change, Waiting done) {
+    switch (change) {
+      case Request.Divide divide -> divide(divide, done);
+      case Request.Write(_, var write) -> write(write, done);
+      default -> {
+        @Nullable WriteOutcome throttle = throttle(change);
+        if (throttle == null) {
+          conclude(judge.of(change), Kind.of(change), done, false);
+        } else {
+          done.accept(throttle);
+        }
+      }
+    }
+  }
+
+  /// Null where it goes on. What finishes a transaction always does, as does the nodes' own work.
+  private @Nullable WriteOutcome throttle(Request.Change change) {
+    return switch (change) {
+      case Request.WriteEach each when each.loads() -> replica.use().mayLoad() ? null : busy();
+      case Request.WriteEach each -> {
+        each.writes().forEach(reads::remember);
+        yield mayWrite() ? null : busy();
+      }
+      case Request.Prepare prepare -> throttle(prepare.actions());
+      case Request.Transact transact -> throttle(transact.actions());
+      default -> null;
+    };
+  }
+
+  /// Only where throughput is enforced: no SDK tries a cancelled transaction again by itself.
+  private @Nullable WriteOutcome throttle(List<TransactionAction> actions) {
+    actions.forEach(action -> reads.remember(action.write()));
+    if (!replica.use().isLimited() || mayWrite()) {
+      return null;
+    }
+    WriteOutcome.Reason busy = new WriteOutcome.Reason.Rejected(ApiException.busyPartition());
+    return new WriteOutcome.Canceled(Collections.nCopies(actions.size(), busy));
   }
 
   private boolean mayWrite() {
-    return replica.use().mayWrite();
+    return replica.use().mayWrite(isMember);
   }
 
-  /// A transaction is not refused half-way: what it takes is made good by those that come after it.
-  void change(Request.Change change, Waiting done) {
-    if (change instanceof Request.Divide divide) {
-      divide(divide, done);
-    } else if (change instanceof Request.WriteEach each
-        && !(each.loads() ? replica.use().mayLoad() : mayWrite())) {
-      done.accept(new WriteOutcome.Rejected(ApiException.busyPartition()));
-    } else {
-      conclude(judge.of(change), Kind.of(change), done, false);
-    }
+  private static WriteOutcome busy() {
+    return new WriteOutcome.Rejected(ApiException.busyPartition());
   }
 
   private void divide(Request.Divide divide, Waiting done) {
@@ -155,7 +199,13 @@ final class Writes {
     Runnable again = () -> conclude(request, kind, done, true);
     try {
       switch (request.judge(nextMicros(), mayTouchDisk)) {
-        case Verdict.Answer(var outcome, var dependsOn) -> answer(outcome, dependsOn, done);
+        case Verdict.Answer(var outcome, var dependsOn) -> {
+          if (kind == Kind.ITEMS) {
+            // A write that changes nothing costs a unit too.
+            count(kind, Math.max(Capacity.HALVES, halves(outcome)));
+          }
+          answer(outcome, dependsOn, done);
+        }
         case Verdict.Propose(var entries, var outcome) -> {
           count(kind, halves(outcome));
           propose(entries, outcome, done);

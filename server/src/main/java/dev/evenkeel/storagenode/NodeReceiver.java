@@ -3,6 +3,7 @@ package dev.evenkeel.storagenode;
 import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.message.NotLeader;
 import dev.evenkeel.message.Request;
+import dev.evenkeel.paxos.Disks;
 import dev.evenkeel.paxos.Message;
 import dev.evenkeel.replica.NodeParts;
 import dev.evenkeel.replica.SnapshotPieces;
@@ -12,6 +13,7 @@ import dev.evenkeel.routing.Zones;
 import dev.evenkeel.rpc.PeerListener;
 import dev.evenkeel.rpc.Receiver;
 import java.io.IOException;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,8 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
         node.whereabouts().announcements().heard(from, about);
         parts.clocks().heard(from, wallMicros);
         parts.support().disks().heard(from, disks);
+        // A failing disk slows nobody down: its groups go on with the others.
+        parts.limits().heard(from, disks.equals(Disks.State.FINE) ? about.shed() : Map.of());
         parts
             .messenger()
             .send(from, new NodeMessage.Supports(parts.support().heard(from, heartbeat, now())));

@@ -1,7 +1,9 @@
 package dev.evenkeel.storagenode;
 
+import dev.evenkeel.admission.NodeLimits;
 import dev.evenkeel.environment.Clock;
 import dev.evenkeel.message.About;
+import dev.evenkeel.replica.NodeParts;
 import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.wal.Log;
 import java.time.Duration;
@@ -24,6 +26,7 @@ final class SelfReport {
 
   private final Clock clock;
   private final Log log;
+  private final NodeLimits limits;
   private final ReplicaRegister replicas;
   private final String zone;
   private final BooleanSupplier keepsMap;
@@ -38,14 +41,14 @@ final class SelfReport {
 
   /// @param keepsMap whether the node keeps the map of all partitions
   SelfReport(
-      Clock clock,
-      Log log,
+      NodeParts node,
       ReplicaRegister replicas,
       String zone,
       BooleanSupplier keepsMap,
       StorageOptions options) {
-    this.clock = clock;
-    this.log = log;
+    this.clock = node.environment().clock();
+    this.log = node.log();
+    this.limits = node.limits();
     this.replicas = replicas;
     this.zone = zone;
     this.keepsMap = keepsMap;
@@ -68,7 +71,7 @@ final class SelfReport {
               .sum();
     }
     About.Map map = keepsMap.getAsBoolean() ? About.Map.KEEPS : About.Map.ASKS;
-    return new About(zone, replicas.size(), bytes, busy, map, admits, About.VERSION);
+    return new About(zone, replicas.size(), bytes, busy, limits.shed(), map, admits, About.VERSION);
   }
 
   private Map<Long, Long> wanted() {

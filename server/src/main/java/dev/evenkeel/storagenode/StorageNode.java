@@ -2,7 +2,6 @@ package dev.evenkeel.storagenode;
 
 import dev.evenkeel.admission.GlobalAdmission;
 import dev.evenkeel.admission.NodeLimits;
-import dev.evenkeel.admission.Shedding;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.message.About;
 import dev.evenkeel.message.Grant;
@@ -129,8 +128,7 @@ public final class StorageNode implements AutoCloseable {
             setup.telemetry.probes(),
             new CopyPace(setup.environment, setup.storage.copiedPerSecond()),
             setup.storage.backlog().isThere(),
-            new NodeLimits(
-                setup.environment.clock()::monotonicNanos, new Shedding(() -> pressure(log))),
+            new NodeLimits(setup.environment.clock()::monotonicNanos, () -> pressure(log)),
             new NodeParts.Watch() {
               @Override
               public About about() {
@@ -224,8 +222,7 @@ public final class StorageNode implements AutoCloseable {
     String zone = setup.zones.of(setup.messenger.self());
     this.report =
         new SelfReport(
-            setup.environment.clock(),
-            log,
+            parts,
             replicas,
             zone.isEmpty() ? setup.zones.home() : zone,
             () -> routes.directory() != null,
@@ -586,6 +583,7 @@ public final class StorageNode implements AutoCloseable {
   /// This node takes the place of another that was here: who followed that follows this one.
   public void succeed(StorageNode former) {
     followers.addAll(former.followers);
+    limits().beginLike(former.limits());
     preloading.succeed(former.preloading);
     replicas.all().stream().filter(StorageReplica::serves).forEach(parts.watch()::recorded);
   }

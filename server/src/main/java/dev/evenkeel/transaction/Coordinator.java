@@ -3,6 +3,7 @@ package dev.evenkeel.transaction;
 import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.message.NotLeader;
+import dev.evenkeel.message.Refused;
 import dev.evenkeel.message.Request;
 import dev.evenkeel.message.TogetherOutcome;
 import dev.evenkeel.message.Transaction;
@@ -409,6 +410,7 @@ public final class Coordinator {
   private static ReadResult failed(TogetherOutcome outcome, List<Integer> places) {
     return switch (outcome) {
       case TogetherOutcome.Conflict(int place) -> new ReadResult.Conflict(places.get(place));
+      case Refused _ -> new ReadResult.Busy(places);
       case Unreadable(var reason) -> new ReadResult.Failed(reason);
       // Split meanwhile: the next look asks its children.
       case NotLeader(_, var children) when !children.isEmpty() ->

@@ -14,6 +14,9 @@ public sealed interface ReadResult {
   /// @param place of an item for which that is so
   record Conflict(int place) implements ReadResult {}
 
+  /// The partition of the items at these places has all that it takes.
+  record Busy(List<Integer> places) implements ReadResult {}
+
   /// They cannot be read now, for our fault.
   record Failed(String reason) implements ReadResult {}
 }

@@ -19,7 +19,7 @@ final class DividedTable {
 
   private final long table;
   private long now;
-  private final NodeLimits limits = new NodeLimits(() -> now, new Shedding(() -> 0));
+  private final NodeLimits limits = new NodeLimits(() -> now, () -> 0);
   private final TreeMap<Bytes, Part> parts = new TreeMap<>();
   private long lookedAt;
   private long groups = 1_000;
@@ -39,7 +39,7 @@ final class DividedTable {
 
   DividedTable(long table, int partitions) {
     this.table = table;
-    limits.begin(_ -> true, true);
+    limits.begin(_ -> true, _ -> false, true);
     for (Partition partition : new Partitioning(table, partitions).all()) {
       parts.put(partition.from(), new Part(partition, 0));
     }
@@ -59,10 +59,10 @@ final class DividedTable {
   /// @return whether its partition took it
   boolean write(byte[] key) {
     Part part = Objects.requireNonNull(parts.floorEntry(PartitionKeys.place(key))).getValue();
-    if (part.sample.isDue()) {
+    if (part.sample.isDue(1)) {
       part.sample.remember(key);
     }
-    boolean isTaken = part.use.mayWrite();
+    boolean isTaken = part.use.mayWrite(_ -> true);
     if (isTaken) {
       part.use.wrote(2);
     }

@@ -14,11 +14,13 @@ final class SheddingTest {
   /// Half units that wait from which on the node is near its limit: 20 ms of work.
   private static final double WAITING_MAX = A_SECOND / 50.0;
 
-  private long now;
+  /// A monotonic clock may begin anywhere.
+  private long now = Long.MIN_VALUE / 2;
+
   private double waiting;
   private double waitedMost;
 
-  private final Shedding shedding = new Shedding(() -> waiting / WAITING_MAX);
+  private final Shedding shedding = new Shedding(() -> now, () -> waiting / WAITING_MAX);
   private final long[] asked = new long[TABLES];
   private final long[] served = new long[TABLES];
 
@@ -30,7 +32,7 @@ final class SheddingTest {
         for (int i = 0; i < perSecond[table] / STEPS_A_SECOND; i++) {
           Shedding.Tenant tenant = shedding.tenant(table);
           asked[table]++;
-          if (shedding.serves(tenant, () -> now)) {
+          if (shedding.serves(tenant)) {
             tenant.taken.increment();
             served[table]++;
             waiting++;
@@ -110,7 +112,7 @@ final class SheddingTest {
     run(60, new int[TABLES]);
 
     for (int i = 0; i < 10; i++) {
-      assertThat(shedding.serves(shedding.tenant(0), () -> now)).isTrue();
+      assertThat(shedding.serves(shedding.tenant(0))).isTrue();
     }
   }
 }

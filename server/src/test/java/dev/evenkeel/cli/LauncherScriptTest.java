@@ -60,7 +60,7 @@ class LauncherScriptTest {
     program("bin/mvn", MAVEN);
     program("jdk/bin/java", "#!/bin/sh\necho \"$@\"\n");
     program("jdk/bin/javac", "#!/bin/sh\n");
-    program("jdk/bin/jar", "#!/bin/sh\nmkdir -p META-INF/native\n: >META-INF/native/some.so\n");
+    program("jdk/bin/jar", "#!/bin/sh\nmkdir -p $4\n: >$4/some.so\n");
     Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     variables.put("PATH", folder.resolve("bin") + ":/usr/bin:/bin");
     variables.put("JAVA_HOME", folder.resolve("jdk").toString());

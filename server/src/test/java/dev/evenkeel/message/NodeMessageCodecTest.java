@@ -62,9 +62,24 @@ class NodeMessageCodecTest {
                 300,
                 1L << 40,
                 new TreeMap<>(Map.of(7L, 3_000L, -1L, 1L << 40)),
+                new TreeMap<>(),
                 About.Map.KEEPS,
                 true,
                 1)));
+    all.add(
+        new NodeMessage.Beat(
+            new Support.Heartbeat(-2, 300),
+            1L << 50,
+            Disks.State.FINE,
+            new About(
+                "",
+                0,
+                0,
+                new TreeMap<>(),
+                new TreeMap<>(Map.of(7L, 250L)),
+                About.Map.TOLD,
+                false,
+                0)));
     all.add(new NodeMessage.Supports(new Support.Supported(-2, -1)));
     all.add(new NodeMessage.Farewell());
     all.add(new NodeMessage.WriteOut());

@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.admission.PartitionUse;
 import dev.evenkeel.codec.StoredKeys;
 import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.model.AttributeValue;
@@ -11,6 +12,7 @@ import dev.evenkeel.paxos.Ballot;
 import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.paxos.Member;
 import dev.evenkeel.paxos.Message;
+import dev.evenkeel.replica.Preload;
 import dev.evenkeel.routing.Zones;
 import dev.evenkeel.rpc.LocalExchange;
 import dev.evenkeel.rpc.LocalMessenger;
@@ -119,6 +121,23 @@ public class ReopeningTest {
     assertThat(telemetry.scrape()).contains("evenkeel_replica_groups{node=\"1\"} 1.0");
     put("new");
     assertThat(nodes.getFirst().store().get(KEY)).isEqualTo("new".getBytes(UTF_8));
+  }
+
+  @Test
+  void aNodeThatIsOpenedAnewKeepsItsLimitsAndGoesOnRestoringTables() {
+    List<Long> lacking = new CopyOnWriteArrayList<>();
+    nodes.getFirst().limits().begin(_ -> true, _ -> false, true);
+    nodes.getFirst().preloading().loadBy(replica -> lacking.add(replica.group()));
+
+    reopen();
+
+    StorageNode node = nodes.getFirst();
+    Configuration alone =
+        Configuration.first(List.of(new Member(node.self(), Member.Kind.STORAGE)));
+    node.open(new NodeMessage.Open(Partition.whole(11), Preload.SLOT, true, alone));
+    node.preloading().answer(11);
+    assertThat(lacking).containsExactly(11L);
+    assertThat(new PartitionUse(node.limits(), 11).isLimited()).isTrue();
   }
 
   private void reopen() {

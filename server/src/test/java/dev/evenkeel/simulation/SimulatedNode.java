@@ -30,6 +30,7 @@ public final class SimulatedNode<S> {
   private @Nullable IOException refusal;
   private int troublesAtStart;
   private boolean slow;
+  private double processorShare;
   private Runnable whenOpened = () -> {};
   private Runnable whenDown = () -> {};
   private Consumer<IOException> whenRefused = refused -> {};
@@ -193,7 +194,12 @@ public final class SimulatedNode<S> {
     clock = nowClock;
     Environment environment =
         new SimulatedEnvironment(
-            nowClock, nowTasks, disk, now::stream, network.attach(number, now));
+            nowClock,
+            nowTasks,
+            disk,
+            now::stream,
+            network.attach(number, now),
+            () -> processorShare);
     nowTasks.fork("open", () -> open(environment));
   }
 
@@ -207,6 +213,11 @@ public final class SimulatedNode<S> {
       simulator.trace(name, "refused", lives);
       simulator.after(0, "refused", () -> whenRefused.accept(e));
     }
+  }
+
+  /// What the machine says of its processors from now on; nothing becomes slower by it.
+  public void processorShare(double share) {
+    processorShare = share;
   }
 
   /// The machine loses power.

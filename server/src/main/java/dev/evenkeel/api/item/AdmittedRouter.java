@@ -173,13 +173,22 @@ public final class AdmittedRouter {
       return;
     }
     router.read(
-        schema, partition, sort, consistent, outcome -> settle(table, consistent, outcome, done));
+        schema,
+        partition,
+        sort,
+        consistent,
+        outcome -> settle(table, partition, consistent, outcome, done));
   }
 
   private void settle(
-      Table table, boolean consistent, ReadOutcome outcome, Consumer<ReadOutcome> done) {
+      Table table,
+      AttributeValue partition,
+      boolean consistent,
+      ReadOutcome outcome,
+      Consumer<ReadOutcome> done) {
     long taken = Capacity.readHalves(0, consistent);
     if (outcome instanceof Refused(var error) && error.isBusyPartition()) {
+      admission.met(table, partition, true);
       admission.hasRead(table, table.id(), taken, 0);
       admission.throttledRequest();
       done.accept(new Refused(admission.partitionIsFull(table, table.id(), false)));

@@ -16,6 +16,7 @@ import dev.evenkeel.transaction.ItemKey;
 import dev.evenkeel.transaction.ReadResult;
 import dev.evenkeel.transaction.WriteResult;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -46,6 +47,10 @@ public final class AdmittedTransactions {
       return new WriteResult.Canceled(reasons);
     }
     WriteResult result = coordinator.write(token, actions);
+    if (result instanceof WriteResult.Canceled(var said)
+        && said.stream().anyMatch(AdmittedTransactions::isBusy)) {
+      return throttled(said, tables, taken);
+    }
     for (int i = 0; i < actions.size(); i++) {
       if (result instanceof WriteResult.Committed(var effects)) {
         WriteOutcome.Effect effect = effects.get(i);
@@ -56,6 +61,21 @@ public final class AdmittedTransactions {
       }
     }
     return result;
+  }
+
+  /// By a partition, which says nothing but that. It has consumed nothing.
+  private WriteResult throttled(List<Reason> said, List<TableSchema> tables, List<Long> taken) {
+    admission.throttledRequest();
+    List<Reason> reasons = new ArrayList<>();
+    for (int i = 0; i < said.size(); i++) {
+      wrote(tables.get(i), taken.get(i), 0, Map.of());
+      reasons.add(isBusy(said.get(i)) ? partitionIsFull(tables.get(i), true) : said.get(i));
+    }
+    return new WriteResult.Canceled(reasons);
+  }
+
+  private static boolean isBusy(Reason reason) {
+    return reason instanceof Reason.Rejected(var error) && error.isBusyPartition();
   }
 
   private static long halves(ItemWrite write) {
@@ -72,8 +92,9 @@ public final class AdmittedTransactions {
 
   /// See [Coordinator#read].
   ///
-  /// @throws ApiException a TransactionCanceledException where a table has no room
-  public ReadResult read(List<ItemKey> items) {
+  /// @throws ApiException a TransactionCanceledException where a table or a partition has no room,
+  ///   or others are in the way
+  public List<@Nullable BinaryItem> read(List<ItemKey> items) {
     List<TableSchema> tables = items.stream().map(ItemKey::table).toList();
     long each = Capacity.HALVES * Capacity.readHalves(0, true);
     List<Reason> reasons =
@@ -88,12 +109,36 @@ public final class AdmittedTransactions {
       throw TransactionErrors.canceled(reasons);
     }
     ReadResult result = coordinator.read(items);
+    boolean isBusy = result instanceof ReadResult.Busy;
     for (int i = 0; i < items.size(); i++) {
       int bytes =
           result instanceof ReadResult.Items(var found) ? BinaryItem.sizeOf(found.get(i)) : 0;
-      hasRead(tables.get(i), each, Capacity.HALVES * Capacity.readHalves(bytes, true));
+      hasRead(tables.get(i), each, isBusy ? 0 : Capacity.HALVES * Capacity.readHalves(bytes, true));
     }
-    return result;
+    return found(result, tables);
+  }
+
+  private List<@Nullable BinaryItem> found(ReadResult result, List<TableSchema> tables) {
+    List<Reason> reasons =
+        new ArrayList<>(Collections.nCopies(tables.size(), Reason.None.INSTANCE));
+    switch (result) {
+      case ReadResult.Items(var found) -> {
+        return found;
+      }
+      case ReadResult.Failed(var reason) ->
+          throw ApiException.internal("The items cannot be read now: " + reason);
+      case ReadResult.Conflict(int place) -> reasons.set(place, Reason.Conflict.INSTANCE);
+      case ReadResult.Busy(var places) -> {
+        admission.throttledRequest();
+        places.forEach(place -> reasons.set(place, partitionIsFull(tables.get(place), false)));
+      }
+    }
+    throw TransactionErrors.canceled(reasons);
+  }
+
+  private Reason partitionIsFull(TableSchema schema, boolean writes) {
+    Table table = catalogue.table(schema.name());
+    return new Reason.Rejected(admission.partitionIsFull(table, table.id(), writes));
   }
 
   private void hasRead(TableSchema schema, long taken, long consumed) {

@@ -10,16 +10,13 @@ import dev.evenkeel.api.wire.Shape;
 import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.expression.Projection;
-import dev.evenkeel.message.WriteOutcome.Reason;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Limits;
 import dev.evenkeel.model.TableSchema;
 import dev.evenkeel.transaction.Coordinator;
 import dev.evenkeel.transaction.ItemKey;
-import dev.evenkeel.transaction.ReadResult;
 import dev.evenkeel.transaction.TransactionLimits;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
@@ -76,13 +73,7 @@ public final class TransactGetItems implements Operation.Gathering {
     for (Members get : gets) {
       projections.add(projection(get));
     }
-    List<ItemKey> items = items(gets, projections);
-    return switch (transactions.read(items)) {
-      case ReadResult.Items(var found) -> response(in, gets, projections, found, room);
-      case ReadResult.Conflict(int place) -> throw conflict(gets.size(), place);
-      case ReadResult.Failed(var reason) ->
-          throw ApiException.internal("The items cannot be read now: " + reason);
-    };
+    return response(in, gets, projections, transactions.read(items(gets, projections)), room);
   }
 
   /// What can be judged without the table, the values of the key among it.
@@ -108,12 +99,6 @@ public final class TransactGetItems implements Operation.Gathering {
     }
     keys.check();
     return items;
-  }
-
-  public static ApiException conflict(int count, int place) {
-    List<Reason> reasons = new ArrayList<>(Collections.nCopies(count, Reason.None.INSTANCE));
-    reasons.set(place, Reason.Conflict.INSTANCE);
-    return TransactionErrors.canceled(reasons);
   }
 
   /// @throws ApiException a ValidationException, when the items together are too large; a

@@ -27,7 +27,6 @@ import dev.evenkeel.model.Limits;
 import dev.evenkeel.partiql.BoundStatement;
 import dev.evenkeel.transaction.Coordinator;
 import dev.evenkeel.transaction.ItemKey;
-import dev.evenkeel.transaction.ReadResult;
 import dev.evenkeel.transaction.WriteResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,22 +134,15 @@ public final class ExecuteTransaction implements Operation.Gathering {
       keys.add(new ItemKey(read.table(), read.key().partition(), read.key().sort()));
     }
     distinct.check();
-    return switch (transactions.read(keys)) {
-      case ReadResult.Items(var items) -> {
-        List<@Nullable BinaryItem> shown = new ArrayList<>();
-        for (int i = 0; i < items.size(); i++) {
-          BinaryItem item = items.get(i);
-          shown.add(item == null ? null : reads.get(i).columns().apply(item));
-        }
-        List<String> tables = reads.stream().map(PreparedStatement::tableName).toList();
-        TransactGetItems.checkSize(items, room);
-        yield response(in, shown, TransactionCapacity.read(tables, items));
-      }
-      case ReadResult.Conflict(int place) ->
-          throw TransactGetItems.conflict(statements.size(), place);
-      case ReadResult.Failed(var reason) ->
-          throw ApiException.internal("The items cannot be read now: " + reason);
-    };
+    List<@Nullable BinaryItem> items = transactions.read(keys);
+    List<@Nullable BinaryItem> shown = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      BinaryItem item = items.get(i);
+      shown.add(item == null ? null : reads.get(i).columns().apply(item));
+    }
+    List<String> tables = reads.stream().map(PreparedStatement::tableName).toList();
+    TransactGetItems.checkSize(items, room);
+    return response(in, shown, TransactionCapacity.read(tables, items));
   }
 
   private Response write(Members in, List<Members> requests, List<BoundStatement> statements) {

@@ -32,6 +32,7 @@ class AdmissionServersTest {
                         about.replicas(),
                         about.bytes(),
                         about.busy(),
+                        about.shed(),
                         about.map(),
                         about.admits() && zones.contains(about.zone()),
                         version))

@@ -1,0 +1,374 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.admission.RouterBuckets;
+import dev.evenkeel.admission.UseReports;
+import dev.evenkeel.api.Arns;
+import dev.evenkeel.api.Dispatcher;
+import dev.evenkeel.api.ErrorMembers;
+import dev.evenkeel.api.Operation;
+import dev.evenkeel.api.Operations;
+import dev.evenkeel.api.SecondLook;
+import dev.evenkeel.api.admin.AdminOperations;
+import dev.evenkeel.api.admin.ListHotKeys;
+import dev.evenkeel.api.capacity.TableAdmission;
+import dev.evenkeel.api.item.ItemOperations;
+import dev.evenkeel.api.item.ItemService;
+import dev.evenkeel.api.scaling.ScalingOperations;
+import dev.evenkeel.api.statement.StatementOperations;
+import dev.evenkeel.api.stream.StreamOperations;
+import dev.evenkeel.api.table.TableOperations;
+import dev.evenkeel.autoadmin.Autoadmin;
+import dev.evenkeel.autoadmin.Bootstrap;
+import dev.evenkeel.autoadmin.CapacityDecision;
+import dev.evenkeel.autoadmin.DroppedNumbers;
+import dev.evenkeel.autoadmin.Enrolment;
+import dev.evenkeel.autoadmin.LedgerOpening;
+import dev.evenkeel.autoadmin.RegionView;
+import dev.evenkeel.catalogue.Catalogue;
+import dev.evenkeel.catalogue.CatalogueWatch;
+import dev.evenkeel.catalogue.CatchUps;
+import dev.evenkeel.catalogue.RegionId;
+import dev.evenkeel.catalogue.ReservedGroups;
+import dev.evenkeel.catalogue.SystemPartition;
+import dev.evenkeel.environment.Environment;
+import dev.evenkeel.environment.Tasks;
+import dev.evenkeel.expiry.ExpiryFiller;
+import dev.evenkeel.expiry.ExpiryOptions;
+import dev.evenkeel.expiry.ExpirySweeper;
+import dev.evenkeel.expiry.TableSweep;
+import dev.evenkeel.index.FreshReads;
+import dev.evenkeel.index.IndexOptions;
+import dev.evenkeel.index.Propagator;
+import dev.evenkeel.model.ApiException;
+import dev.evenkeel.model.Partitioning;
+import dev.evenkeel.model.Table;
+import dev.evenkeel.model.TableStreams;
+import dev.evenkeel.node.Database.Options;
+import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.router.RequestRouter;
+import dev.evenkeel.routing.Zones;
+import dev.evenkeel.rpc.NodeIdentity;
+import dev.evenkeel.storagenode.ChangeRetention;
+import dev.evenkeel.storagenode.StorageNode;
+import dev.evenkeel.storagenode.StreamRetention;
+import dev.evenkeel.stream.StreamReader;
+import dev.evenkeel.transaction.TransactionService;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Puts the parts of a [Database] together, and starts them.
+final class Wiring {
+  private static final System.Logger LOGGER = System.getLogger(Database.class.getName());
+  private static final Duration LOOK = Duration.ofMillis(100);
+
+  private final Environment environment;
+  private final List<StorageNode> nodes;
+  private final Zones zones;
+  private final Options options;
+  private final Arns arns;
+
+  /// Whether other processes have a part in the region.
+  private final boolean isShared;
+
+  private final RegionReplicas replicas;
+  private final RequestRouter router;
+  private final SystemPartition system;
+  private final Known known;
+  private final Catalogue catalogue;
+  private final RegionView region;
+  private final CatchUps catchUps;
+  private final @Nullable ArchiveRole archiving;
+  private final Autoadmin autoadmin;
+
+  /// What was started, in the order in which it is closed.
+  private final List<AutoCloseable> parts = new ArrayList<>();
+
+  /// Blocks until the system partition answers.
+  Wiring(Environment environment, List<StorageNode> nodes, Zones zones, Options options)
+      throws IOException {
+    this.environment = environment;
+    this.nodes = nodes;
+    this.zones = zones;
+    this.options = options;
+    this.arns = new Arns(options.region());
+    this.isShared = zones.mayGrow() || nodes.size() < zones.zones().size();
+    this.replicas = new RegionReplicas(nodes, zones);
+    this.router = new RequestRouter(environment, options.telemetry(), replicas);
+    this.system = new SystemPartition(router, nodes.getFirst().whereabouts()::news);
+    this.known = known();
+    this.catalogue = known.catalogue;
+    this.region = new RegionView(nodes, zones, catalogue);
+    this.catchUps = new CatchUps(environment, catalogue);
+    this.archiving =
+        options.archive() == null
+            ? null
+            : new ArchiveRole(environment, region, options.archive(), known.region, known.ledger);
+    this.autoadmin =
+        new Autoadmin(
+            new Autoadmin.Setup(
+                environment,
+                region,
+                router,
+                system,
+                known.dropped,
+                known.ledger,
+                options.partitionBytesMax(),
+                isShared,
+                archiving == null ? null : archiving::awaitEnd,
+                Wiring::stepFailed));
+  }
+
+  Database start() {
+    TransactionService transactions =
+        part(
+            TransactionService.of(
+                environment,
+                options.telemetry(),
+                () -> nodes.stream().flatMap(node -> node.tended().stream()),
+                router,
+                known.ledger,
+                catchUps::isGroup));
+    transactions.start();
+    parts.add(autoadmin);
+    Enrolment enrolment = followRegion();
+    Propagator propagator =
+        part(
+            new Propagator(
+                environment,
+                nodes,
+                router,
+                catalogue,
+                IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
+                options.telemetry()));
+    FreshReads reads = new FreshReads(nodes, propagator, environment.tasks(), options.indexWait());
+    tendPartitions(propagator);
+    TableAdmission admission = startAdmission();
+    RegionFleet fleet =
+        new RegionFleet(
+            environment,
+            region,
+            router,
+            enrolment,
+            autoadmin.jobs(),
+            archiving == null ? null : archiving.restoration(autoadmin, arns));
+    ItemService items =
+        new ItemService(
+            catalogue,
+            router,
+            admission,
+            (table, index) -> reads.behind(table.partitioning(), index.partitioning()));
+    Dispatcher dispatcher = operations(items, transactions, fleet, admission);
+    ArchiveStatus archive = startArchive();
+    return new Database(
+        parts,
+        nodes,
+        dispatcher,
+        new TableSweep(catalogue, router, environment.clock()),
+        propagator,
+        fleet,
+        archive);
+  }
+
+  private <P extends AutoCloseable> P part(P part) {
+    parts.add(part);
+    return part;
+  }
+
+  /// What other processes do to the catalogue, and which there are.
+  private Enrolment followRegion() {
+    nodes.getFirst().whereabouts().tellCatalogue(catchUps::newest);
+    if (isShared) {
+      part(new CatalogueWatch(environment.tasks(), () -> applied(nodes.getFirst()), catalogue))
+          .start();
+    }
+    int number = NodeIdentity.node(nodes.getFirst().self());
+    Enrolment enrolment =
+        part(new Enrolment(system, zones, number, autoadmin.jobs()::all, environment.tasks()));
+    if (zones.mayGrow()) {
+      enrolment.start();
+    }
+    return enrolment;
+  }
+
+  /// Global indexes, streams, autoadmin and time to live.
+  private void tendPartitions(Propagator propagator) {
+    ChangeRetention retention = part(new ChangeRetention(nodes, environment));
+    propagator.start();
+    retention.add(propagator);
+    StreamRetention streams = new StreamRetention(environment.clock(), TableStreams.RETENTION);
+    retention.add(streams);
+    retention.start();
+    if (keepsReplicas()) {
+      autoadmin.start(
+          List.of(
+              propagator::isDoneWith,
+              streams::isDoneWith,
+              replica -> !replica.progress().archived().isBehind()));
+    }
+    part(new ExpirySweeper(
+            environment, options.telemetry(), nodes, catalogue, ExpiryOptions.DEFAULT))
+        .start();
+    part(new ExpiryFiller(environment, nodes, router, catalogue, ExpiryOptions.DEFAULT)).start();
+  }
+
+  private TableAdmission startAdmission() {
+    RouterBuckets buckets = new RouterBuckets();
+    UseReports reports =
+        new UseReports(buckets, new AdmissionServers(nodes), this::ageSeconds, environment.tasks());
+    parts.addFirst(reports);
+    reports.start();
+    nodes.forEach(node ->
+        node.limits().begin(table -> !ReservedGroups.has(table), this::isIndex, known.enforces));
+    return new TableAdmission(buckets, environment.clock(), known.enforces, options.telemetry());
+  }
+
+  private Dispatcher operations(
+      ItemService items,
+      TransactionService transactions,
+      RegionFleet fleet,
+      TableAdmission admission) {
+    Tasks tasks = environment.tasks();
+    TableOperations.Region tables =
+        new TableOperations.Region(
+            options.partitions(),
+            known.enforces,
+            archiving == null ? null : archiving.forTables(autoadmin));
+    StreamReader streams =
+        new StreamReader(catalogue, autoadmin.deleted(), router, environment.clock());
+    List<Operation> all = new ArrayList<>();
+    all.addAll(ItemOperations.of(items, transactions.coordinator(), tasks));
+    all.addAll(StatementOperations.of(items, transactions.coordinator(), tasks));
+    all.addAll(
+        TableOperations.settled(
+            environment, catalogue, replicas, arns, options.endpoint(), tables));
+    all.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalings(), arns));
+    all.addAll(StreamOperations.of(streams, arns, tasks));
+    all.addAll(
+        AdminOperations.of(
+            environment,
+            catalogue,
+            router,
+            group -> replicas.place(group, zones),
+            autoadmin.splits()::plan,
+            fleet));
+    all.add(Operation.onVirtualThread(new ListHotKeys(catalogue, admission), tasks));
+    if (isShared) {
+      all.replaceAll(each -> new SecondLook(each, tasks, catchUps));
+    }
+    return new Operations(all, ErrorMembers::write, Wiring::unexpected);
+  }
+
+  private ArchiveStatus startArchive() {
+    if (archiving == null || !keepsReplicas()) {
+      return ArchiveStatus.NONE;
+    }
+    ArchiveRole.Running running = archiving.start(options.telemetry(), autoadmin, router);
+    parts.addAll(0, running.parts());
+    return running.status();
+  }
+
+  private boolean isIndex(long number) {
+    @Nullable Table table = catalogue.owner(number);
+    return table != null && table.id() != number;
+  }
+
+  /// Of the table with that number, or with such an index.
+  private long ageSeconds(long number) {
+    @Nullable Table table = catalogue.owner(number);
+    long millis =
+        table == null ? 0 : environment.clock().wallMillis() - table.identity().createdMillis();
+    return TimeUnit.MILLISECONDS.toSeconds(Math.max(0, millis));
+  }
+
+  /// A process that only routes has no zone among those where replicas are.
+  private boolean keepsReplicas() {
+    return nodes.stream().anyMatch(node -> !zones.of(node.self()).isEmpty());
+  }
+
+  /// Up to which slot a node has the system partition; −1 where it has none.
+  private static long applied(StorageNode node) {
+    StorageReplica system = node.replica(SystemPartition.ID);
+    if (system != null) {
+      // Should it come to lead, others go on with what they know.
+      system.followItems();
+    }
+    return system != null && system.state().isServing() ? system.state().appliedSlot() : -1;
+  }
+
+  /// What the system partition has to tell before anything is served.
+  ///
+  /// @param enforces whether tables are held to their throughput
+  /// @param ledger how the transactions' ledger is divided
+  /// @param region its own id
+  private record Known(
+      Catalogue catalogue,
+      DroppedNumbers dropped,
+      boolean enforces,
+      Partitioning ledger,
+      String region) {
+    /// Blocks.
+    ///
+    /// @throws ApiException where it does not answer
+    static Known of(
+        SystemPartition system, Options options, boolean isShared, RandomGenerator random) {
+      DroppedNumbers dropped = new DroppedNumbers(system);
+      dropped.begin();
+      boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isShared);
+      Partitioning ledger = LedgerOpening.decide(system, options.partitions());
+      String region = RegionId.of(system, () -> HexFormat.of().toHexDigits(random.nextLong()));
+      return new Known(Catalogue.open(system), dropped, enforces, ledger, region);
+    }
+  }
+
+  /// Waits for the system partition to be there and to have a leader.
+  private Known known() throws IOException {
+    try {
+      new Bootstrap(nodes.getFirst(), zones, SystemPartition.ID).run(environment.tasks()::pause);
+      Repetitions repetitions = new Repetitions();
+      RandomGenerator random = environment.entropy().stream("region-id");
+      while (true) {
+        try {
+          return Known.of(system, options, isShared, random);
+        } catch (ApiException e) {
+          requireLog(nodes);
+          String why = "waiting for a quorum: " + e.getMessage();
+          if (repetitions.isNew(why, environment.clock().monotonicNanos())) {
+            LOGGER.log(System.Logger.Level.INFO, why);
+          }
+          environment.tasks().pause(LOOK);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the node was stopped before the region was there", e);
+    }
+  }
+
+  /// Without a log that takes entries no node of this process will ever vote.
+  private static void requireLog(List<StorageNode> nodes) throws IOException {
+    IOException failure = null;
+    for (StorageNode node : nodes) {
+      failure = node.log().failure();
+      if (failure == null) {
+        return;
+      }
+    }
+    throw new IOException("the log failed", failure);
+  }
+
+  private static void stepFailed(String table, String status, Exception cause) {
+    LOGGER.log(
+        System.Logger.Level.WARNING,
+        "table " + table + " stays " + status + " for now: " + cause.getMessage());
+  }
+
+  private static void unexpected(String operation, Throwable cause) {
+    LOGGER.log(System.Logger.Level.ERROR, "unexpected failure in " + operation, cause);
+  }
+}

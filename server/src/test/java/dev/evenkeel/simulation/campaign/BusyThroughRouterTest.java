@@ -1,0 +1,95 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.simulation.ZonedNode;
+import java.util.List;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Whatever the operation, a partition that a router asks for twice what it takes serves half of
+/// that, says why, and is relieved by splits.
+@ExtendWith(Silence.class)
+class BusyThroughRouterTest {
+  private static final int A_SECOND = 250;
+  private static final int KEYS = 61;
+  private static final String GET =
+      "{'TableName':'tab','Key':{'p':{'S':'#'}},'ProjectionExpression':'p'";
+  private static final String ITEM = "'Item':{'p':{'S':'#'},'v':{'S':'…'}}";
+
+  private final RegionCalls calls =
+      RegionCalls.begin(
+          1,
+          3,
+          1,
+          region -> {
+            region.capacity(CapacityMode.ENFORCE);
+            region.addRouter();
+          });
+
+  private int sent;
+
+  /// With items so large that a request takes 8 units of writes, or 24 of reads.
+  enum Way {
+    PUT("PutItem", 8, "{'TableName':'tab'," + ITEM + "}"),
+    BATCH("BatchWriteItem", 8, "{'RequestItems':{'tab':[{'PutRequest':{" + ITEM + "}}]}}"),
+    TRANSACTION(
+        "TransactWriteItems", 4, "{'TransactItems':[{'Put':{'TableName':'tab'," + ITEM + "}}]}"),
+    READ("GetItem", 96, GET + ",'ConsistentRead':true}"),
+    READING_TRANSACTION("TransactGetItems", 48, "{'TransactItems':[{'Get':" + GET + "}}]}"),
+    QUERY(
+        "Query",
+        96,
+        "{'TableName':'tab','Select':'COUNT','ConsistentRead':true,'KeyConditionExpression':'p = :p',"
+            + "'ExpressionAttributeValues':{':p':{'S':'#'}}}");
+
+    private final String operation;
+    private final String value;
+    private final String request;
+
+    Way(String operation, int kilobytes, String request) {
+      this.operation = operation;
+      this.value = "x".repeat(kilobytes * 1_024 - 100);
+      this.request = request.replace('\'', '"');
+    }
+
+    String body(int key, String content) {
+      return request.replace("#", Integer.toString(key)).replace("…", content);
+    }
+  }
+
+  /// @return the share that was throttled
+  private double ask(Way way, int seconds) {
+    ZonedNode router = List.copyOf(calls.region().nodes()).getLast();
+    int[] throttled = new int[1];
+    for (int i = 0; i < seconds * A_SECOND; i++) {
+      calls
+          .region()
+          .call(
+              router,
+              way.operation,
+              way.body(sent++ % KEYS, way.value),
+              answer ->
+                  throttled[0] += answer.body().contains("check if you have a hot key") ? 1 : 0);
+      calls.rest(RegionCalls.SECOND / A_SECOND);
+    }
+    return (double) throttled[0] / (seconds * A_SECOND);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void isThrottledAtFirstAndNotAfterHalfAMinute(Way way) {
+    calls.createTable("tab");
+    for (int key = 0; key < KEYS; key++) {
+      calls.call("PutItem", Way.PUT.body(key, way.value));
+      calls.rest(RegionCalls.SECOND / 5);
+    }
+
+    ask(way, 2);
+    assertThat(ask(way, 3)).as("at first").isBetween(0.4, 0.6);
+    ask(way, 23);
+    assertThat(ask(way, 2)).as("in the end").isLessThan(0.05);
+  }
+}
