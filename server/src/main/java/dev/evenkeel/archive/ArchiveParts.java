@@ -39,6 +39,13 @@ public record ArchiveParts(
     return here.getFirst().peers().time();
   }
 
+  /// For items and log. Until all nodes are upgraded, each can read it, and may be taken back.
+  Outlet outlet() {
+    return new Outlet(
+        archive.objects(),
+        here.getFirst().peers().wereAllCurrent() ? Packing.ZSTANDARD : Packing.GZIP);
+  }
+
   /// Clients' tables whose log is archived.
   List<Table> archived() {
     return catalogue.tables().stream().filter(options::covers).toList();

@@ -210,8 +210,7 @@ public final class Archivist implements AutoCloseable {
 
   private GroupArchivist of(StorageReplica replica) {
     return groups.computeIfAbsent(
-        replica.group(),
-        group -> new GroupArchivist(parts.archive(), group, clock, parts.options(), faults));
+        replica.group(), group -> new GroupArchivist(parts, group, faults));
   }
 
   /// @return whether the archive has all of it that it can have

@@ -4,7 +4,6 @@ import dev.evenkeel.catalogue.Backups;
 import dev.evenkeel.codec.PartitionKeys;
 import dev.evenkeel.codec.StoredKeys;
 import dev.evenkeel.environment.Environment;
-import dev.evenkeel.environment.ObjectStore;
 import dev.evenkeel.environment.Routine;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Backup;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Saves the partitions that are led in this process into backups that are being made.
@@ -27,7 +27,7 @@ public final class BackupWriter implements AutoCloseable {
 
   private final List<StorageNode> here;
   private final Backups backups;
-  private final ObjectStore archive;
+  private final Supplier<Outlet> archive;
   private final RandomGenerator random;
   private final Routine routine;
 
@@ -38,7 +38,7 @@ public final class BackupWriter implements AutoCloseable {
     Environment environment = parts.environment();
     this.here = parts.here();
     this.backups = parts.backups();
-    this.archive = parts.archive().objects();
+    this.archive = parts::outlet;
     this.random = environment.entropy().stream("backups");
     this.routine = Routine.onCall(environment.tasks(), "backups", this::look);
     parts.catalogue().onChange(routine::wake);
@@ -94,7 +94,7 @@ public final class BackupWriter implements AutoCloseable {
         try (Cursor cursor = snapshots.getFirst().cursor) {
           Backup.Part part =
               Pieces.save(
-                  archive,
+                  archive.get(),
                   backup,
                   snapshots.removeFirst().replica.partition(),
                   cursor,

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /// Archives one group, as far as its replicas in this process can. All methods but [#slot] and
 /// [#wantsSnapshot] block.
@@ -33,6 +34,7 @@ final class GroupArchivist {
   }
 
   private final RegionArchive archive;
+  private final Supplier<Outlet> outlet;
   private final ArchivedGroup archived;
   private final Clock clock;
   private final ArchiveOptions options;
@@ -64,12 +66,12 @@ final class GroupArchivist {
   /// Since when the archive has been where it is, while there is more; on the monotonic clock.
   private long standsSince;
 
-  GroupArchivist(
-      RegionArchive archive, long group, Clock clock, ArchiveOptions options, Faults faults) {
-    this.archive = archive;
+  GroupArchivist(ArchiveParts parts, long group, Faults faults) {
+    this.archive = parts.archive();
+    this.outlet = parts::outlet;
     this.archived = archive.group(group);
-    this.clock = clock;
-    this.options = options;
+    this.clock = parts.time();
+    this.options = parts.options();
     this.faults = faults;
     this.standsSince = clock.monotonicNanos();
   }
@@ -178,7 +180,7 @@ final class GroupArchivist {
     try (ArchivedLog.Snapshot snapshot = leader.progress().archived().snapshot()) {
       if (reaches(leader, wanted, snapshot.state())) {
         PartitionSnapshot written =
-            PartitionSnapshot.write(snapshot, archive.folder(), archive.objects(), chance);
+            PartitionSnapshot.write(snapshot, archive.folder(), outlet.get(), chance);
         working.lock();
         try {
           found(written);
@@ -314,7 +316,7 @@ final class GroupArchivist {
       if (entries.isEmpty()) {
         return false;
       }
-      found(LogBatch.write(archive.objects(), log(), entries, micros));
+      found(LogBatch.write(outlet.get(), log(), entries, micros));
     }
     standsSince = clock.monotonicNanos();
     return true;

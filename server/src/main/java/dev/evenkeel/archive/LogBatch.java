@@ -32,7 +32,7 @@ record LogBatch(long last, long first, long micros, long bytes, int digest) {
   ///
   /// @param entries one behind the other; at least one
   /// @param before the greatest commit time of all before them
-  static LogBatch write(ObjectStore archive, String folder, List<Entry> entries, long before)
+  static LogBatch write(Outlet archive, String folder, List<Entry> entries, long before)
       throws IOException {
     Records records = new Records();
     CRC32C digest = new CRC32C();

@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -36,11 +37,11 @@ enum Packing {
     }
   },
 
-  /// For notes that nodes of all versions have to read. Earlier versions packed everything so.
+  /// For what nodes of earlier versions may have to read.
   GZIP(4) {
     @Override
     OutputStream pack(OutputStream object) throws IOException {
-      return new GZIPOutputStream(object);
+      return new QuickGzip(object);
     }
 
     @Override
@@ -96,5 +97,13 @@ enum Packing {
     CRC32C crc = new CRC32C();
     crc.update(name.getBytes(UTF_8));
     return (int) crc.getValue();
+  }
+
+  /// Half the processor time for a tenth more bytes.
+  private static final class QuickGzip extends GZIPOutputStream {
+    QuickGzip(OutputStream out) throws IOException {
+      super(out, BUFFER_BYTES);
+      def.setLevel(Deflater.BEST_SPEED);
+    }
   }
 }

@@ -23,7 +23,7 @@ record PartitionSnapshot(long micros, long slot, int chance) {
   ///
   /// @return what is written
   static PartitionSnapshot write(
-      ArchivedLog.Snapshot snapshot, RegionFolder folder, ObjectStore archive, int chance)
+      ArchivedLog.Snapshot snapshot, RegionFolder folder, Outlet archive, int chance)
       throws IOException {
     long group = snapshot.state().partition().group();
     PartitionSnapshot written =

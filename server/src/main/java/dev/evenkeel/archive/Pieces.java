@@ -30,7 +30,7 @@ final class Pieces {
   /// @param chance tells it from what others may have written who died meanwhile
   /// @param isClosed whether nobody wants it any more
   static Backup.Part save(
-      ObjectStore archive,
+      Outlet archive,
       Backup backup,
       Partition partition,
       Cursor items,

@@ -1,7 +1,9 @@
 package dev.evenkeel.archive;
 
-import dev.evenkeel.environment.Routine;
+import dev.evenkeel.environment.Tasks;
+import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Backup;
+import dev.evenkeel.model.Partition;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.partition.Command;
 import dev.evenkeel.replica.Preload;
@@ -9,15 +11,14 @@ import dev.evenkeel.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -29,77 +30,63 @@ public final class Preloader implements AutoCloseable {
   private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
 
   private final ArchiveParts parts;
-  private final Routine routine;
-
-  /// Said to lack their items since the last look.
-  private final Set<StorageReplica> lacking = ConcurrentHashMap.newKeySet();
-
-  /// Those that are begun and not done.
-  private final Map<StorageReplica, Load> loads = new ConcurrentHashMap<>();
+  private final Tasks tasks;
+  private final Semaphore places = new Semaphore(AT_ONCE, true);
 
   /// Threads that write the stores' files, made when they are first needed and taken in turn.
   private final Map<Integer, Executor> files = new ConcurrentHashMap<>();
 
   private final AtomicInteger begun = new AtomicInteger();
 
+  /// Those that have a thread here.
+  private final Set<StorageReplica> loading = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean closed;
+
   public Preloader(ArchiveParts parts) {
     this.parts = parts;
-    this.routine = Routine.onCall(parts.environment().tasks(), "preloader", this::look);
+    this.tasks = parts.environment().tasks();
   }
 
   public void start() {
     parts.here().forEach(node -> node.preloading().loadBy(this::lacks));
-    routine.start();
   }
 
   @Override
   public void close() {
-    routine.close();
+    closed = true;
   }
 
   private void lacks(StorageReplica replica) {
-    lacking.add(replica);
-    routine.wake();
-  }
-
-  private void look() {
-    Set<StorageReplica> asked = new HashSet<>(lacking);
-    lacking.removeAll(asked);
-    List<SideBySide.Job> jobs =
-        parts.replicas().stream()
-            .filter(asked::contains)
-            .sorted(Comparator.comparingLong(StorageReplica::group))
-            .<SideBySide.Job>map(replica -> () -> load(replica))
-            .toList();
-    try {
-      SideBySide.run(parts.environment().tasks(), "preload", AT_ONCE, jobs);
-    } catch (IOException _) {
-      // The catalogue cannot be read now; whoever restores the table says so, and asks again.
-    }
-    loads.forEach((replica, load) -> {
-      if (!load.preload.isWanted()
-          || routine.isClosed()
-          || (load.preload.isSpoilt() && !load.rests())) {
-        load.preload.close();
-        loads.remove(replica);
-      }
-    });
-    if (!loads.isEmpty()) {
-      routine.wakeAfter(AGAIN_AFTER);
+    if (!closed && loading.add(replica)) {
+      tasks.fork("preload-" + replica.group(), () -> load(replica));
     }
   }
 
   private void load(StorageReplica replica) {
-    @Nullable Load load = loads.containsKey(replica) ? loads.get(replica) : begin(replica);
-    if (load != null) {
-      loads.put(replica, load);
-      load.attempt();
+    try {
+      @Nullable BackupRange range = range(replica.partition());
+      @Nullable Preload preload = range == null ? null : Preload.begin(replica, thread());
+      if (range != null && preload != null) {
+        new Load(range, preload).run();
+      }
+    } catch (ApiException | CompletionException _) {
+      // The catalogue cannot be read now, or the store not written; the replica is asked again.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      loading.remove(replica);
     }
   }
 
-  /// @return null where the replica does without, or the view of the catalogue is behind
-  private @Nullable Load begin(StorageReplica replica) {
-    @Nullable Table table = parts.catalogue().owner(replica.partition().table());
+  private Executor thread() {
+    return files.computeIfAbsent(
+        Math.floorMod(begun.getAndIncrement(), AT_ONCE), _ -> tasks.dedicated("preload-files"));
+  }
+
+  /// @return null where the view of the catalogue is behind
+  private @Nullable BackupRange range(Partition partition) {
+    @Nullable Table table = parts.catalogue().owner(partition.table());
     if (table == null || table.restoration() == null) {
       return null;
     }
@@ -107,15 +94,7 @@ public final class Preloader implements AutoCloseable {
     if (backup == null || backup.state() != Backup.State.AVAILABLE) {
       return null;
     }
-    BackupRange range =
-        new BackupRange(
-            parts.archive().objects(), backup.parts(), table.schema(), replica.partition());
-    Executor thread =
-        files.computeIfAbsent(
-            Math.floorMod(begun.getAndIncrement(), AT_ONCE),
-            _ -> parts.environment().tasks().dedicated("preload-files"));
-    @Nullable Preload preload = Preload.begin(replica, thread);
-    return preload == null ? null : new Load(range, preload);
+    return new BackupRange(parts.archive().objects(), backup.parts(), table.schema(), partition);
   }
 
   /// That of one replica.
@@ -126,31 +105,33 @@ public final class Preloader implements AutoCloseable {
     /// Read, and not stored yet.
     private final Deque<Command> read = new ArrayDeque<>();
 
-    /// On the monotonic clock.
-    private long restsUntil = parts.time().monotonicNanos();
-
     Load(BackupRange range, Preload preload) {
       this.range = range;
       this.preload = preload;
     }
 
-    boolean rests() {
-      return parts.time().monotonicNanos() - restsUntil < 0;
+    /// One that has failed leaves its place to others while it waits.
+    void run() throws InterruptedException {
+      try (preload) {
+        while (!attempt()) {
+          tasks.pause(AGAIN_AFTER);
+        }
+      }
     }
 
-    void attempt() {
-      if (rests() || preload.isSpoilt()) {
-        return;
-      }
+    /// @return whether nothing is left to do for this one
+    private boolean attempt() throws InterruptedException {
+      places.acquire();
       try {
-        while (preload.isWanted() && !routine.isClosed()) {
+        while (preload.isWanted() && !preload.isSpoilt() && !closed) {
           step();
         }
+        return true;
       } catch (IOException | RuntimeException e) {
         preload.waits(Objects.requireNonNullElse(e.getMessage(), e.toString()));
-        restsUntil = parts.time().monotonicNanos() + AGAIN_AFTER.toNanos();
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
+        return false;
+      } finally {
+        places.release();
       }
     }
 

@@ -53,7 +53,7 @@ final class Progress {
               .putLong(mark.slot)
               .array());
     }
-    records.write(archive.objects(), name, Packing.GZIP);
+    records.write(new Outlet(archive.objects(), Packing.GZIP), name);
   }
 
   private void resume(RegionArchive archive, String name) throws IOException {

@@ -27,11 +27,8 @@ final class Records {
     return bytes;
   }
 
-  void write(ObjectStore archive, String name) throws IOException {
-    write(archive, name, Packing.ZSTANDARD);
-  }
-
-  void write(ObjectStore archive, String name, Packing packing) throws IOException {
+  void write(Outlet archive, String name) throws IOException {
+    Packing packing = archive.packing();
     ByteArrayOutputStream object = new ByteArrayOutputStream();
     try (DataOutputStream out =
         new DataOutputStream(
@@ -41,7 +38,7 @@ final class Records {
         out.write(record);
       }
     }
-    archive.put(name, packing.sealed(name, object.toByteArray()));
+    archive.objects().put(name, packing.sealed(name, object.toByteArray()));
   }
 
   /// @throws IOException when the object is missing or damaged

@@ -126,7 +126,10 @@ public final class Rehearsals implements AutoCloseable {
 
   private Set<Long> chosen() {
     List<Table> tables =
-        parts.archived().stream().sorted(Comparator.comparingLong(this::bytes)).toList();
+        parts.archived().stream()
+            .filter(table -> table.restoration() == null)
+            .sorted(Comparator.comparingLong(this::bytes))
+            .toList();
     Set<Long> chosen = new HashSet<>();
     if (!tables.isEmpty()) {
       chosen.add(tables.getFirst().id());

@@ -34,7 +34,8 @@ public final class Restores implements AutoCloseable {
   /// From one question to the replicas that are being preloaded to the next, at least.
   private static final Duration ASKED_AFTER = Duration.ofMillis(20);
 
-  /// It is not worth mentioning that a table's first snapshots take so long.
+  /// It is not worth mentioning that a table's first snapshots take so long, or as long as its
+  /// items did.
   private static final Duration SNAPSHOTS_WITHIN = Duration.ofMinutes(1);
 
   /// Of the time that a table has taken so far, it waits this part until the next question.
@@ -66,8 +67,20 @@ public final class Restores implements AutoCloseable {
     void open(Partitioning table) throws IOException, InterruptedException;
   }
 
-  /// @param since on the monotonic clock
-  private record Preloading(Supplier<NodeMessage.Preloaded> step, long since) {}
+  /// Times are on the monotonic clock.
+  private static final class Preloading {
+    final Supplier<NodeMessage.Preloaded> step;
+    final long since;
+
+    /// When a group was last found not to be done.
+    long unfinishedAt;
+
+    Preloading(Supplier<NodeMessage.Preloaded> step, long now) {
+      this.step = step;
+      this.since = now;
+      this.unfinishedAt = now;
+    }
+  }
 
   public Restores(ArchiveParts parts, RequestRouter router, Groups groups) {
     this.parts = parts;
@@ -112,9 +125,7 @@ public final class Restores implements AutoCloseable {
   }
 
   private static boolean isLoading(@Nullable Table table) {
-    return table != null
-        && table.restoration() != null
-        && table.restoration().phase() == Phase.LOADING;
+    return table != null && table.isLoading();
   }
 
   /// A small table is done at once, and a large one is not asked for all the time.
@@ -216,13 +227,14 @@ public final class Restores implements AutoCloseable {
     if (!standing.problem().isEmpty()) {
       throw new IOException(standing.problem());
     }
-    if (standing.isDurable()) {
-      if (isArchived(table)) {
-        return finish(table, backup);
-      }
-      if (parts.time().monotonicNanos() - preload.since > SNAPSHOTS_WITHIN.toNanos()) {
-        throw new IOException("its first snapshots are not in the archive yet");
-      }
+    long now = parts.time().monotonicNanos();
+    if (!standing.isDurable()) {
+      preload.unfinishedAt = now;
+    } else if (isArchived(table)) {
+      return finish(table, backup);
+    } else if (now - preload.unfinishedAt
+        > Math.max(SNAPSHOTS_WITHIN.toNanos(), preload.unfinishedAt - preload.since)) {
+      throw new IOException("its first snapshots are not in the archive yet");
     }
     note(
         table,

@@ -13,14 +13,14 @@ final class Series implements Closeable {
   /// Before compression; what goes beyond it is the last of an object.
   private static final int OBJECT_BYTES = 4 << 20;
 
-  private final ObjectStore archive;
+  private final Outlet archive;
   private final String folder;
   private Records records = new Records();
   private int objects;
   private boolean isFinished;
 
   /// @param folder without a slash at its end; nobody else writes there
-  Series(ObjectStore archive, String folder) {
+  Series(Outlet archive, String folder) {
     this.archive = archive;
     this.folder = folder;
   }
@@ -52,7 +52,7 @@ final class Series implements Closeable {
   @Override
   public void close() throws IOException {
     if (!isFinished) {
-      archive.deleteAll(folder + "/");
+      archive.objects().deleteAll(folder + "/");
     }
   }
 

@@ -40,7 +40,8 @@ public final class ArchivedKeys {
     }
     try {
       byte[] master = keys.masterKey();
-      SecretBox.Sealed sealed = box(master).seal(ring.toString(), name(master));
+      SecretBox.Sealed sealed =
+          box(master).seal(ring.joined(former(master)).toString(), name(master));
       archive.put(
           name(master),
           ByteBuffer.allocate(sealed.nonce().length + sealed.text().length)
@@ -66,17 +67,31 @@ public final class ArchivedKeys {
       throw new IOException(masterKey + " is no file that can be read");
     }
     byte[] master = KeyFiles.masterKey(masterKey);
-    String name = name(master);
-    byte @Nullable [] object = archive.get(name);
+    byte @Nullable [] object = archive.get(name(master));
     if (object == null) {
       throw new IOException("the archive has no access keys that " + masterKey + " opens");
     }
+    keys.join(open(object, master));
+  }
+
+  /// What is there already stays: this node may have begun with a copy of a lost one's master key.
+  private KeyRing former(byte[] master) throws IOException {
+    byte @Nullable [] object = archive.get(name(master));
+    try {
+      return object == null ? KeyRing.NONE : KeyRing.parse(open(object, master));
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.WARNING, "access keys are archived anew: " + e.getMessage());
+      return KeyRing.NONE;
+    }
+  }
+
+  private static String open(byte[] object, byte[] master) throws IOException {
     if (object.length < SecretBox.SEALED_BYTES_MIN) {
-      throw new IOException("the archive's " + name + " is damaged");
+      throw new IOException("the archive's " + name(master) + " is damaged");
     }
     byte[] nonce = Arrays.copyOf(object, SecretBox.NONCE_BYTES);
     byte[] text = Arrays.copyOfRange(object, nonce.length, object.length);
-    keys.join(box(master).open(new SecretBox.Sealed(nonce, text), name));
+    return box(master).open(new SecretBox.Sealed(nonce, text), name(master));
   }
 
   private static SecretBox box(byte[] master) {

@@ -3,6 +3,7 @@ package dev.evenkeel.autoadmin;
 import dev.evenkeel.autoadmin.Job.State;
 import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.message.Route;
+import dev.evenkeel.model.Table;
 import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.rpc.CallOutcome;
 import dev.evenkeel.rpc.NodeIdentity;
@@ -96,7 +97,12 @@ final class JobSteps {
     if (!region.zones().said().leaving().contains(node)) {
       return job.ended(State.FAILED, "the node is to keep what it has");
     }
-    return emptied(job, member -> NodeIdentity.node(member) == node);
+    Job next = emptied(job, member -> NodeIdentity.node(member) == node);
+    // Nobody tells the members of a group that has had no leader yet.
+    return next.state() == State.DONE
+            && region.catalogue().tables().stream().anyMatch(Table::isLoading)
+        ? job.with(State.WAITING, job.total(), "a table that is being restored may count on it")
+        : next;
   }
 
   private Job repair(Job job) {

@@ -87,7 +87,10 @@ public final class TableLifecycle implements AutoCloseable {
   }
 
   private void create(Table table) throws IOException, InterruptedException {
-    partitions.create(table.schema().partitioning());
+    if (table.restoration() == null) {
+      // Those of a restored table are there, and may have other members by now.
+      partitions.create(table.schema().partitioning());
+    }
     for (TableIndex index : table.derivation().globalIndexes()) {
       partitions.create(index.definition().partitioning());
     }

@@ -179,4 +179,9 @@ public record Table(
   public Table withPolicy(@Nullable ResourcePolicy next) {
     return new Table(identity, definitions, settings, derivation, tags, next, status, restoration);
   }
+
+  /// Whether it is being restored and lacks items: its groups may have no leaders yet.
+  public boolean isLoading() {
+    return restoration != null && restoration.phase() == Restoration.Phase.LOADING;
+  }
 }

@@ -34,6 +34,9 @@ final class Restore {
   private static final Duration ASK_WITHIN = Duration.ofSeconds(5);
   private static final Duration AGAIN_AFTER = Duration.ofMillis(100);
 
+  /// A snapshot that has stood still for so long may have lost its only source.
+  private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
+
   private final StorageReplica replica;
   private final NodeParts node;
 
@@ -49,6 +52,9 @@ final class Restore {
   private final List<Entry> chosenMeanwhile = new ArrayList<>(0);
 
   private final LongAdder fetchedBytes = new LongAdder();
+
+  /// When it began, or last came further; on the monotonic clock.
+  private volatile long movedAt;
 
   /// What fills the store in the place of pieces; null for nothing. Changed on the serial executor.
   private volatile @Nullable Preload preload;
@@ -139,6 +145,7 @@ final class Restore {
   void wake() {
     if (!running) {
       running = true;
+      movedAt = now();
       node.environment().tasks().fork("restore-" + replica.group(), this::run);
     }
   }
@@ -153,12 +160,30 @@ final class Restore {
   }
 
   /// See [Preload#begin].
-  @Nullable Preload beginPreload(Executor files) {
+  @Nullable Preload beginPreload(Executor files) throws IOException {
     ReplicaState state = replica.state();
-    boolean lacksAll = state.phase() == ReplicaState.Phase.RESTORING && state.cursor().length == 0;
-    boolean fits = state.membership().base() == Preload.SLOT && !isAwaited();
-    preload = lacksAll && fits ? new Preload(replica, node, files, preload) : null;
+    boolean lacks = state.phase() == ReplicaState.Phase.RESTORING && !isAwaited();
+    if (!lacks || state.membership().base() != Preload.SLOT) {
+      return null;
+    }
+    if (state.cursor().length > 0) {
+      if (now() - movedAt < STUCK_AFTER.toNanos()) {
+        return null;
+      }
+      giveSnapshotUp();
+    }
+    preload = new Preload(replica, node, files, preload);
     return preload;
+  }
+
+  private void giveSnapshotUp() throws IOException {
+    ReplicaState anew =
+        replica.state().restoring(0, Growth.NONE, ReplicaState.Order.NONE, new byte[0]);
+    replica.applier().replace(anew, null);
+  }
+
+  private long now() {
+    return node.environment().clock().monotonicNanos();
   }
 
   /// Any thread.
@@ -196,7 +221,9 @@ final class Restore {
             Cursor.decode(replica.state().cursor()).ended
                 ? replay()
                 : !isBeingPreloaded() && node.copying().copy(this::fetchPiece) >= 0;
-        if (!moved) {
+        if (moved) {
+          movedAt = now();
+        } else {
           node.environment().tasks().pause(AGAIN_AFTER);
         }
       }
@@ -313,11 +340,9 @@ final class Restore {
         if (found.gone()) {
           LOGGER.log(System.Logger.Level.WARNING, "a snapshot is too old for the log; again");
           onSerial(() -> {
-            replica
-                .applier()
-                .replace(
-                    replica.state().restoring(0, Growth.NONE, ReplicaState.Order.NONE, new byte[0]),
-                    null);
+            if (replica.state().phase() == ReplicaState.Phase.RESTORING) {
+              giveSnapshotUp();
+            }
             return true;
           });
           return true;
@@ -365,7 +390,7 @@ final class Restore {
             participant.configuration());
     replica.applier().load();
     replica.applier().replace(serving.restored(), null);
-    participant.restored(node.environment().clock().monotonicNanos());
+    participant.restored(now());
     node.probes().hit("replica.restored");
     return true;
   }

@@ -62,6 +62,11 @@ public final class Peers {
         .allMatch(peer -> standing(peer).about().isCurrent());
   }
 
+  /// The same of those too that are away, as they were heard last.
+  public boolean wereAllCurrent() {
+    return areCurrent() && healing.presence().wereAllCurrent();
+  }
+
   /// The servers of global admission control, by identity. While none with that role is there,
   /// those stand in who keep the map of all partitions.
   public List<Long> admitting() {

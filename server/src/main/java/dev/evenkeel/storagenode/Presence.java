@@ -72,6 +72,11 @@ final class Presence {
     return said.getOrDefault(peer, About.NOTHING);
   }
 
+  /// See [Peers#wereAllCurrent]. Any thread.
+  boolean wereAllCurrent() {
+    return said.values().stream().allMatch(About::isCurrent);
+  }
+
   /// One that was never heard counts as alive from here on, and may fail then.
   void expect(long member, long now) {
     alive.putIfAbsent(member, now);

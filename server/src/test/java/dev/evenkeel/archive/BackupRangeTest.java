@@ -42,7 +42,9 @@ class BackupRangeTest {
       for (int number = 0; number < pieces.size(); number++) {
         Records records = new Records();
         pieces.get(number).forEach(item -> records.add(item.bytes()));
-        records.write(archive, String.format(Locale.ROOT, "%s/%06d", folder, number));
+        records.write(
+            new Outlet(archive, Packing.ZSTANDARD),
+            String.format(Locale.ROOT, "%s/%06d", folder, number));
       }
       parts.add(new Backup.Part(partition, folder, pieces.size(), 0, 0));
     }

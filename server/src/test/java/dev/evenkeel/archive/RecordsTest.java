@@ -36,7 +36,7 @@ class RecordsTest {
     for (String text : TEXTS) {
       records.add(text.getBytes(UTF_8));
     }
-    records.write(archive, NAME, packing);
+    records.write(new Outlet(archive, packing), NAME);
     object = Objects.requireNonNull(archive.get(NAME));
   }
 
@@ -87,7 +87,7 @@ class RecordsTest {
 
   @Test
   void aSoundObjectInThePlaceOfAnotherDoesNotPass() throws IOException {
-    new Records().write(archive, "backups/1/000001", packing);
+    new Records().write(new Outlet(archive, packing), "backups/1/000001");
     assertDamaged(Objects.requireNonNull(archive.get("backups/1/000001")));
   }
 

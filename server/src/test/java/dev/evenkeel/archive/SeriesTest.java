@@ -17,7 +17,7 @@ class SeriesTest {
     byte[] record = new byte[4 << 20];
     new Random(1).nextBytes(record);
 
-    try (Series series = new Series(archive, "backups/1")) {
+    try (Series series = new Series(new Outlet(archive, Packing.ZSTANDARD), "backups/1")) {
       series.add(record);
       assertThat(archive.list("backups/", "")).hasSize(1);
       assertThatThrownBy(() -> series.add(record)).isInstanceOf(IOException.class);

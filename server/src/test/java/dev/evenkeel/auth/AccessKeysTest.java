@@ -89,6 +89,23 @@ class AccessKeysTest {
   }
 
   @Test
+  void aNewNodeWithTheSameMasterKeyErasesNoArchivedKeys() throws IOException {
+    MemoryObjects archive = new MemoryObjects();
+    AccessKeys lost = AccessKeys.open(folder, CLOCK);
+    AccessKey old = lost.add();
+    new ArchivedKeys(lost, archive).save();
+    Files.delete(folder.resolve("access-keys.json"));
+    AccessKeys found = AccessKeys.open(folder, CLOCK);
+    AccessKey added = found.add();
+    ArchivedKeys archived = new ArchivedKeys(found, archive);
+
+    archived.save();
+    archived.restore(folder.resolve("master.key"));
+
+    assertThat(found.list()).containsExactlyInAnyOrder(old, added);
+  }
+
+  @Test
   void generatedKeyLooksLikeAws() throws IOException {
     AccessKey key = AccessKeys.open(folder, CLOCK).add();
     assertThat(key.id()).matches("AKIA[A-Z2-7]{16}");

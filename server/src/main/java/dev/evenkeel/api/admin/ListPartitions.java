@@ -46,13 +46,17 @@ final class ListPartitions implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     JsonOut out = JsonOut.start().array("Partitions");
-    NAMES.of(request, catalogue).partitioning().all().forEach(each -> write(each, out));
+    Divided divided = NAMES.of(request, catalogue);
+    divided.partitioning().all().forEach(each -> write(each, divided.table().isLoading(), out));
     return Response.ok(out.endArray());
   }
 
-  private void write(Partition partition, JsonOut out) {
+  /// @param isLoading then it may have no leader to ask for a long time
+  private void write(Partition partition, boolean isLoading, JsonOut out) {
     Total items =
-        router.describe(partition.group()) instanceof DescriptionOutcome.Described described
+        !isLoading
+                && router.describe(partition.group())
+                    instanceof DescriptionOutcome.Described described
             ? described.items()
             : Total.NONE;
     AdminOperations.Place place = places.of(partition.group());

@@ -59,5 +59,6 @@ class AdmissionServersTest {
 
     assertThat(peers.admitting()).isEmpty();
     assertThat(peers.areCurrent()).isFalse();
+    assertThat(peers.wereAllCurrent()).isFalse();
   }
 }

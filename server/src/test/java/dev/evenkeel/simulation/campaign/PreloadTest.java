@@ -74,6 +74,30 @@ class PreloadTest {
     scenario.assertRestored();
   }
 
+  @Test
+  void membersThatLoseTheirOnlySourceHalfWayReadTheBackupAfterAll() {
+    PreloadScenario scenario = calm();
+    RegionCalls calls = scenario.calls;
+    ZonedNode seat = Objects.requireNonNull(calls.region().leader(SystemPartition.ID));
+    calls
+        .region()
+        .whenReceived(message ->
+            switch (message) {
+              case NodeMessage.Preloads _ -> new NodeMessage.Preloads(-1);
+              case NodeMessage.Fetch(_, var from, int bytes) when from.length > 0 ->
+                  new NodeMessage.Fetch(-1, from, bytes);
+              default -> message;
+            });
+    scenario.restore();
+    calls.rest(3 * RegionCalls.SECOND);
+
+    seat.loseDisk();
+    calls.region().heal();
+
+    calls.awaitActive("copy");
+    scenario.assertRestored();
+  }
+
   private static StorageReplica replica(ZonedNode node, long group) {
     return Objects.requireNonNull(Objects.requireNonNull(node.storage()).replica(group));
   }
