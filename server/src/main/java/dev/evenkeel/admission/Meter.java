@@ -52,7 +52,11 @@ final class Meter {
   }
 
   boolean hasAny(long now) {
-    return bucket.hasAny(now);
+    boolean hasAny = bucket.hasAny(now);
+    if (!hasAny) {
+      refused.add(2);
+    }
+    return hasAny;
   }
 
   /// Takes what was consumed beyond what was taken; less than nothing is given back.

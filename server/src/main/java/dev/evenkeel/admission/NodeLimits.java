@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /// What the partitions of a node have in common: whether they are held to what a partition takes,
 /// and which tables have to give way while the node, or that of a follower, has too much to do. Any
@@ -16,10 +17,13 @@ public final class NodeLimits {
   /// What a node has said counts for so long: some heartbeats.
   private static final long SAID_NANOS = 1_000_000_000;
 
+  /// No single follower stops a table: its group could do without it.
+  private static final double ROOM_MIN = 0.1;
+
   private final LongSupplier clock;
   private final Shedding shedding;
   private volatile LongPredicate clients = _ -> false;
-  private volatile LongPredicate indexes = _ -> false;
+  private volatile LongUnaryOperator owners = LongUnaryOperator.identity();
   private volatile boolean enforces;
 
   /// Other nodes that shed, by identity. Most of the time there is none.
@@ -38,17 +42,17 @@ public final class NodeLimits {
   /// Until it is called nobody is refused.
   ///
   /// @param tables which tables and indexes are those of clients: all others are always served
-  /// @param ofIndexes which of them are global indexes
+  /// @param tenants the table to which each of them belongs; 0 while that is not known
   /// @param enforced whether their partitions are held to what a partition takes
-  public void begin(LongPredicate tables, LongPredicate ofIndexes, boolean enforced) {
-    indexes = ofIndexes;
+  public void begin(LongPredicate tables, LongUnaryOperator tenants, boolean enforced) {
+    owners = tenants;
     enforces = enforced;
     clients = tables;
   }
 
   /// Of a node that is opened anew.
   public void beginLike(NodeLimits former) {
-    begin(former.clients, former.indexes, former.enforces);
+    begin(former.clients, former.owners, former.enforces);
   }
 
   /// See [About#shed]. Where throughput is only counted, a node asks nothing of others.
@@ -78,19 +82,19 @@ public final class NodeLimits {
         least = Math.min(least, each.getValue().shares.getOrDefault(table, least));
       }
     }
-    return (double) least / About.WHOLE_SHARE;
+    return Math.max(ROOM_MIN, (double) least / About.WHOLE_SHARE);
   }
 
-  /// Whether leaders can be asked to take fewer writes of it: those of an index are never refused.
-  boolean givesWay(long table) {
-    return enforces && isOfClients(table) && !indexes.test(table);
+  long owner(long table) {
+    return owners.applyAsLong(table);
   }
 
   boolean isOfClients(long table) {
     return clients.test(table);
   }
 
-  boolean enforces() {
+  /// Whether partitions are held to what a partition takes.
+  public boolean enforces() {
     return enforces;
   }
 

@@ -54,8 +54,9 @@ public final class PartitionUse {
     @Nullable Sides known = sides;
     if (known == null) {
       long now = node.now();
-      known = new Sides(new Side(READS, now), new Side(WRITES, now), node.shedding().tenant(table));
-      sides = known;
+      long owner = node.owner(table);
+      known = new Sides(new Side(READS, now), new Side(WRITES, now), node.shedding().tenant(owner));
+      sides = owner == 0 ? null : known;
     }
     return known;
   }
@@ -85,7 +86,7 @@ public final class PartitionUse {
 
   /// The replica has applied writes that another node has admitted.
   public void followed(long halves) {
-    if (node.givesWay(table)) {
+    if (isLimited()) {
       node.shedding().followed(sides().tenant, halves);
     }
   }

@@ -165,14 +165,12 @@ public final class Autoadmin implements AutoCloseable {
     growth.start();
     SplitsForLoad relief =
         new SplitsForLoad(
-            region.here(),
-            region.catalogue(),
-            setup.router,
-            splits,
-            environment.clock(),
-            environment.tasks());
+            region.here(), region.catalogue(), splits, environment.clock(), environment.tasks());
     ends.add(relief::close);
     relief.start();
+    SplitsAhead ahead = new SplitsAhead(region, splits, environment.tasks());
+    ends.add(ahead::close);
+    ahead.start();
     Warming warming = new Warming(region.here(), region.catalogue(), environment.tasks());
     ends.add(warming::close);
     warming.start();

@@ -6,6 +6,8 @@ import dev.evenkeel.codec.PartitionKeys;
 import dev.evenkeel.environment.Clock;
 import dev.evenkeel.environment.Routine;
 import dev.evenkeel.environment.Tasks;
+import dev.evenkeel.message.DescriptionOutcome;
+import dev.evenkeel.message.Outcome;
 import dev.evenkeel.message.Request;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue.Bytes;
@@ -13,42 +15,37 @@ import dev.evenkeel.model.Partition;
 import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.router.RequestRouter;
 import dev.evenkeel.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Has partitions split that are used more than a partition can stand for long, at the key that
-/// halves the requests of late. Looks after those that are led in this process; what is the load of
-/// one item, or of keys that only grow, no split would divide.
+/// halves the requests of late. Looks at the replicas of this process, followers too, which answer
+/// eventually consistent reads; what is the load of one item, or of keys that only grow, no split
+/// would divide.
 public final class SplitsForLoad implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(SplitsForLoad.class.getName());
   private static final Duration LOOK = Duration.ofSeconds(2);
 
   private final List<StorageNode> here;
   private final Catalogue catalogue;
-  private final RequestRouter router;
   private final Splits splits;
   private final Clock clock;
   private final Routine routine;
 
-  /// How the partitions led here are used, by group. The routine's.
-  private Map<Long, Busyness> known = new HashMap<>();
+  /// How the replicas here are used. The routine's.
+  private Map<StorageReplica, Busyness> known = new HashMap<>();
 
   /// @param here the storage nodes of this process
   public SplitsForLoad(
-      List<StorageNode> here,
-      Catalogue catalogue,
-      RequestRouter router,
-      Splits splits,
-      Clock clock,
-      Tasks tasks) {
+      List<StorageNode> here, Catalogue catalogue, Splits splits, Clock clock, Tasks tasks) {
+
     this.here = here;
     this.catalogue = catalogue;
-    this.router = router;
     this.splits = splits;
     this.clock = clock;
     this.routine = new Routine(tasks, "splits-for-load", LOOK, this::look);
@@ -64,11 +61,11 @@ public final class SplitsForLoad implements AutoCloseable {
   }
 
   private void look() {
-    Map<Long, Busyness> next = new HashMap<>();
+    Map<StorageReplica, Busyness> next = new HashMap<>();
     for (StorageNode node : here) {
       for (StorageReplica replica : node.replicas()) {
-        if (replica.use().isLimited() && replica.serves() && !routine.isClosed()) {
-          next.put(replica.group(), look(replica));
+        if (replica.use().isLimited() && replica.state().keepsItems() && !routine.isClosed()) {
+          next.put(replica, look(replica));
         }
       }
     }
@@ -77,31 +74,30 @@ public final class SplitsForLoad implements AutoCloseable {
 
   private Busyness look(StorageReplica replica) {
     long now = clock.monotonicNanos();
-    @Nullable Busyness partition = known.get(replica.group());
+    @Nullable Busyness partition = known.get(replica);
     if (partition == null) {
       return new Busyness(replica.use(), now);
     }
-    if (partition.isDue(replica.use(), now) && !isSplit(replica.group())) {
+    if (partition.isDue(replica.use(), now) && !isSplit(replica)) {
       partition.rest();
     }
     return partition;
   }
 
-  private boolean isSplit(long group) {
-    for (Table table : catalogue.tables()) {
-      for (Partitioning each : table.partitionings()) {
-        if (table.servesItems() && each.has(group) && each.end(group) == null) {
-          return isSplit(table, each, group);
-        }
-      }
+  private boolean isSplit(StorageReplica replica) {
+    long group = replica.group();
+    @Nullable Table table = catalogue.owner(replica.partition().table());
+    @Nullable Partitioning divided = catalogue.partitioning(replica.partition().table());
+    if (table == null
+        || divided == null
+        || !table.servesItems()
+        || !divided.has(group)
+        || divided.end(group) != null) {
+      return false;
     }
-    return false;
-  }
-
-  private boolean isSplit(Table table, Partitioning divided, long group) {
     String partition = "partition " + group + " of table " + table.name();
     try {
-      @Nullable Bytes at = place(table, divided, group);
+      @Nullable Bytes at = place(table, replica);
       if (at != null && splits.plan(table, divided.table(), group, at) != null) {
         LOGGER.log(System.Logger.Level.INFO, partition + " is much used and is split");
         return true;
@@ -114,14 +110,15 @@ public final class SplitsForLoad implements AutoCloseable {
   }
 
   /// Null where no place divides the load.
-  private @Nullable Bytes place(Table table, Partitioning divided, long group) {
-    @Nullable Bytes middle = router.middle(new Request.Halve(group, true));
-    @Nullable Partition partition = divided.find(group);
-    if (middle == null || partition == null) {
+  private static @Nullable Bytes place(Table table, StorageReplica replica) {
+    CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    replica.ask(new Request.Halve(replica.group(), true), Long.MAX_VALUE, outcome::complete);
+    if (!(outcome.join() instanceof DescriptionOutcome.Halved(var middle))) {
       return null;
     }
+    Partition partition = replica.partition();
     boolean hasLocalIndexes =
-        divided.table() == table.id() && !table.schema().localIndexes().isEmpty();
+        partition.table() == table.id() && !table.schema().localIndexes().isEmpty();
     Bytes at = hasLocalIndexes ? PartitionKeys.betweenKeys(middle) : middle;
     return PartitionKeys.isWithin(partition, at) ? at : null;
   }

@@ -3,7 +3,7 @@ package dev.evenkeel.expiry;
 import dev.evenkeel.catalogue.Catalogue;
 import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.codec.StoredKeys;
-import dev.evenkeel.environment.Clock;
+import dev.evenkeel.environment.Environment;
 import dev.evenkeel.message.ItemWrite;
 import dev.evenkeel.message.Page;
 import dev.evenkeel.message.PageRead;
@@ -14,6 +14,7 @@ import dev.evenkeel.model.Limits;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.partition.ItemExpiry;
 import dev.evenkeel.router.RequestRouter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,15 +27,16 @@ import org.jspecify.annotations.Nullable;
 public final class TableSweep {
   private static final long MICROS_PER_SECOND = 1_000_000L;
   private static final int UNDER_WAY_MAX = 100;
+  private static final Duration BUSY_PAUSE = Duration.ofMillis(50);
 
   private final Catalogue catalogue;
   private final RequestRouter router;
-  private final Clock clock;
+  private final Environment environment;
 
-  public TableSweep(Catalogue catalogue, RequestRouter router, Clock clock) {
+  public TableSweep(Catalogue catalogue, RequestRouter router, Environment environment) {
     this.catalogue = catalogue;
     this.router = router;
-    this.clock = clock;
+    this.environment = environment;
   }
 
   /// Deletes what has expired by now. Blocks.
@@ -50,16 +52,12 @@ public final class TableSweep {
     if (expiry == null || expiry.status() == Expiry.Status.DISABLING) {
       throw ApiException.validation("time to live is not enabled on table " + table.name());
     }
-    long now = Math.floorDiv(clock.wallMicros(), MICROS_PER_SECOND);
+    long now = Math.floorDiv(environment.clock().wallMicros(), MICROS_PER_SECOND);
     long deleted = 0;
     StoredKeys.Range range = StoredKeys.segment(table.id(), 0, 1);
     @Nullable BinaryItem last;
     do {
-      Page page =
-          router.page(
-              table.schema().partitioning(),
-              new PageRead(range, false, Integer.MAX_VALUE, Limits.PAGE_BYTES_MAX, null, null),
-              true);
+      Page page = page(table, range);
       deleted += delete(table, expiry.attribute(), page.items(), now);
       last = page.last();
       if (last != null) {
@@ -69,6 +67,27 @@ public final class TableSweep {
       }
     } while (last != null);
     return deleted;
+  }
+
+  /// As fast as the partitions let a client read.
+  private Page page(Table table, StoredKeys.Range range) {
+    PageRead read =
+        new PageRead(range, false, Integer.MAX_VALUE, Limits.PAGE_BYTES_MAX, null, null);
+    while (true) {
+      try {
+        return router.page(table.schema().partitioning(), read, true);
+      } catch (ApiException error) {
+        if (!error.isBusyPartition()) {
+          throw error;
+        }
+      }
+      try {
+        environment.tasks().pause(BUSY_PAUSE);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        throw ApiException.internal("the node is about to stop");
+      }
+    }
   }
 
   private long delete(Table table, String attribute, List<BinaryItem> items, long now) {

@@ -161,7 +161,7 @@ public sealed interface Request {
 
   /// Where a partition is to be split, so that both parts have as much. Answered with `Halved`.
   ///
-  /// @param byLoad of requests, as far as its leader has seen them of late; else of bytes
+  /// @param byLoad of requests, as far as the replica has seen them of late; else of bytes
   record Halve(long group, boolean byLoad) implements Request {
     @Override
     public boolean consistent() {

@@ -169,7 +169,7 @@ final class Wiring {
         parts,
         nodes,
         dispatcher,
-        new TableSweep(catalogue, router, environment.clock()),
+        new TableSweep(catalogue, router, environment),
         propagator,
         fleet,
         archive);
@@ -224,7 +224,7 @@ final class Wiring {
     parts.addFirst(reports);
     reports.start();
     nodes.forEach(node ->
-        node.limits().begin(table -> !ReservedGroups.has(table), this::isIndex, known.enforces));
+        node.limits().begin(table -> !ReservedGroups.has(table), this::owner, known.enforces));
     return new TableAdmission(buckets, environment.clock(), known.enforces, options.telemetry());
   }
 
@@ -273,9 +273,9 @@ final class Wiring {
     return running.status();
   }
 
-  private boolean isIndex(long number) {
+  private long owner(long number) {
     @Nullable Table table = catalogue.owner(number);
-    return table != null && table.id() != number;
+    return table == null ? 0 : table.id();
   }
 
   /// Of the table with that number, or with such an index.

@@ -18,6 +18,9 @@ final class Applying {
   private static final Duration STALL_MIN = Duration.ofMillis(1);
   private static final Duration STALL_MAX = Duration.ofSeconds(1);
 
+  /// More than the clocks of two nodes differ.
+  private static final long LEVEL_MICROS = 2_000_000;
+
   private final StorageReplica replica;
   private final NodeParts node;
   private final Applier applier;
@@ -44,7 +47,7 @@ final class Applying {
       problem(null);
       stall = STALL_MIN;
       long halves = applier.takeHalves();
-      if (halves > 0 && !replica.participant().leads()) {
+      if (halves > 0 && !replica.participant().leads() && isLevel()) {
         replica.use().followed(halves);
       }
       if (applier.takeRecorded()) {
@@ -61,6 +64,11 @@ final class Applying {
       problem("the store takes no writes: " + e.getMessage());
       again(AGAIN_AFTER);
     }
+  }
+
+  /// What a follower catches up on would not become less if its leader refused writes.
+  private boolean isLevel() {
+    return node.clocks().wallMicros() - replica.state().newestCommit() < LEVEL_MICROS;
   }
 
   private void again(Duration after) {

@@ -53,7 +53,7 @@ final class GroupReads {
   private void admit(List<byte[]> keys, Consumer<TogetherOutcome> done) {
     keys.forEach(reads::remember);
     PartitionUse use = reads.use();
-    if (use.isLimited() && !use.mayRead()) {
+    if (use.isLimited() && !use.mayRead() && replica.serves()) {
       done.accept(new Refused(ApiException.busyPartition()));
       return;
     }

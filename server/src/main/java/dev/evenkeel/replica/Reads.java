@@ -141,7 +141,7 @@ final class Reads {
   /// See [StorageReplica#read(PageRead, boolean, BooleanSupplier)].
   PageOutcome page(PageRead read, boolean consistent, BooleanSupplier abandoned) {
     remember(read);
-    if (!use.mayRead()) {
+    if (!use.mayRead() && !mayNotBegin(consistent, replica.lease())) {
       return new Refused(ApiException.busyPartition());
     }
     PageOutcome page = anyPage(read, consistent, abandoned);
@@ -199,7 +199,7 @@ final class Reads {
   /// See `Request.Halve`. Blocks on the disk.
   DescriptionOutcome middle(boolean byLoad) {
     return fromDisk(
-        true,
+        !byLoad,
         () -> {
           Bytes at =
               byLoad

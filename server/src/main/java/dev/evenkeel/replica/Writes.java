@@ -1,6 +1,7 @@
 package dev.evenkeel.replica;
 
 import dev.evenkeel.environment.Environment;
+import dev.evenkeel.message.IndexBatch;
 import dev.evenkeel.message.ItemWrite;
 import dev.evenkeel.message.NotLeader;
 import dev.evenkeel.message.Request;
@@ -76,6 +77,8 @@ final class Writes {
     ITEMS,
     /// Items of a table that is being restored.
     LOAD,
+    /// An item whose time is over, which costs its table nothing.
+    EXPIRY,
     /// It finishes what a transaction has left.
     LEFT,
     OTHER;
@@ -121,8 +124,12 @@ final class Writes {
   }
 
   void write(ItemWrite write, Waiting done) {
+    if (write.change() instanceof ItemWrite.Change.Expire) {
+      conclude(judge.of(write), Kind.EXPIRY, done, false);
+      return;
+    }
     reads.remember(write);
-    if (write.change() instanceof ItemWrite.Change.Expire || mayWrite()) {
+    if (mayWrite()) {
       conclude(judge.of(write), Kind.ITEMS, done, false);
     } else {
       done.accept(busy());
@@ -152,10 +159,26 @@ final class Writes {
         each.writes().forEach(reads::remember);
         yield mayWrite() ? null : busy();
       }
+      case Request.Follow(_, var batch) -> {
+        countEntries(batch);
+        yield null;
+      }
       case Request.Prepare prepare -> throttle(prepare.actions());
       case Request.Transact transact -> throttle(transact.actions());
       default -> null;
     };
+  }
+
+  /// So that the partition of an index is split for the writes of its table, though not for being
+  /// filled.
+  private void countEntries(IndexBatch batch) {
+    if (replica.use().isLimited() && batch.from().filled().equals(batch.to().filled())) {
+      for (IndexBatch.Change change : batch.changes()) {
+        byte @Nullable [] entry = change.item();
+        reads.remember(change.key().array());
+        replica.use().wrote(Capacity.writeHalves(0, entry == null ? 0 : entry.length));
+      }
+    }
   }
 
   /// Only where throughput is enforced: no SDK tries a cancelled transaction again by itself.
@@ -168,8 +191,9 @@ final class Writes {
     return new WriteOutcome.Canceled(Collections.nCopies(actions.size(), busy));
   }
 
+  /// One that does not lead goes on, to say who does.
   private boolean mayWrite() {
-    return replica.use().mayWrite(isMember);
+    return replica.use().mayWrite(isMember) || !replica.serves();
   }
 
   private static WriteOutcome busy() {
@@ -188,7 +212,7 @@ final class Writes {
   }
 
   private void conclude(Judge.Case request, Kind kind, Waiting done, boolean mayTouchDisk) {
-    WriteOutcome refusal = kind == Kind.ITEMS || kind == Kind.LOAD ? refusalOfItems() : refusal();
+    WriteOutcome refusal = kind == Kind.LEFT || kind == Kind.OTHER ? refusal() : refusalOfItems();
     if (refusal == null && kind != Kind.LEFT && splitting.holdsBack()) {
       refusal = new NotLeader(0);
     }
@@ -200,10 +224,7 @@ final class Writes {
     try {
       switch (request.judge(nextMicros(), mayTouchDisk)) {
         case Verdict.Answer(var outcome, var dependsOn) -> {
-          if (kind == Kind.ITEMS) {
-            // A write that changes nothing costs a unit too.
-            count(kind, Math.max(Capacity.HALVES, halves(outcome)));
-          }
+          count(kind, halves(outcome));
           answer(outcome, dependsOn, done);
         }
         case Verdict.Propose(var entries, var outcome) -> {
@@ -340,8 +361,9 @@ final class Writes {
   private void count(Kind kind, long halves) {
     if (kind == Kind.LOAD) {
       replica.use().loaded(halves);
-    } else {
-      replica.use().wrote(halves);
+    } else if (kind == Kind.ITEMS) {
+      // A write that changes nothing costs a unit too.
+      replica.use().wrote(Math.max(Capacity.HALVES, halves));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.evenkeel.router;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.environment.Tasks;
 import dev.evenkeel.message.Outcome;
+import dev.evenkeel.message.Refused;
 import dev.evenkeel.message.Unreadable;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -49,7 +50,7 @@ final class Hedges {
     public void accept(O outcome) {
       boolean isLast = open.getAndUpdate(count -> count <= 1 ? -1 : count - 1) == 1;
       boolean isFirst = isLast;
-      if (!isLast && !(outcome instanceof Unreadable)) {
+      if (!isLast && !(outcome instanceof Unreadable || outcome instanceof Refused)) {
         isFirst = open.getAndSet(-1) > 0;
       }
       if (isFirst) {

@@ -39,7 +39,7 @@ final class DividedTable {
 
   DividedTable(long table, int partitions) {
     this.table = table;
-    limits.begin(_ -> true, _ -> false, true);
+    limits.begin(_ -> true, number -> number, true);
     for (Partition partition : new Partitioning(table, partitions).all()) {
       parts.put(partition.from(), new Part(partition, 0));
     }

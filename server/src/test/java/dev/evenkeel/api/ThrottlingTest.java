@@ -2,6 +2,7 @@ package dev.evenkeel.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -155,6 +156,45 @@ final class ThrottlingTest {
         .contains("{'Code':'ProvisionedThroughputExceeded','Message':'" + FULL + "'}")
         .doesNotContain("hrottlingReasons");
     assertThat(database.ok("Scan", "{'TableName':'Other'}")).contains("'Count':0");
+  }
+
+  @Test
+  void transactionLargerThanTheBucketPassesOnCredit() {
+    createProvisioned();
+    String both =
+        "{'TransactItems':[{'Put':{'TableName':'Tab','Item':%s}},{'Put':{'TableName':'Tab','Item':%s}}]}"
+            .formatted(LARGE, LARGE.replace("'a'", "'b'"));
+
+    database.ok("TransactWriteItems", both);
+
+    assertThat(database.refusalBody("TransactWriteItems", both))
+        .contains("[ProvisionedThroughputExceeded, ProvisionedThroughputExceeded]");
+  }
+
+  @Test
+  void statementThatUsesTheTableUpEndsItsPageThere() {
+    createProvisioned();
+    useUp();
+
+    String page =
+        database.ok(
+            "ExecuteStatement",
+            "{'Statement':'SELECT h FROM Tab WHERE h IN [?, ?] ORDER BY h','Parameters':[{'S':'a'},{'S':'b'}]}");
+
+    assertThat(page).contains("{'h':{'S':'a'}}", "NextToken");
+  }
+
+  @Test
+  void queryThatIsTooLargeForTheQuickWayIsAdmittedOnce() {
+    create(
+        "'BillingMode':'PAY_PER_REQUEST'", ",'Tags':[{'Key':'evenkeel:throttle','Value':'0.5'}]");
+    useUp();
+    String query =
+        "'Select':'COUNT','KeyConditionExpression':'h=:h','ExpressionAttributeValues':{':h':{'S':'a'}}";
+
+    assertThat(Stream.generate(() -> database.answer("Query", query)).limit(10))
+        .filteredOn(answer -> answer.contains("Throttling"))
+        .hasSize(5);
   }
 
   @Test

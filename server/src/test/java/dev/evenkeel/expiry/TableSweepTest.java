@@ -65,7 +65,7 @@ final class TableSweepTest {
         new TableSweep(
             catalogue,
             new RequestRouter(partition.environment(), replicas),
-            partition.environment().clock());
+            partition.environment());
     now = partition.environment().clock().wallMicros() / 1_000_000;
   }
 

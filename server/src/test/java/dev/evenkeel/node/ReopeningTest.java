@@ -126,7 +126,7 @@ public class ReopeningTest {
   @Test
   void aNodeThatIsOpenedAnewKeepsItsLimitsAndGoesOnRestoringTables() {
     List<Long> lacking = new CopyOnWriteArrayList<>();
-    nodes.getFirst().limits().begin(_ -> true, _ -> false, true);
+    nodes.getFirst().limits().begin(_ -> true, number -> number, true);
     nodes.getFirst().preloading().loadBy(replica -> lacking.add(replica.group()));
 
     reopen();

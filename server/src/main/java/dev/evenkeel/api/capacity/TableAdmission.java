@@ -130,11 +130,13 @@ public final class TableAdmission {
   }
 
   private @Nullable ApiException take(Resource resource, long halves) {
-    boolean isProvoked = isProvoked(resource.table());
+    if (isProvoked(resource.table())) {
+      return full(resource);
+    }
     boolean isFree =
         !enforces
             || buckets.take(resource.meter(), resource.rate(), resource.ceiling(), halves, now());
-    return isFree && !isProvoked ? null : full(resource);
+    return isFree ? null : full(resource);
   }
 
   private ApiException full(Resource resource) {

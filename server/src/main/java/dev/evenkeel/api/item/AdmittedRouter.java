@@ -74,6 +74,9 @@ public final class AdmittedRouter {
       ItemWrite write = writes.get(place);
       @Nullable Table table = catalogue.find(write.table().name());
       ApiException refusal = table == null ? null : admission.write(table, halves(write));
+      if (table != null) {
+        admission.met(table, write.partition(), refusal != null);
+      }
       if (refusal == null) {
         places.add(place);
       } else {
@@ -213,33 +216,11 @@ public final class AdmittedRouter {
       PageRead read,
       boolean consistent,
       BooleanSupplier abandoned) {
-    @Nullable Table table = admit(schema, range, consistent);
-    try {
-      Page page = router.page(range.partitioning(), read, consistent, abandoned);
-      settle(table, range, page, consistent);
-      return page;
-    } catch (ApiException error) {
-      settle(table, range, null, consistent);
-      if (table != null && error.isBusyPartition()) {
-        admission.throttledRequest();
-        throw admission.partitionIsFull(table, range.partitioning().table(), false);
-      }
-      throw error;
-    }
+    return admit(schema, range, consistent).read(read, abandoned);
   }
 
-  /// See [RequestRouter#pageFromMemory].
-  ///
   /// @throws ApiException where it is throttled
-  @Nullable Page pageFromMemory(
-      TableSchema schema, SearchRange range, PageRead read, boolean consistent) {
-    @Nullable Table table = admit(schema, range, consistent);
-    @Nullable Page page = router.pageFromMemory(range.partitioning(), read, consistent);
-    settle(table, range, page, consistent);
-    return page;
-  }
-
-  private @Nullable Table admit(TableSchema schema, SearchRange range, boolean consistent) {
+  AdmittedPage admit(TableSchema schema, SearchRange range, boolean consistent) {
     @Nullable Table table = catalogue.find(schema.name());
     if (table != null) {
       long number = range.partitioning().table();
@@ -249,17 +230,6 @@ public final class AdmittedRouter {
         throw refusal;
       }
     }
-    return table;
-  }
-
-  /// @param page null where there is none
-  private void settle(
-      @Nullable Table table, SearchRange range, @Nullable Page page, boolean consistent) {
-    if (table != null) {
-      long consumed =
-          page == null ? 0 : range.consumed(table.name(), page, consistent).totalHalves();
-      admission.hasRead(
-          table, range.partitioning().table(), Capacity.readHalves(0, consistent), consumed);
-    }
+    return new AdmittedPage(router, admission, table, range, consistent);
   }
 }

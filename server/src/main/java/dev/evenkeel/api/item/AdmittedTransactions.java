@@ -17,6 +17,8 @@ import dev.evenkeel.transaction.ReadResult;
 import dev.evenkeel.transaction.WriteResult;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -148,24 +150,31 @@ public final class AdmittedTransactions {
     }
   }
 
-  /// Takes tokens for each action.
+  /// Takes the tokens of each table at once, so that more than its bucket holds passes on credit.
   ///
   /// @return one for each where any was refused; else none
   private List<Reason> reasons(
       List<TableSchema> tables,
       List<Long> halves,
       BiFunction<Table, Long, @Nullable ApiException> take) {
-    List<Reason> reasons = new ArrayList<>();
-    boolean isRefused = false;
+    Map<String, Long> sums = new LinkedHashMap<>();
     for (int i = 0; i < tables.size(); i++) {
-      @Nullable Table table = catalogue.find(tables.get(i).name());
-      @Nullable ApiException refusal = table == null ? null : take.apply(table, halves.get(i));
-      isRefused |= refusal != null;
-      reasons.add(refusal == null ? Reason.None.INSTANCE : new Reason.Rejected(refusal));
+      sums.merge(tables.get(i).name(), halves.get(i), Long::sum);
     }
-    if (isRefused) {
-      admission.throttledRequest();
+    Map<String, Reason> refused = new HashMap<>();
+    sums.forEach((name, sum) -> {
+      @Nullable Table table = catalogue.find(name);
+      @Nullable ApiException refusal = table == null ? null : take.apply(table, sum);
+      if (refusal != null) {
+        refused.put(name, new Reason.Rejected(refusal));
+      }
+    });
+    if (refused.isEmpty()) {
+      return List.of();
     }
-    return isRefused ? reasons : List.of();
+    admission.throttledRequest();
+    return tables.stream()
+        .map(table -> refused.getOrDefault(table.name(), Reason.None.INSTANCE))
+        .toList();
   }
 }

@@ -119,11 +119,9 @@ public final class Query implements Operation {
     boolean consistent = in.get(CONSISTENT_READ, false);
     PageAnswer answer =
         new PageAnswer(tableName, query, selection, consistent, in.get(RETURN_CONSUMED_CAPACITY));
+    AdmittedPage admitted = service.router().admit(table.schema(), query, consistent);
     CompletableFuture<Void> level = service.behind(table.schema(), query);
-    Page page =
-        level == null
-            ? service.router().pageFromMemory(table.schema(), query, read, consistent)
-            : null;
+    Page page = level == null ? admitted.fromMemory(read) : null;
     if (page != null) {
       reply.complete(() -> answer.of(page, reply.room()));
     } else {
@@ -131,11 +129,7 @@ public final class Query implements Operation {
           () -> {
             ItemService.await(level);
             PageRead fitting = read.endingAt(reply.room().holdPage(read.bytesMax()));
-            return answer.of(
-                service
-                    .router()
-                    .page(table.schema(), query, fitting, consistent, reply::isAbandoned),
-                reply.room());
+            return answer.of(admitted.read(fitting, reply::isAbandoned), reply.room());
           };
       tasks.fork(name(), () -> reply.complete(found));
     }

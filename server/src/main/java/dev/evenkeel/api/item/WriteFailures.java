@@ -5,11 +5,11 @@ import dev.evenkeel.message.WriteOutcome;
 import dev.evenkeel.model.ApiException;
 
 /// The errors that a caller sees when a write did not succeed.
-final class WriteFailures {
+public final class WriteFailures {
   private WriteFailures() {}
 
   /// Whether the request was sound, and there was no room for it now.
-  static boolean isThrottle(ApiException error) {
+  public static boolean isThrottle(ApiException error) {
     return switch (error.kind()) {
       case PROVISIONED_THROUGHPUT_EXCEEDED, THROTTLING, REQUEST_LIMIT_EXCEEDED -> true;
       default -> false;

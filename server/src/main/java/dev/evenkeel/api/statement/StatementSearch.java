@@ -6,6 +6,7 @@ import dev.evenkeel.api.item.ConsumedCapacity;
 import dev.evenkeel.api.item.GlobalRange;
 import dev.evenkeel.api.item.QueryRange;
 import dev.evenkeel.api.item.Selection;
+import dev.evenkeel.api.item.WriteFailures;
 import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.codec.StoredKeys;
 import dev.evenkeel.expression.Condition;
@@ -79,13 +80,11 @@ record StatementSearch(
           last == null
               ? part.range
               : search.range().behind(last, part.range, part.range, descending);
-      Page page =
-          router.page(
-              search.table(),
-              search.range(),
-              new PageRead(range, descending, left, bytesLeft, part.filter, fetch),
-              consistent,
-              abandoned);
+      PageRead read = new PageRead(range, descending, left, bytesLeft, part.filter, fetch);
+      @Nullable Page page = page(read, i > first);
+      if (page == null) {
+        return new Found(items, consumed, new StatementToken(i, null));
+      }
       page.items().forEach(item -> items.add(search.columns().apply(item)));
       consumed.add(search.range().consumed(search.tableName(), page, consistent));
       if (page.last() != null) {
@@ -96,6 +95,20 @@ record StatementSearch(
       bytesLeft -= page.bytes() + page.fetchedBytes();
     }
     return new Found(items, consumed, null);
+  }
+
+  /// @param mayEnd whether ranges before it are read and paid for: then a throttle only ends the
+  ///   page
+  /// @return null where it does
+  private @Nullable Page page(PageRead read, boolean mayEnd) {
+    try {
+      return router.page(search.table(), search.range(), read, consistent, abandoned);
+    } catch (ApiException error) {
+      if (mayEnd && WriteFailures.isThrottle(error)) {
+        return null;
+      }
+      throw error;
+    }
   }
 
   private List<Part> parts() {

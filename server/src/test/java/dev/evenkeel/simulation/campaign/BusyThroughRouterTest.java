@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BusyThroughRouterTest {
   private static final int A_SECOND = 250;
   private static final int KEYS = 61;
+  private static final long GROUP = 2;
   private static final String GET =
       "{'TableName':'tab','Key':{'p':{'S':'#'}},'ProjectionExpression':'p'";
   private static final String ITEM = "'Item':{'p':{'S':'#'},'v':{'S':'…'}}";
@@ -38,6 +39,7 @@ class BusyThroughRouterTest {
     TRANSACTION(
         "TransactWriteItems", 4, "{'TransactItems':[{'Put':{'TableName':'tab'," + ITEM + "}}]}"),
     READ("GetItem", 96, GET + ",'ConsistentRead':true}"),
+    READ_AT_FOLLOWER("GetItem", 192, GET + "}"),
     READING_TRANSACTION("TransactGetItems", 48, "{'TransactItems':[{'Get':" + GET + "}}]}"),
     QUERY(
         "Query",
@@ -61,8 +63,8 @@ class BusyThroughRouterTest {
   }
 
   /// @return the share that was throttled
-  private double ask(Way way, int seconds) {
-    ZonedNode router = List.copyOf(calls.region().nodes()).getLast();
+  private double ask(ZonedNode router, Way way, int seconds) {
+
     int[] throttled = new int[1];
     for (int i = 0; i < seconds * A_SECOND; i++) {
       calls
@@ -84,12 +86,18 @@ class BusyThroughRouterTest {
     calls.createTable("tab");
     for (int key = 0; key < KEYS; key++) {
       calls.call("PutItem", Way.PUT.body(key, way.value));
-      calls.rest(RegionCalls.SECOND / 5);
+      calls.rest(RegionCalls.SECOND / 3);
     }
 
-    ask(way, 2);
-    assertThat(ask(way, 3)).as("at first").isBetween(0.4, 0.6);
-    ask(way, 23);
-    assertThat(ask(way, 2)).as("in the end").isLessThan(0.05);
+    List<ZonedNode> others =
+        calls.region().nodes().stream()
+            .filter(node -> node != calls.region().leader(GROUP))
+            .toList();
+    ZonedNode router = way == Way.READ_AT_FOLLOWER ? others.getFirst() : others.getLast();
+
+    ask(router, way, 2);
+    assertThat(ask(router, way, 3)).as("at first").isBetween(0.4, 0.6);
+    ask(router, way, 23);
+    assertThat(ask(router, way, 2)).as("in the end").isLessThan(0.05);
   }
 }

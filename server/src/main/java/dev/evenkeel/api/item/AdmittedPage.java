@@ -1,0 +1,57 @@
+package dev.evenkeel.api.item;
+
+import dev.evenkeel.api.capacity.TableAdmission;
+import dev.evenkeel.message.Page;
+import dev.evenkeel.message.PageRead;
+import dev.evenkeel.model.ApiException;
+import dev.evenkeel.model.Capacity;
+import dev.evenkeel.model.Table;
+import dev.evenkeel.router.RequestRouter;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// A page for which tokens are taken; it is read once, in one of two ways.
+///
+/// @param table null where it was deleted a moment ago
+record AdmittedPage(
+    RequestRouter router,
+    TableAdmission admission,
+    @Nullable Table table,
+    SearchRange range,
+    boolean consistent) {
+  /// See [RequestRouter#pageFromMemory].
+  @Nullable Page fromMemory(PageRead read) {
+    @Nullable Page page = router.pageFromMemory(range.partitioning(), read, consistent);
+    if (page != null) {
+      settle(page);
+    }
+    return page;
+  }
+
+  /// See [RequestRouter#page]. Blocks.
+  ///
+  /// @throws ApiException also where a partition throttles it
+  Page read(PageRead read, BooleanSupplier abandoned) {
+    try {
+      Page page = router.page(range.partitioning(), read, consistent, abandoned);
+      settle(page);
+      return page;
+    } catch (ApiException error) {
+      settle(null);
+      if (table != null && error.isBusyPartition()) {
+        admission.throttledRequest();
+        throw admission.partitionIsFull(table, range.partitioning().table(), false);
+      }
+      throw error;
+    }
+  }
+
+  private void settle(@Nullable Page page) {
+    if (table != null) {
+      long consumed =
+          page == null ? 0 : range.consumed(table.name(), page, consistent).totalHalves();
+      admission.hasRead(
+          table, range.partitioning().table(), Capacity.readHalves(0, consistent), consumed);
+    }
+  }
+}

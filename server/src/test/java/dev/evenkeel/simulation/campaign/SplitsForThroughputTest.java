@@ -1,0 +1,63 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.model.CapacityMode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Partitions follow throughput that no client asks of them directly.
+@ExtendWith(Silence.class)
+class SplitsForThroughputTest {
+  private final RegionCalls calls =
+      RegionCalls.begin(1, 3, 1, region -> region.capacity(CapacityMode.ENFORCE));
+
+  private int partitions(String more) {
+    return calls
+            .call("ListPartitions", "{\"TableName\":\"tab\"" + more + "}")
+            .body()
+            .split("\"from\"", -1)
+            .length
+        - 1;
+  }
+
+  @Test
+  void raisedThroughputHasItsPartitionsBeforeAnyRequestComes() {
+    calls.createTable("tab");
+    calls.rest(5 * RegionCalls.SECOND);
+    assertThat(partitions("")).isEqualTo(1);
+
+    calls.call(
+        "UpdateTable", "{\"TableName\":\"tab\",\"WarmThroughput\":{\"WriteUnitsPerSecond\":8000}}");
+    calls.rest(20 * RegionCalls.SECOND);
+
+    assertThat(partitions("")).isEqualTo(8);
+  }
+
+  @Test
+  void anIndexIsSplitForTheWritesOfItsTable() {
+    calls.call(
+        "CreateTable",
+        """
+        {"TableName":"tab","BillingMode":"PAY_PER_REQUEST",
+         "AttributeDefinitions":[{"AttributeName":"p","AttributeType":"N"}],
+         "KeySchema":[{"AttributeName":"p","KeyType":"HASH"}],
+         "GlobalSecondaryIndexes":[{"IndexName":"again","Projection":{"ProjectionType":"ALL"},
+           "KeySchema":[{"AttributeName":"p","KeyType":"HASH"}]}]}
+        """);
+    calls.awaitActive("tab");
+
+    for (int i = 0; i < 1_500; i++) {
+      calls
+          .region()
+          .call(
+              "PutItem",
+              "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"N\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
+                  .formatted(i, "x".repeat(9_000)),
+              _ -> {});
+      calls.rest(RegionCalls.SECOND / 100);
+    }
+
+    assertThat(partitions(",\"IndexName\":\"again\"")).isEqualTo(2);
+  }
+}
