@@ -62,7 +62,7 @@ final class Pieces {
     List<ItemWrite> read(ObjectStore archive, TableSchema table) throws IOException {
       List<ItemWrite> puts = new ArrayList<>();
       for (byte[] item : Series.read(archive, folder, number)) {
-        puts.add(put(table, BinaryItem.parse(item)));
+        puts.add(put(table, BinaryItem.wrap(item)));
       }
       return puts;
     }

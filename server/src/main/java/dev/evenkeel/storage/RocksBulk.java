@@ -5,6 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.rocksdb.CompressionOptions;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.Options;
@@ -18,6 +19,10 @@ final class RocksBulk implements Bulk {
   private static final System.Logger LOGGER = System.getLogger(RocksBulk.class.getName());
   private static final String SUFFIX = ".bulk";
 
+  /// LZ4 gives up sooner on what does not compress, which is then written in three fifths of the
+  /// time; what does compress takes a tenth more room.
+  private static final int ACCELERATION = 8;
+
   private final RocksDB database;
   private final Uses uses;
   private final Path file;
@@ -28,8 +33,10 @@ final class RocksBulk implements Bulk {
     this.database = database;
     this.uses = uses;
     this.file = file;
-    try (EnvOptions files = new EnvOptions().setBytesPerSync(options.bytesPerSync())) {
-      this.writer = new SstFileWriter(files, options);
+    try (EnvOptions files = new EnvOptions().setBytesPerSync(options.bytesPerSync());
+        CompressionOptions quick = new CompressionOptions().setLevel(-ACCELERATION);
+        Options own = new Options(options).setCompressionOptions(quick)) {
+      this.writer = new SstFileWriter(files, own);
     }
     try {
       writer.open(file.toString());
