@@ -39,7 +39,27 @@ final class Follower implements Role {
 
   @Override
   public boolean isBusy(long now) {
-    return me.isEligible() && !hasLeader(now);
+    return (me.isEligible() && !hasLeader(now)) || isAwaitedInVain();
+  }
+
+  /// It has led, and a crash has taken its store back to before a snapshot was whole. The others
+  /// hear its node and wait for it, and it cannot be a candidate.
+  private boolean isAwaitedInVain() {
+    return me.isRestoring()
+        && me.acceptor.promised().node() == me.self
+        && me.acceptor.isPromiseDurable();
+  }
+
+  /// Again and again, until another leads.
+  private void tellResigned(long now) {
+    if (!isWaiting || now - due >= 0) {
+      wait(now, me.options.retransmit().toNanos());
+      for (Member member : me.configurations.current().members()) {
+        if (member.node() != me.self) {
+          me.effects.send(member.node(), new Message.Resign(me.acceptor.promised(), 0));
+        }
+      }
+    }
   }
 
   @Override
@@ -47,6 +67,8 @@ final class Follower implements Role {
     if (!isBusy(now)) {
       isWaiting = false;
       isAsking = false;
+    } else if (isAwaitedInVain()) {
+      tellResigned(now);
     } else if (!isWaiting && !isAsking) {
       lostAt = now;
       wait(now, me.staggerNanos());

@@ -143,4 +143,20 @@ class FollowerTest {
     pass(subject, Duration.ofMillis(400), false);
     assertThat(subject.ballot()).isEqualTo(new Ballot(6, Subject.ME));
   }
+
+  @Test
+  void aLeaderThatComesBackWithoutItsStateSaysSoUntilAnotherStands() {
+    Ballot own = new Ballot(1, Subject.ME);
+    Subject subject =
+        new Subject(
+            new Recovered(own, 1, 1, Subject.THREE, 1, java.util.List.of(), 1, true), false);
+
+    pass(subject, Duration.ofSeconds(1), false);
+
+    assertThat(subject.take(B, Message.Resign.class))
+        .hasSizeGreaterThan(1)
+        .containsOnly(new Message.Resign(own, 0));
+    subject.receive(B, new Message.Prepare(OF_B, 2, own));
+    assertThat(subject.participant.isBusy(subject.now)).isFalse();
+  }
 }
