@@ -56,6 +56,9 @@ public final class Restores implements AutoCloseable {
   /// Tables that are being preloaded, by their numbers. The routine's.
   private final Map<Long, Preloading> preloading = new HashMap<>();
 
+  /// What was logged last. The routine's.
+  private String told = "";
+
   /// Founds the groups of a table. Blocks.
   public interface Groups {
     /// With the items of a backup.
@@ -179,9 +182,11 @@ public final class Restores implements AutoCloseable {
     if (isYoung || problem.equals(restoration.problem()) || routine.isClosed()) {
       return;
     }
-    LOGGER.log(
-        System.Logger.Level.WARNING,
-        "the restoration of table " + table.name() + " waits: " + problem);
+    String line = "the restoration of table " + table.name() + " waits: " + problem;
+    if (!line.equals(told)) {
+      LOGGER.log(System.Logger.Level.WARNING, line);
+      told = line;
+    }
     try {
       parts.catalogue().replace(table, table.withRestoration(restoration.waiting(problem)));
     } catch (ApiException _) {

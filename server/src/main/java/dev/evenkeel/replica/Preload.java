@@ -192,15 +192,15 @@ public final class Preload implements AutoCloseable {
 
   /// Returns when clients leave room for more.
   ///
-  /// @throws IOException when the disk is full
+  /// @throws IOException when the disk is nearly full
   public void awaitRoom() throws IOException, InterruptedException {
-    while (replica.log().hasRoom()) {
+    while (replica.log().hasRoomToSpare()) {
       if (!isWanted() || (!node.store().isBusy() && replica.use().mayLoad())) {
         return;
       }
       node.environment().tasks().pause(LOOK);
     }
-    throw new IOException("the disk is full");
+    throw new IOException("the disk is nearly full");
   }
 
   /// All items were added.

@@ -235,4 +235,8 @@ public final class Log implements AutoCloseable {
   public void close() {
     end().join();
   }
+
+  boolean hasRoomToSpare() throws IOException {
+    return hasRoom() && supply.hasRoomToSpare();
+  }
 }

@@ -73,6 +73,11 @@ public final class LogGroup {
     return log.hasRoom();
   }
 
+  /// Whether work that can wait may fill the disk further. Asks the disk.
+  public boolean hasRoomToSpare() throws IOException {
+    return log.hasRoomToSpare();
+  }
+
   /// The log may forget this group's records up to `slot`, itself included: whatever they say is
   /// durable elsewhere. From any thread.
   public void release(long slot) {

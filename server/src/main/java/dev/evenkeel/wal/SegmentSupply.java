@@ -26,6 +26,9 @@ final class SegmentSupply {
   /// the device waiting, for a tenth of a second and more.
   private static final int PIECE_BYTES = 8 << 20;
 
+  /// Leaves room for the next segments, and for what the stores have to write out.
+  private static final int SPARE_RESERVES = 4;
+
   private final Disk disk;
   private final Tasks tasks;
   private final Executor executor;
@@ -87,6 +90,11 @@ final class SegmentSupply {
 
   boolean isSpaceLow() {
     return spaceLow;
+  }
+
+  /// See [LogGroup#hasRoomToSpare]. From any thread.
+  boolean hasRoomToSpare() throws IOException {
+    return disk.freeBytes() >= SPARE_RESERVES * options.reserveBytes();
   }
 
   boolean isStarved() {

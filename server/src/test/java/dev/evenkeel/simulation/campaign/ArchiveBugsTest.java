@@ -76,6 +76,7 @@ class ArchiveBugsTest {
   /// @return what was found, or empty
   static String verdict(long run) {
     try {
+      PreloadScenario.runAlone(run);
       PreloadScenario.run(run);
       RecoveryScenario.run(run);
       RecoveryScenario.runLost(run);

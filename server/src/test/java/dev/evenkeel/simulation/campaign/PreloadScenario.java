@@ -141,4 +141,16 @@ final class PreloadScenario {
     agreement.check();
     scenario.assertRestored();
   }
+
+  /// On one node, whose store refuses every other write: there is nobody to copy from.
+  static void runAlone(long seed) {
+    RegionCalls calls = RegionCalls.begin(seed, 1, 1);
+    PreloadScenario scenario = new PreloadScenario(calls);
+    calls.region().nodes().forEach(node -> node.machine().store().refuses(0.5));
+    scenario.restore();
+    calls.rest(10 * RegionCalls.SECOND);
+    calls.awaitActive("copy");
+    calls.region().heal();
+    scenario.assertRestored();
+  }
 }

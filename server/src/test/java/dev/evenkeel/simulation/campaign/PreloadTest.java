@@ -16,6 +16,7 @@ import dev.evenkeel.model.TableSchema;
 import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.runtime.MemoryObjects;
+import dev.evenkeel.simulation.SimulatedDisk;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.io.IOException;
@@ -38,9 +39,10 @@ class PreloadTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @ValueSource(longs = {1, 2, 3, 4, 5, 166})
   void aTableThatIsActiveHasAllItsItemsForGood(long seed) {
     PreloadScenario.run(seed);
+    PreloadScenario.runAlone(seed);
   }
 
   @Test
@@ -143,6 +145,25 @@ class PreloadTest {
         null,
         null,
         new ItemWrite.Change.Put(item));
+  }
+
+  @Test
+  void aRestorationLeavesTheLastOfTheDiskToClients() {
+    PreloadScenario scenario = calm();
+    RegionCalls calls = scenario.calls;
+    for (ZonedNode node : calls.region().nodes()) {
+      SimulatedDisk disk = node.machine().disk();
+      disk.faults()
+          .capacityBytes(
+              Long.MAX_VALUE - disk.freeBytes() + 7 * ZonedRegion.LOG.reserveBytes() / 2);
+    }
+
+    scenario.restore();
+    calls.until("ListJobs", "{}", said -> said.contains("the disk is nearly full"));
+    calls.region().heal();
+
+    calls.awaitActive("copy");
+    scenario.assertRestored();
   }
 
   @Test
