@@ -21,8 +21,8 @@ final class ScratchFolder implements Scratch.Opener {
   /// Of each store: what it is used for is one long scan.
   private static final long MEMORY_BYTES = 64L << 20;
 
-/// It is filled faster than it is written out, so all its tables in memory are full.
-private static final long MEMTABLE_BYTES = 8L << 20;
+  /// It is filled faster than it is written out, so all its tables in memory are full.
+  private static final long MEMTABLE_BYTES = 8L << 20;
 
   private final Path root;
   private final AtomicInteger opened = new AtomicInteger();
@@ -38,7 +38,9 @@ private static final long MEMTABLE_BYTES = 8L << 20;
     Path folder = root.resolve(Integer.toString(opened.incrementAndGet()));
     Files.createDirectories(folder);
     StoreMemory memory = StoreMemory.of(MEMORY_BYTES);
-    RocksItemStore store = RocksItemStore.open(RocksSettings.of(folder).withMemtableBytes(MEMTABLE_BYTES), memory, _ -> {});
+    RocksItemStore store =
+        RocksItemStore.open(
+            RocksSettings.of(folder).withMemtableBytes(MEMTABLE_BYTES), memory, _ -> {});
     return new Scratch() {
       @Override
       public ItemStore store() {
