@@ -42,11 +42,12 @@ final class Follower implements Role {
     return (me.isEligible() && !hasLeader(now)) || isAwaitedInVain();
   }
 
-  /// It has led, and a crash has taken its store back to before a snapshot was whole. The others
-  /// hear its node and wait for it, and it cannot be a candidate.
+  /// It has led and cannot be a candidate: its disk is full, say, or a crash has taken its store
+  /// back to before a snapshot was whole. The others may hear its node and wait for it.
   private boolean isAwaitedInVain() {
-    return me.isRestoring()
-        && me.acceptor.promised().node() == me.self
+    return me.acceptor.promised().node() == me.self
+        && !me.isEligible()
+        && me.configurations.current().contains(me.self)
         && me.acceptor.isPromiseDurable();
   }
 

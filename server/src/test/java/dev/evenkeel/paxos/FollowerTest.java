@@ -5,6 +5,7 @@ import static dev.evenkeel.paxos.Subject.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FollowerTest {
@@ -85,7 +86,7 @@ class FollowerTest {
   @Test
   void campaignsAtLastWhereTheOthersCouldElectIt() {
     Configuration five = Subject.configuration(0, Subject.ME, B, C, Subject.D, 5);
-    Recovered state = new Recovered(OF_B, 0, 0, five, 0, java.util.List.of(), 0, false);
+    Recovered state = new Recovered(OF_B, 0, 0, five, 0, List.of(), 0, false);
     Subject subject = new Subject(state, false);
     subject.pass(Duration.ofSeconds(5));
     subject.tick();
@@ -110,7 +111,7 @@ class FollowerTest {
   void isQuietWhileItsSupportForTheLeaderStands() {
     Subject subject = new Subject(Subject.recovered(OF_B, 0), false);
     subject.supports(B);
-    subject.receive(B, new Message.Accept(OF_B, 1, java.util.List.of(), 0, 0, 0, true));
+    subject.receive(B, new Message.Accept(OF_B, 1, List.of(), 0, 0, 0, true));
     assertThat(subject.participant.isBusy(subject.now)).isFalse();
     subject.pass(Options.DEFAULT.lease().plusMillis(1));
     assertThat(subject.participant.isBusy(subject.now)).isTrue();
@@ -148,8 +149,7 @@ class FollowerTest {
   void aLeaderThatComesBackWithoutItsStateSaysSoUntilAnotherStands() {
     Ballot own = new Ballot(1, Subject.ME);
     Subject subject =
-        new Subject(
-            new Recovered(own, 1, 1, Subject.THREE, 1, java.util.List.of(), 1, true), false);
+        new Subject(new Recovered(own, 1, 1, Subject.THREE, 1, List.of(), 1, true), false);
 
     pass(subject, Duration.ofSeconds(1), false);
 

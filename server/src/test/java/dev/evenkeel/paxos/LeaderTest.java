@@ -315,6 +315,20 @@ class LeaderTest {
   }
 
   @Test
+  void aLeaderThatGaveWaySaysSoAgainWhileNobodyStands() {
+    Subject subject = Subject.leader();
+    isUnableForALease(subject);
+    hears(subject, false, false);
+    subject.participant.able(false, false, subject.now);
+    List<Message.Resign> lost = subject.take(B, Message.Resign.class);
+
+    subject.pass(Options.DEFAULT.lease());
+    subject.tick();
+
+    assertThat(subject.take(B, Message.Resign.class)).hasSize(1).isEqualTo(lost);
+  }
+
+  @Test
   void aLeaderWithAFullDiskWaitsForWhatOthersFindOut() {
     Subject subject = Subject.leader();
     hears(subject, false, false);
