@@ -184,11 +184,14 @@ final class Writes {
   /// Only where throughput is enforced: no SDK tries a cancelled transaction again by itself.
   private @Nullable WriteOutcome throttle(List<TransactionAction> actions) {
     actions.forEach(action -> reads.remember(action.write()));
-    if (!replica.use().isLimited() || mayWrite()) {
+    if (!replica.use().isLimited() || !replica.serves()) {
       return null;
     }
-    WriteOutcome.Reason busy = new WriteOutcome.Reason.Rejected(ApiException.busyPartition());
-    return new WriteOutcome.Canceled(Collections.nCopies(actions.size(), busy));
+    @Nullable ApiException why = mayWrite() ? overload : ApiException.busyPartition();
+    return why == null
+        ? null
+        : new WriteOutcome.Canceled(
+            Collections.nCopies(actions.size(), new WriteOutcome.Reason.Rejected(why)));
   }
 
   /// One that does not lead goes on, to say who does.
@@ -224,11 +227,11 @@ final class Writes {
     try {
       switch (request.judge(nextMicros(), mayTouchDisk)) {
         case Verdict.Answer(var outcome, var dependsOn) -> {
-          count(kind, halves(outcome));
+          count(kind, outcome);
           answer(outcome, dependsOn, done);
         }
         case Verdict.Propose(var entries, var outcome) -> {
-          count(kind, halves(outcome));
+          count(kind, outcome);
           propose(entries, outcome, done);
         }
         case Verdict.OnDisk(var keys) -> warm(keys, done, again);
@@ -358,32 +361,14 @@ final class Writes {
     }
   }
 
-  private void count(Kind kind, long halves) {
+  private void count(Kind kind, WriteOutcome outcome) {
+    long halves = new WriteUnits(replica.schema().globalIndexes()).halves(outcome);
     if (kind == Kind.LOAD) {
       replica.use().loaded(halves);
     } else if (kind == Kind.ITEMS) {
       // A write that changes nothing costs a unit too.
       replica.use().wrote(Math.max(Capacity.HALVES, halves));
     }
-  }
-
-  /// What a change consumes of its table.
-  private static long halves(WriteOutcome outcome) {
-    return switch (outcome) {
-      case WriteOutcome.Applied applied -> halves(WriteOutcome.Effect.of(applied));
-      case WriteOutcome.Each(var parts) ->
-          parts.stream()
-              .mapToLong(
-                  part -> part instanceof WriteOutcome.Part.Done(var done) ? halves(done) : 0)
-              .sum();
-      case WriteOutcome.Transacted(_, var effects) ->
-          Capacity.HALVES * effects.stream().mapToLong(Writes::halves).sum();
-      default -> 0;
-    };
-  }
-
-  private static long halves(WriteOutcome.Effect effect) {
-    return Capacity.writeHalves(effect.bytesBefore(), effect.bytesAfter());
   }
 
   /// The last is applied only if all before it are.

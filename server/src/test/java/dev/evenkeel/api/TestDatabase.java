@@ -48,6 +48,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
   /// So long that a busy machine does not fail a test.
   private static final Duration INDEX_WAIT = Duration.ofSeconds(20);
 
+  private final Telemetry telemetry = new Telemetry();
   private final String region;
   private final UnaryOperator<Database.Options> options;
   private @Nullable RealEnvironment environment;
@@ -93,7 +94,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
                 new Database.Options(
                         region,
                         new TableOperations.Endpoint(() -> "localhost:8000", () -> false),
-                        new Telemetry(),
+                        telemetry,
                         LogOptions.DEFAULT.inMemory(),
                         StorageOptions.DEFAULT.archived(
                             new ArchiveBacklog(Integer.MAX_VALUE, false)),
@@ -216,6 +217,16 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
     partitions().stream()
         .filter(each -> each.partition().table() == first)
         .forEach(each -> each.overload(refusal));
+  }
+
+  /// How often something was throttled, by the name of CloudWatch's metric.
+  public long throttles(String metric) {
+    return telemetry
+        .scrape()
+        .lines()
+        .filter(line -> line.contains("metric=\"" + metric + "\""))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
   }
 
   /// Those of all tables and global indexes.

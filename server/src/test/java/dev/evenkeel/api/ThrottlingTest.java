@@ -2,9 +2,12 @@ package dev.evenkeel.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.model.ApiException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What clients are told that use a table more than it may be used.
 final class ThrottlingTest {
@@ -208,6 +211,44 @@ final class ThrottlingTest {
                 "{'Statements':[{'Statement':'INSERT INTO Tab VALUE {`h`:`c`}'}]}"
                     .replace("`", "\\u0027")))
         .contains("'Code':'ProvisionedThroughputExceeded'");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          BatchGetItem | Read | {'RequestItems':{'Tab':{'Keys':[{'h':{'S':'a'}},{'h':{'S':'b'}}]}}}
+          BatchWriteItem | Write | {'RequestItems':{'Tab':[{'PutRequest':{'Item':{'h':{'S':'a'}}}},{'PutRequest':{'Item':{'h':{'S':'b'}}}}]}}
+          BatchExecuteStatement | Read | {'Statements':[{'Statement':'SELECT * FROM Tab WHERE h=?','Parameters':[{'S':'a'}]},{'Statement':'SELECT * FROM Tab WHERE h=?','Parameters':[{'S':'b'}]}]}
+          BatchExecuteStatement | Write | {'Statements':[{'Statement':'DELETE FROM Tab WHERE h=?','Parameters':[{'S':'a'}]},{'Statement':'DELETE FROM Tab WHERE h=?','Parameters':[{'S':'b'}]}]}
+          """)
+  void batchCountsAsOneRequestWithAnEventForEachItem(
+      String operation, String side, String request) {
+    create(units(5, 5), ",'Tags':[{'Key':'evenkeel:throttle','Value':'1'}]");
+
+    database.answer(operation, request);
+
+    assertThat(database.throttles("ThrottledRequests")).isEqualTo(1);
+    assertThat(database.throttles(side + "ThrottleEvents")).isEqualTo(2);
+  }
+
+  @Test
+  void indexThatIsFarBehindIsCountedAndCancelsTransactionsWithTheReason() {
+    create(units(500, 500), "");
+    database.create("Other", "h:S");
+    database.overload(
+        ApiException.of(ApiException.Kind.PROVISIONED_THROUGHPUT_EXCEEDED, INDEX_FULL));
+    String both =
+        "{'TransactItems':[{'Put':{'TableName':'Other','Item':%s}},{'Put':{'TableName':'Tab','Item':%s}}]}"
+            .formatted(ITEM, ITEM);
+
+    assertThat(database.refusal("PutItem", "'Item':" + ITEM)).endsWith(INDEX_FULL);
+    assertThat(database.refusalBody("TransactWriteItems", both))
+        .contains("[None, ProvisionedThroughputExceeded]", INDEX_FULL);
+    assertThat(database.throttles("ThrottledRequests")).isEqualTo(2);
+    assertThat(database.throttles("WriteProvisionedThroughputThrottleEvents")).isEqualTo(2);
   }
 
   @Test

@@ -90,11 +90,22 @@ public final class TableAdmission {
     used(resource(table, number, false), taken, consumed);
   }
 
-  /// What the client is told where a partition refuses a request.
+  /// What the client is told where a partition refuses a read.
   ///
   /// @param number of the table, or of the global index
-  public ApiException partitionIsFull(Table table, long number, boolean writes) {
-    return told(Throttle.KEY_RANGE, resource(table, number, writes));
+  public ApiException readWasThrottled(Table table, long number) {
+    return told(Throttle.KEY_RANGE, resource(table, number, false));
+  }
+
+  /// What the client is told where a partition throttles a write.
+  ///
+  /// @param said by the partition: only that it is busy, or which indexes are too far behind
+  public ApiException writeWasThrottled(Table table, ApiException said) {
+    if (said.isBusyPartition()) {
+      return told(Throttle.KEY_RANGE, new Resource(table, null, true));
+    }
+    metrics.throttled(Throttle.PROVISIONED, true);
+    return said;
   }
 
   /// A request on an item was let through, or throttled. Of those that were let through one in

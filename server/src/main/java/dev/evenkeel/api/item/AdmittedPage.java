@@ -40,7 +40,7 @@ record AdmittedPage(
       settle(null);
       if (table != null && error.isBusyPartition()) {
         admission.throttledRequest();
-        throw admission.partitionIsFull(table, range.partitioning().table(), false);
+        throw admission.readWasThrottled(table, range.partitioning().table());
       }
       throw error;
     }

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +32,35 @@ public final class AdmittedRouter {
   private final RequestRouter router;
   private final Catalogue catalogue;
   private final TableAdmission admission;
+  private final Runnable countThrottled;
 
   AdmittedRouter(RequestRouter router, Catalogue catalogue, TableAdmission admission) {
+    this(router, catalogue, admission, admission::throttledRequest);
+  }
+
+  private AdmittedRouter(
+      RequestRouter router,
+      Catalogue catalogue,
+      TableAdmission admission,
+      Runnable countThrottled) {
     this.router = router;
     this.catalogue = catalogue;
     this.admission = admission;
+    this.countThrottled = countThrottled;
+  }
+
+  /// For one request on several items, which counts as throttled once, however many of them are.
+  public AdmittedRouter forBatch() {
+    AtomicBoolean counted = new AtomicBoolean();
+    return new AdmittedRouter(
+        router,
+        catalogue,
+        admission,
+        () -> {
+          if (!counted.getAndSet(true)) {
+            countThrottled.run();
+          }
+        });
   }
 
   /// See [RequestRouter#write].
@@ -49,19 +74,18 @@ public final class AdmittedRouter {
     ApiException refusal = admission.write(table, taken);
     admission.met(table, write.partition(), refusal != null);
     if (refusal != null) {
-      admission.throttledRequest();
+      countThrottled.run();
       done.accept(new WriteOutcome.Rejected(refusal));
       return;
     }
     router.write(
         write,
         outcome -> {
-          if (isBusy(outcome)) {
-            admission.met(table, write.partition(), true);
-            admission.throttledRequest();
+          if (isThrottled(outcome)) {
+            countThrottled.run();
           }
           settle(table, taken, outcome);
-          done.accept(told(table, outcome));
+          done.accept(told(table, write, outcome));
         });
   }
 
@@ -92,15 +116,17 @@ public final class AdmittedRouter {
     List<WriteOutcome.Part> all = new ArrayList<>();
     parts.forEach(part -> all.add(Objects.requireNonNull(part)));
     if (all.stream().anyMatch(AdmittedRouter::isThrottled)) {
-      admission.throttledRequest();
+      countThrottled.run();
     }
     return all;
   }
 
   private static boolean isThrottled(WriteOutcome.Part part) {
-    return part instanceof WriteOutcome.Part.NotDone(var outcome)
-        && outcome instanceof WriteOutcome.Rejected(var error)
-        && WriteFailures.isThrottle(error);
+    return part instanceof WriteOutcome.Part.NotDone(var outcome) && isThrottled(outcome);
+  }
+
+  private static boolean isThrottled(WriteOutcome outcome) {
+    return outcome instanceof WriteOutcome.Rejected(var error) && WriteFailures.isThrottle(error);
   }
 
   private WriteOutcome.Part settled(ItemWrite write, WriteOutcome.Part part) {
@@ -115,7 +141,7 @@ public final class AdmittedRouter {
       }
       case WriteOutcome.Part.NotDone(var outcome) -> {
         settle(table, halves(write), outcome);
-        yield new WriteOutcome.Part.NotDone(told(table, outcome));
+        yield new WriteOutcome.Part.NotDone(told(table, write, outcome));
       }
     };
   }
@@ -144,15 +170,12 @@ public final class AdmittedRouter {
         effect.indexHalves());
   }
 
-  /// A partition that has no room refuses with nothing but the kind of the error.
-  private WriteOutcome told(Table table, WriteOutcome outcome) {
-    return isBusy(outcome)
-        ? new WriteOutcome.Rejected(admission.partitionIsFull(table, table.id(), true))
-        : outcome;
-  }
-
-  private static boolean isBusy(WriteOutcome outcome) {
-    return outcome instanceof WriteOutcome.Rejected(var error) && error.isBusyPartition();
+  private WriteOutcome told(Table table, ItemWrite write, WriteOutcome outcome) {
+    if (outcome instanceof WriteOutcome.Rejected(var error) && WriteFailures.isThrottle(error)) {
+      admission.met(table, write.partition(), true);
+      return new WriteOutcome.Rejected(admission.writeWasThrottled(table, error));
+    }
+    return outcome;
   }
 
   /// See [RequestRouter#read].
@@ -171,7 +194,7 @@ public final class AdmittedRouter {
     ApiException refusal = admission.read(table, table.id(), taken);
     admission.met(table, partition, refusal != null);
     if (refusal != null) {
-      admission.throttledRequest();
+      countThrottled.run();
       done.accept(new Refused(refusal));
       return;
     }
@@ -193,8 +216,8 @@ public final class AdmittedRouter {
     if (outcome instanceof Refused(var error) && error.isBusyPartition()) {
       admission.met(table, partition, true);
       admission.hasRead(table, table.id(), taken, 0);
-      admission.throttledRequest();
-      done.accept(new Refused(admission.partitionIsFull(table, table.id(), false)));
+      countThrottled.run();
+      done.accept(new Refused(admission.readWasThrottled(table, table.id())));
     } else {
       long consumed =
           outcome instanceof ReadOutcome.Item(var item)
@@ -226,7 +249,7 @@ public final class AdmittedRouter {
       long number = range.partitioning().table();
       ApiException refusal = admission.read(table, number, Capacity.readHalves(0, consistent));
       if (refusal != null) {
-        admission.throttledRequest();
+        countThrottled.run();
         throw refusal;
       }
     }

@@ -50,8 +50,12 @@ public final class AdmittedTransactions {
     }
     WriteResult result = coordinator.write(token, actions);
     if (result instanceof WriteResult.Canceled(var said)
-        && said.stream().anyMatch(AdmittedTransactions::isBusy)) {
+        && said.stream().anyMatch(AdmittedTransactions::isThrottle)) {
       return throttled(said, tables, taken);
+    }
+    if (result instanceof WriteResult.Refused(var error) && WriteFailures.isThrottle(error)) {
+      giveBack(tables, taken);
+      return new WriteResult.Refused(told(tables.getFirst(), error));
     }
     for (int i = 0; i < actions.size(); i++) {
       if (result instanceof WriteResult.Committed(var effects)) {
@@ -65,19 +69,31 @@ public final class AdmittedTransactions {
     return result;
   }
 
-  /// By a partition, which says nothing but that. It has consumed nothing.
   private WriteResult throttled(List<Reason> said, List<TableSchema> tables, List<Long> taken) {
-    admission.throttledRequest();
-    List<Reason> reasons = new ArrayList<>();
+    giveBack(tables, taken);
+    List<Reason> reasons = new ArrayList<>(said);
     for (int i = 0; i < said.size(); i++) {
-      wrote(tables.get(i), taken.get(i), 0, Map.of());
-      reasons.add(isBusy(said.get(i)) ? partitionIsFull(tables.get(i), true) : said.get(i));
+      if (said.get(i) instanceof Reason.Rejected(var error) && WriteFailures.isThrottle(error)) {
+        reasons.set(i, new Reason.Rejected(told(tables.get(i), error)));
+      }
     }
     return new WriteResult.Canceled(reasons);
   }
 
-  private static boolean isBusy(Reason reason) {
-    return reason instanceof Reason.Rejected(var error) && error.isBusyPartition();
+  /// A partition has throttled the transaction, which has consumed nothing.
+  private void giveBack(List<TableSchema> tables, List<Long> taken) {
+    admission.throttledRequest();
+    for (int i = 0; i < tables.size(); i++) {
+      wrote(tables.get(i), taken.get(i), 0, Map.of());
+    }
+  }
+
+  private ApiException told(TableSchema schema, ApiException said) {
+    return admission.writeWasThrottled(catalogue.table(schema.name()), said);
+  }
+
+  private static boolean isThrottle(Reason reason) {
+    return reason instanceof Reason.Rejected(var error) && WriteFailures.isThrottle(error);
   }
 
   private static long halves(ItemWrite write) {
@@ -132,15 +148,15 @@ public final class AdmittedTransactions {
       case ReadResult.Conflict(int place) -> reasons.set(place, Reason.Conflict.INSTANCE);
       case ReadResult.Busy(var places) -> {
         admission.throttledRequest();
-        places.forEach(place -> reasons.set(place, partitionIsFull(tables.get(place), false)));
+        places.forEach(place -> reasons.set(place, readWasThrottled(tables.get(place))));
       }
     }
     throw TransactionErrors.canceled(reasons);
   }
 
-  private Reason partitionIsFull(TableSchema schema, boolean writes) {
+  private Reason readWasThrottled(TableSchema schema) {
     Table table = catalogue.table(schema.name());
-    return new Reason.Rejected(admission.partitionIsFull(table, table.id(), writes));
+    return new Reason.Rejected(admission.readWasThrottled(table, table.id()));
   }
 
   private void hasRead(TableSchema schema, long taken, long consumed) {

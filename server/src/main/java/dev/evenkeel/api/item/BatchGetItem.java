@@ -98,7 +98,7 @@ final class BatchGetItem implements Operation.Gathering {
   @Override
   public Response run(Members in, AnswerRoom room) {
     List<TableRequests> tables = tables(in.need(REQUEST_ITEMS));
-    ReadsAtOnce reads = new ReadsAtOnce(service.router(), room, Limits.BATCH_BYTES_MAX);
+    ReadsAtOnce reads = new ReadsAtOnce(service.router().forBatch(), room, Limits.BATCH_BYTES_MAX);
     for (TableRequests table : tables) {
       for (Request request : table.requests) {
         reads.read(table.table, request.key, table.consistent, request.outcome);

@@ -2,6 +2,7 @@ package dev.evenkeel.api.statement;
 
 import dev.evenkeel.api.Operation;
 import dev.evenkeel.api.Response;
+import dev.evenkeel.api.item.AdmittedRouter;
 import dev.evenkeel.api.item.ConsumedCapacity;
 import dev.evenkeel.api.item.GetItem;
 import dev.evenkeel.api.item.ItemService;
@@ -106,8 +107,9 @@ final class BatchExecuteStatement implements Operation.Gathering {
     in.need(STATEMENTS).forEach(each -> entries.add(entry(each)));
     refuseMixture(entries);
     List<Running> running = new ArrayList<>();
-    ReadsAtOnce reads = new ReadsAtOnce(service.router(), room, Long.MAX_VALUE);
-    entries.forEach(entry -> running.add(start(entry, reads)));
+    AdmittedRouter router = service.router().forBatch();
+    ReadsAtOnce reads = new ReadsAtOnce(router, room, Long.MAX_VALUE);
+    entries.forEach(entry -> running.add(start(entry, router, reads)));
     SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
     List<Result> results = new ArrayList<>();
     running.forEach(each -> results.add(result(each, consumed)));
@@ -141,14 +143,15 @@ final class BatchExecuteStatement implements Operation.Gathering {
     }
   }
 
-  private Running start(Entry entry, ReadsAtOnce reads) {
+  private Running start(Entry entry, AdmittedRouter router, ReadsAtOnce reads) {
     return switch (entry) {
       case Entry.Refused(ApiException problem) -> new Running.Refused(problem);
-      case Entry.Bound(BoundStatement statement, Members in) -> start(statement, in, reads);
+      case Entry.Bound(BoundStatement statement, Members in) -> start(statement, in, router, reads);
     };
   }
 
-  private Running start(BoundStatement statement, Members in, ReadsAtOnce reads) {
+  private Running start(
+      BoundStatement statement, Members in, AdmittedRouter router, ReadsAtOnce reads) {
     PreparedStatement prepared;
     try {
       prepared = preparation.prepare(statement, in.get(CONSISTENT_READ, false));
@@ -158,7 +161,7 @@ final class BatchExecuteStatement implements Operation.Gathering {
     return switch (prepared) {
       case PreparedStatement.Write write -> {
         CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
-        service.router().write(write.write(), outcome::complete);
+        router.write(write.write(), outcome::complete);
         yield new Running.Writing(write, in.get(RETURN_ON_FAILURE), outcome);
       }
       case PreparedStatement.ItemRead read -> {

@@ -3,6 +3,7 @@ package dev.evenkeel.api.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.api.TestDatabase;
+import dev.evenkeel.model.ApiException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -318,5 +319,16 @@ class TransactWriteItemsTest {
     database.ok("TransactWriteItems", request);
     assertThat(value("k0")).isEmpty();
     assertThat(value("k5")).hasSize(300_000);
+  }
+
+  /// SDKs try again after that, which they do not after a cancellation.
+  @Test
+  void whereCapacityIsOnlyCountedAnIndexThatIsFarBehindRefusesWithAnException() {
+    database.overload(
+        ApiException.of(ApiException.Kind.PROVISIONED_THROUGHPUT_EXCEEDED, "Too much."));
+
+    assertThat(database.refusal("TransactWriteItems", items(putTwo("a", 1), put("a", "b"))))
+        .isEqualTo("ProvisionedThroughputExceededException: Too much.");
+    assertThat(database.throttles("ThrottledRequests")).isEqualTo(1);
   }
 }

@@ -1,0 +1,36 @@
+package dev.evenkeel.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.message.WriteOutcome;
+import dev.evenkeel.model.GlobalIndex;
+import dev.evenkeel.model.Table;
+import dev.evenkeel.router.Tables;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class WriteUnitsTest {
+  private final GlobalIndex global =
+      Tables.rich(7, "tab", Table.Status.ACTIVE)
+          .derivation()
+          .globalIndexes()
+          .getFirst()
+          .definition();
+  private final WriteUnits units = new WriteUnits(List.of(global));
+
+  /// Two units of the item, five of a local index.
+  private final WriteOutcome.Effect effect =
+      new WriteOutcome.Effect(0, 2_000, Map.of("local", 10L, global.name(), 100L), 0);
+
+  @Test
+  void localIndexesCountForThePartitionAndGlobalOnesDoNot() {
+    assertThat(units.halves(new WriteOutcome.Each(List.of(new WriteOutcome.Part.Done(effect)))))
+        .isEqualTo(14);
+  }
+
+  @Test
+  void inATransactionTheItemCountsTwice() {
+    assertThat(units.halves(new WriteOutcome.Transacted(1, List.of(effect)))).isEqualTo(18);
+  }
+}
