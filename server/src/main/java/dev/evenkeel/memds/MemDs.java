@@ -35,7 +35,7 @@ public final class MemDs implements AutoCloseable {
 
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(1);
 
-  /// A request waits no longer for the route that it lacks; then it looks for the leader itself.
+  /// Whoever describes a group waits no longer for its route.
   private static final Duration LOCATED_WITHIN = Duration.ofMillis(100);
 
   private static final byte[] EVERYTHING = {};

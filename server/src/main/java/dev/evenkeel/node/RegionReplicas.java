@@ -77,8 +77,7 @@ public final class RegionReplicas implements Replicas, TableStatistics {
     return nodes.getFirst().routes();
   }
 
-  @Override
-  public void locate(long group, Runnable done) {
+  private void locate(long group, Runnable done) {
     nodes.getFirst().whereabouts().locate(group, done);
   }
 

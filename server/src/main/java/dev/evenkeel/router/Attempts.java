@@ -67,7 +67,7 @@ final class Attempts<O extends Outcome> {
   }
 
   void start() {
-    replicas.locate(request.group(), () -> ask(0));
+    ask(0);
   }
 
   /// @param hint the node to ask; 0 for the next one in turn

@@ -35,13 +35,6 @@ public interface Replicas {
   /// Who leads which group, as far as this process knows.
   RouteMap routes();
 
-  /// Makes sure that the group's route is known, if others know it.
-  ///
-  /// @param done called once, on any thread, soon
-  default void locate(long group, Runnable done) {
-    done.run();
-  }
-
   /// The nodes that can be asked where keys are.
   default List<Long> mapServers() {
     return List.of();

@@ -1,5 +1,7 @@
 package dev.evenkeel.router;
 
+import static dev.evenkeel.router.RouteQuestions.NO_KEY;
+
 import dev.evenkeel.codec.PartitionKeys;
 import dev.evenkeel.codec.StoredKeys;
 import dev.evenkeel.environment.Environment;
@@ -42,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// Where the leader is in this process and answers, a request costs one call; else [Attempts] finds
 /// who does.
 public final class RequestRouter {
-  private static final byte[] NO_KEY = {};
+
   private static final Duration BUSY_PAUSE = Duration.ofMillis(200);
   private static final int BUSY_TRIES_MAX = 50;
 
@@ -321,6 +323,7 @@ public final class RequestRouter {
 
   /// Asks the leader of a partition about it; blocks.
   public DescriptionOutcome describe(long group) {
+    questions.ask(group, NO_KEY);
     return found(new Request.Describe(group, true), DescriptionOutcome.class);
   }
 
@@ -337,6 +340,7 @@ public final class RequestRouter {
   ///   where it has been split
   /// @throws ApiException an InternalServerError, when the partition cannot be read
   public @Nullable Bytes middle(Request.Halve request) {
+    questions.ask(request.group(), NO_KEY);
     return switch (found(request, DescriptionOutcome.class)) {
       case DescriptionOutcome.Halved(var at) -> at;
       case NotLeader(_, var children) when !children.isEmpty() -> null;
@@ -352,6 +356,17 @@ public final class RequestRouter {
   }
 
   private <O extends Outcome> void seek(
+      Request request, Class<O> kind, long until, Consumer<O> done) {
+    long group = request.group();
+    if (questions.lacks(group)
+        && (replicas.children(group).isEmpty() || Successors.isOfFormer(request))) {
+      questions.await(group, () -> attempt(request, kind, until, done));
+    } else {
+      attempt(request, kind, until, done);
+    }
+  }
+
+  private <O extends Outcome> void attempt(
       Request request, Class<O> kind, long until, Consumer<O> done) {
     if (request.consistent()) {
       new Attempts<>(environment, replicas, request, kind, until, done).start();

@@ -22,10 +22,14 @@ import org.jspecify.annotations.Nullable;
 /// always has the work that it would have if nobody knew anything, and a router that forgets
 /// everything changes neither its load nor the region's. Any thread.
 ///
-/// No request waits for it: questions are put down without a lock, and asked some at a time.
+/// Questions are put down without a lock, and asked some at a time. Only a request that lacks its
+/// route waits for the answer.
 public final class RouteQuestions {
   /// Questions that wait at most. A power of two.
   static final int ROOM = 1 << 13;
+
+  /// Asks for the group itself.
+  static final byte[] NO_KEY = {};
 
   private static final int PLACES = ROOM - 1;
   private static final Duration TOGETHER = Duration.ofMillis(10);
@@ -37,6 +41,7 @@ public final class RouteQuestions {
 
   private final Tasks tasks;
   private final Replicas replicas;
+  private final AwaitedRoutes awaited;
   private final Counter asked;
   private final Counter lost;
 
@@ -60,6 +65,7 @@ public final class RouteQuestions {
   public RouteQuestions(Tasks tasks, Telemetry telemetry, Replicas replicas) {
     this.tasks = tasks;
     this.replicas = replicas;
+    this.awaited = new AwaitedRoutes(tasks);
     this.asked =
         telemetry.counter("router.questions", "Requests with which MemDS was asked for a route.");
     this.lost =
@@ -85,6 +91,26 @@ public final class RouteQuestions {
     plan();
   }
 
+  /// Whether the route of a group is not known here, and others may know it.
+  boolean lacks(long group) {
+    RouteMap routes = replicas.routes();
+    return routes.directory() == null
+        && routes.find(group) == null
+        && !replicas.mapServers().isEmpty();
+  }
+
+  /// Waits for the answer to a request's own question. To ask again, or sooner, would make a miss
+  /// cost MemDS more than a hit.
+  ///
+  /// @param request run once, on any thread, when the route is known or cannot be found out soon
+  void await(long group, Runnable request) {
+    awaited.add(group, request);
+    if (!lacks(group)) {
+      // The answer came in between.
+      awaited.release(group);
+    }
+  }
+
   private void plan() {
     if (!planned.get() && planned.compareAndSet(false, true)) {
       tasks.after(TOGETHER, this::takeOut);
@@ -101,7 +127,9 @@ public final class RouteQuestions {
       @Nullable Route known = routes.find(groups[at]);
       long stamp = known == null ? 0 : known.stamp();
       if (here == null) {
-        others.add(new Question(groups[at], shortened(key), stamp));
+        // A key may lead to another group than the one that a request waits for.
+        byte[] told = awaited.contains(groups[at]) ? NO_KEY : shortened(key);
+        others.add(new Question(groups[at], told, stamp));
       } else {
         @Nullable Route news = here.answer(groups[at], key, stamp);
         if (news != null) {
@@ -125,6 +153,7 @@ public final class RouteQuestions {
     List<Long> servers = replicas.mapServers();
     if (servers.isEmpty()) {
       lost.add(questions.size());
+      release(questions);
       return;
     }
     replicas.ask(
@@ -135,7 +164,18 @@ public final class RouteQuestions {
           if (!isHeard(outcome, routes)) {
             lost.add(questions.size());
           }
+          release(questions);
         });
+  }
+
+  /// The answer to a question from before a route was forgotten does not bring that back.
+  private void release(List<Question> answered) {
+    for (Question question : answered) {
+      long group = question.group();
+      if (awaited.contains(group) && (question.stamp() == 0 || !lacks(group))) {
+        awaited.release(group);
+      }
+    }
   }
 
   private static byte[] shortened(byte[] key) {

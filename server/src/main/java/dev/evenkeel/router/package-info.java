@@ -7,8 +7,9 @@
 ///               └ a range: Pages, one partition after another      └ Attempts: until it is answered
 /// ```
 ///
-/// With every request MemDS is asked where its key is, on the side ([RouteQuestions]). An eventual
-/// read that takes long is asked of a second replica ([Hedges]).
+/// With every request MemDS is asked where its key is, on the side ([RouteQuestions]); one that
+/// lacks its route waits for that answer ([AwaitedRoutes]). An eventual read that takes long is
+/// asked of a second replica ([Hedges]).
 ///
 /// Single-item requests are not blocked and not copied; pages are read by straight-line code on the
 /// virtual thread of the request, but for small ones from memory.

@@ -14,11 +14,13 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.workload.Session;
 import dev.evenkeel.storagenode.StorageNode;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -119,6 +121,39 @@ class MemDsTest {
         .isLessThanOrEqualTo(2 * MemDs.COMPARED_EVERY.toNanos() + SECOND);
     // Nor has the error spread.
     servers().forEach(each -> assertThat(map(each).find(right.group())).isEqualTo(right));
+  }
+
+  @Test
+  void aMissCostsMemDsAndTheNodesWhatAHitDoes() {
+    List<NodeMessage> heard = new ArrayList<>();
+    region.whenReceived(message -> {
+      heard.add(message);
+      return message;
+    });
+    int reads = 20;
+
+    for (int i = 0; i < reads; i++) {
+      storage(router).routes().forgetAll();
+      assertThat(call("GetItem", KEY + ",\"ConsistentRead\":" + (i % 2 == 0) + "}").isOk())
+          .isTrue();
+    }
+
+    long group = read();
+    assertThat(
+            heard.stream()
+                .flatMap(message ->
+                    message instanceof NodeMessage.Where(var questions)
+                        ? questions.stream()
+                        : Stream.empty()))
+        .filteredOn(question -> question.group() == group)
+        .hasSize(reads);
+    assertThat(heard)
+        .filteredOn(message ->
+            message instanceof NodeMessage.Ask(var request)
+                && request.group() == group
+                && request.consistent())
+        .as("straight to the leader")
+        .hasSize(reads / 2);
   }
 
   @Test
