@@ -129,7 +129,7 @@ public final class Chart {
               "<path d=\"M%.1f %dv%d\" stroke=\"#999\" stroke-dasharray=\"4 3\"/>"
                   + "<text x=\"%.1f\" y=\"%d\" fill=\"#666\" stroke=\"#fff\" stroke-width=\"4\" "
                   + "paint-order=\"stroke\">%s</text>%n",
-              x, top, PANEL, x + 4, top + PANEL - 6, what));
+              x, top, PANEL, x + 4, top + PANEL - 6, panel.equals(panels.getFirst()) ? what : ""));
     });
   }
 
