@@ -11,8 +11,8 @@
 /// known of AWS, is listed in `docs/compatibility.md`.
 ///
 /// ```
-/// statement ─▶ item     stream ─▶ table     scaling     the operations, one class each
-///       └─────────┴────┬───┴────────┴──────────┘
+/// statement ─▶ item     stream ─▶ table ◀─ backup   scaling     the operations, one class each
+///       └─────────┴────┬───┴────────┴─────────┴────────┘
 ///                  this package                   Operations · Operation · Reply · Failures
 ///                      ▼
 ///                    wire                         members, shapes, JSON, the wording of errors

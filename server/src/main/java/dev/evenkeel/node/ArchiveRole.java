@@ -1,7 +1,7 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.api.Arns;
-import dev.evenkeel.api.table.TableOperations;
+import dev.evenkeel.api.backup.BackupOperations;
 import dev.evenkeel.archive.ArchiveOptions;
 import dev.evenkeel.archive.ArchiveParts;
 import dev.evenkeel.archive.ArchivedRegions;
@@ -120,9 +120,9 @@ final class ArchiveRole {
     windows.awaitEnd(table);
   }
 
-  /// What operations on tables need of it.
-  TableOperations.Archive forTables(Autoadmin autoadmin) {
-    return new TableOperations.Archive(
+  /// What operations on backups need of it.
+  BackupOperations.Archive forBackups(Autoadmin autoadmin) {
+    return new BackupOperations.Archive(
         autoadmin.backups(), archive.region(), ledger, region.peers().time(), windows::of);
   }
 

@@ -10,6 +10,7 @@ import dev.evenkeel.api.Operations;
 import dev.evenkeel.api.SecondLook;
 import dev.evenkeel.api.admin.AdminOperations;
 import dev.evenkeel.api.admin.ListHotKeys;
+import dev.evenkeel.api.backup.BackupOperations;
 import dev.evenkeel.api.capacity.TableAdmission;
 import dev.evenkeel.api.item.ItemOperations;
 import dev.evenkeel.api.item.ItemService;
@@ -17,6 +18,7 @@ import dev.evenkeel.api.scaling.ScalingOperations;
 import dev.evenkeel.api.statement.StatementOperations;
 import dev.evenkeel.api.stream.StreamOperations;
 import dev.evenkeel.api.table.TableOperations;
+import dev.evenkeel.api.table.TableService;
 import dev.evenkeel.autoadmin.Autoadmin;
 import dev.evenkeel.autoadmin.Bootstrap;
 import dev.evenkeel.autoadmin.CapacityDecision;
@@ -234,19 +236,16 @@ final class Wiring {
       RegionFleet fleet,
       TableAdmission admission) {
     Tasks tasks = environment.tasks();
-    TableOperations.Region tables =
-        new TableOperations.Region(
-            options.partitions(),
-            known.enforces,
-            archiving == null ? null : archiving.forTables(autoadmin));
+    TableService tables =
+        TableService.settled(environment, catalogue, replicas, arns, options.partitions());
     StreamReader streams =
         new StreamReader(catalogue, autoadmin.deleted(), router, environment.clock());
     List<Operation> all = new ArrayList<>();
     all.addAll(ItemOperations.of(items, transactions.coordinator(), tasks));
     all.addAll(StatementOperations.of(items, transactions.coordinator(), tasks));
+    all.addAll(TableOperations.of(tables, options.endpoint(), known.enforces));
     all.addAll(
-        TableOperations.settled(
-            environment, catalogue, replicas, arns, options.endpoint(), tables));
+        BackupOperations.of(tables, archiving == null ? null : archiving.forBackups(autoadmin)));
     all.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalings(), arns));
     all.addAll(StreamOperations.of(streams, arns, tasks));
     all.addAll(

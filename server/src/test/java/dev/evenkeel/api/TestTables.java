@@ -1,6 +1,8 @@
 package dev.evenkeel.api;
 
+import dev.evenkeel.api.backup.BackupOperations;
 import dev.evenkeel.api.table.TableOperations;
+import dev.evenkeel.api.table.TableService;
 import dev.evenkeel.catalogue.Catalogue;
 import dev.evenkeel.catalogue.TableStatistics;
 import dev.evenkeel.environment.ManualEnvironment;
@@ -11,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /// The table operations over a catalogue in memory, spoken to in JSON.
 public final class TestTables {
@@ -39,13 +42,17 @@ public final class TestTables {
           return new Size(7, 70);
         }
       };
+  private final TableService service =
+      TableService.of(environment, catalogue, statistics, new Arns("local"));
   final List<Operation> all =
-      TableOperations.of(
-          environment,
-          catalogue,
-          statistics,
-          new Arns("local"),
-          new TableOperations.Endpoint(() -> "127.0.0.1:8000", () -> guarded));
+      Stream.of(
+              TableOperations.of(
+                  service,
+                  new TableOperations.Endpoint(() -> "127.0.0.1:8000", () -> guarded),
+                  false),
+              BackupOperations.of(service, null))
+          .flatMap(List::stream)
+          .toList();
   private final Operations operations =
       new Operations(
           all,

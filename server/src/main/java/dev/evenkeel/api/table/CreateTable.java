@@ -15,7 +15,6 @@ import dev.evenkeel.environment.Environment;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Derivation;
 import dev.evenkeel.model.KeySchema;
-import dev.evenkeel.model.Limits;
 import dev.evenkeel.model.LocalIndex;
 import dev.evenkeel.model.ResourcePolicy;
 import dev.evenkeel.model.Table;
@@ -69,6 +68,7 @@ final class CreateTable implements Operation.Blocking {
   private static final Structure SHAPE = INPUT.build();
 
   private final Environment environment;
+  private final Tables tables;
   private final Catalogue catalogue;
   private final Arns arns;
   private final InitialPartitions partitions;
@@ -77,22 +77,16 @@ final class CreateTable implements Operation.Blocking {
   private final PolicyRules policies;
   private final ResourceIds ids;
 
-  CreateTable(
-      Environment environment,
-      Tables tables,
-      TableJson json,
-      Settling settling,
-      PolicyRules policies,
-      InitialPartitions partitions,
-      ResourceIds ids) {
-    this.environment = environment;
+  CreateTable(TableService service, PolicyRules policies) {
+    this.environment = service.environment();
+    this.tables = service.tables();
     this.catalogue = tables.catalogue();
     this.arns = tables.arns();
     this.policies = policies;
-    this.partitions = partitions;
-    this.json = json;
-    this.settling = settling;
-    this.ids = ids;
+    this.partitions = service.partitions();
+    this.json = service.json();
+    this.settling = service.settling();
+    this.ids = service.ids();
   }
 
   /// What a request asks for, found sound.
@@ -221,13 +215,7 @@ final class CreateTable implements Operation.Blocking {
     if (catalogue.find(name) != null) {
       throw exists(name);
     }
-    if (catalogue.tables().size() >= Limits.TABLES_MAX) {
-      throw ApiException.of(
-          ApiException.Kind.LIMIT_EXCEEDED,
-          "Subscriber limit exceeded: There is a limit of "
-              + Limits.TABLES_MAX
-              + " tables per subscriber");
-    }
+    tables.checkRoom();
   }
 
   private static ApiException exists(String name) {

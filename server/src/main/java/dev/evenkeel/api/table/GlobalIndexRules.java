@@ -44,7 +44,7 @@ record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.BillingMod
           local.stream().anyMatch(index -> index.name().equals(given.name()))
               || indexes.stream().anyMatch(index -> index.name().equals(given.name()));
       GlobalIndex definition = definition(given);
-      TableCapacity capacity = capacityOfNew(given);
+      TableCapacity capacity = capacityOfNew(given, mode);
       if (known) {
         throw ApiException.validation(INVALID + "Duplicate index name: " + given.name());
       }
@@ -120,15 +120,17 @@ record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.BillingMod
     }
   }
 
-  private TableCapacity capacityOfNew(GlobalIndexShape.Given given) {
-    if (onDemand() && given.provisioned() != null) {
+  /// Of an index that is made with its table.
+  static TableCapacity capacityOfNew(GlobalIndexShape.Given given, TableCapacity.BillingMode mode) {
+    boolean onDemand = mode == TableCapacity.BillingMode.PAY_PER_REQUEST;
+    if (onDemand && given.provisioned() != null) {
       throw ApiException.validation(
           INVALID
               + "ProvisionedThroughput should not be specified for index: "
               + given.name()
               + " when BillingMode is PAY_PER_REQUEST");
     }
-    if (!onDemand() && given.provisioned() == null) {
+    if (!onDemand && given.provisioned() == null) {
       throw ApiException.validation(
           INVALID + "ProvisionedThroughput is not specified for index: " + given.name());
     }

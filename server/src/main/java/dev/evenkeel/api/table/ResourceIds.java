@@ -7,7 +7,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 
 /// Draws the ids that the API gives tables and backups. Any thread.
-final class ResourceIds {
+public final class ResourceIds {
   private final RandomGenerator random;
 
   /// Guards `random`.
@@ -25,7 +25,7 @@ final class ResourceIds {
   }
 
   /// Backups sort by when they were made, wall-clock milliseconds since 1970.
-  String backup(long createdMillis) {
+  public String backup(long createdMillis) {
     return String.format(Locale.ROOT, "%014d-%08x", createdMillis, (int) next());
   }
 

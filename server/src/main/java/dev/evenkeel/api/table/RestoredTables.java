@@ -1,8 +1,6 @@
 package dev.evenkeel.api.table;
 
 import dev.evenkeel.api.Response;
-import dev.evenkeel.api.table.TableShapes.KeyElement;
-import dev.evenkeel.api.table.TableShapes.Projection;
 import dev.evenkeel.api.wire.Member;
 import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Shape;
@@ -10,7 +8,6 @@ import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Derivation;
-import dev.evenkeel.model.KeySchema.KeyAttribute;
 import dev.evenkeel.model.Limits;
 import dev.evenkeel.model.LocalIndex;
 import dev.evenkeel.model.Partitioning;
@@ -21,7 +18,6 @@ import dev.evenkeel.model.TableCapacity.BillingMode;
 import dev.evenkeel.model.TableIndex;
 import dev.evenkeel.model.TableSchema;
 import dev.evenkeel.model.TableSettings;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds tables to the catalogue that are to get the items of a backup. Like AWS it keeps keys,
 /// indexes, capacity and encryption, and neither stream, time to live, tags, policy nor protection.
-final class RestoredTables {
+public final class RestoredTables {
   private static final GlobalIndexShape GLOBAL_INDEX =
       new GlobalIndexShape("GlobalSecondaryIndex", true);
 
@@ -41,11 +37,11 @@ final class RestoredTables {
   private final ResourceIds ids;
 
   /// Of a table that is made.
-  static final Shape<String> NAME =
+  public static final Shape<String> NAME =
       Shape.name(Limits.TABLE_NAME_CHARS_MIN, Limits.TABLE_NAME_CHARS_MAX);
 
   /// What requests say of the new table.
-  static final class Shapes {
+  public static final class Shapes {
     private final Member<String> target;
     private final Member<String> billingMode;
     private final Member<List<Members>> globalIndexes;
@@ -56,7 +52,7 @@ final class RestoredTables {
     private final Member<List<Members>> vectorIndexes;
 
     /// @param target the name of the new table, which comes before these
-    Shapes(Structure.Builder input, Member<String> target) {
+    public Shapes(Structure.Builder input, Member<String> target) {
       this.target = target;
       billingMode = input.optional("BillingModeOverride", TableShapes.BILLING_MODE);
       globalIndexes =
@@ -69,19 +65,13 @@ final class RestoredTables {
     }
   }
 
-  RestoredTables(
-      Environment environment,
-      Tables tables,
-      TableJson json,
-      Settling settling,
-      InitialPartitions partitions,
-      ResourceIds ids) {
-    this.environment = environment;
-    this.tables = tables;
-    this.json = json;
-    this.settling = settling;
-    this.partitions = partitions;
-    this.ids = ids;
+  public RestoredTables(TableService service) {
+    this.environment = service.environment();
+    this.tables = service.tables();
+    this.json = service.json();
+    this.settling = service.settling();
+    this.partitions = service.partitions();
+    this.ids = service.ids();
   }
 
   /// A table like another.
@@ -89,11 +79,14 @@ final class RestoredTables {
   /// @param source as it was
   /// @throws ApiException where there is one of that name, or the request asks for what the source
   ///   did not have
-  Table of(Members request, Shapes shapes, Table source, Restoration restoration) {
+  public Table of(Members request, Shapes shapes, Table source, Restoration restoration) {
     AbsentFeatures.refuseIndexes(request, shapes.vectorIndexes);
     TableCapacity capacity = capacity(request, shapes, source.settings().capacity());
-    List<LocalIndex> local = localIndexes(request.get(shapes.localIndexes), source);
-    List<TableIndex> global = globalIndexes(request.get(shapes.globalIndexes), source);
+    RestoredIndexes indexes = new RestoredIndexes(source, capacity);
+    List<LocalIndex> local = indexes.local(request.get(shapes.localIndexes));
+    @Nullable List<Members> wanted = request.get(shapes.globalIndexes);
+    List<TableIndex> global =
+        indexes.global(wanted == null ? null : wanted.stream().map(GLOBAL_INDEX::read).toList());
     boolean keyed =
         request.has(shapes.encryption)
             ? EncryptionRules.keyed(request, shapes.encryption, tables.arns())
@@ -111,7 +104,7 @@ final class RestoredTables {
             new TableSettings(
                     capacity, null, TableSettings.History.NONE, null, false, keyed, null, Map.of())
                 .createdAt(now),
-            derivation(global, capacity),
+            derivation(global),
             new TreeMap<>(),
             null,
             Table.Status.CREATING,
@@ -120,7 +113,7 @@ final class RestoredTables {
   }
 
   /// @throws ApiException where there is one of that name
-  Response create(Table table) {
+  public Response create(Table table) {
     if (!tables.catalogue().create(table)) {
       throw exists(table.name());
     }
@@ -139,13 +132,14 @@ final class RestoredTables {
     if (tables.catalogue().find(name) != null) {
       throw exists(name);
     }
+    tables.checkRoom();
   }
 
   private static ApiException exists(String name) {
     return ApiException.of(ApiException.Kind.TABLE_ALREADY_EXISTS, "Table already exists: " + name);
   }
 
-  private static TableCapacity capacity(Members request, Shapes shapes, TableCapacity source) {
+  private TableCapacity capacity(Members request, Shapes shapes, TableCapacity source) {
     @Nullable String mode = request.get(shapes.billingMode);
     boolean isChosen =
         mode != null || request.has(shapes.provisioned) || request.has(shapes.onDemand);
@@ -161,105 +155,26 @@ final class RestoredTables {
           "One or more parameter values were invalid: Must override ProvisionedThroughput if"
               + " BillingMode is overridden to PROVISIONED");
     }
-    return new CapacityRules(
+    CapacityRules asked =
+        new CapacityRules(
             CapacityRules.TABLE,
             next.name(),
             request.get(shapes.provisioned),
             request.get(shapes.onDemand),
-            null)
-        .created();
+            null);
+    TableCapacity capacity = asked.created();
+    asked.checkQuota(tables.arns().region());
+    return capacity;
   }
 
-  private Derivation derivation(List<TableIndex> indexes, TableCapacity table) {
+  private Derivation derivation(List<TableIndex> indexes) {
     Derivation derivation = Derivation.NONE;
     for (TableIndex index : indexes) {
-      // Indexes are paid for as their table is.
-      TableIndex next =
-          index.capacity().mode() == table.mode()
-              ? index
-              : TableIndex.creating(index.definition(), table);
-      int count =
-          Math.max(
-              partitions.count(next.capacity().warm()),
-              Math.min(index.definition().partitioning().count(), Partitioning.COUNT_MAX));
+      int count = count(index.capacity(), index.definition().partitioning());
       derivation =
           derivation.plus(
-              GlobalIndexRules.numbered(next, tables.catalogue().newTableId(count), count));
+              GlobalIndexRules.numbered(index, tables.catalogue().newTableId(count), count));
     }
     return derivation;
-  }
-
-  /// @param wanted null for all that the source had
-  private static List<LocalIndex> localIndexes(@Nullable List<Members> wanted, Table source) {
-    List<LocalIndex> all = source.schema().localIndexes();
-    if (wanted == null) {
-      return all;
-    }
-    List<LocalIndex> kept = new ArrayList<>();
-    for (Members each : wanted) {
-      String name = each.need(LocalIndexRules.NAME);
-      LocalIndex found =
-          all.stream()
-              .filter(index ->
-                  areKeys(each.need(LocalIndexRules.KEYS), index.keys().attributes())
-                      && isProjection(
-                          each.need(LocalIndexRules.PROJECTION),
-                          index.projection(),
-                          index.nonKeyAttributes()))
-              .findFirst()
-              .orElseThrow(() -> unknown(name));
-      kept.add(
-          new LocalIndex(
-              name, found.number(), found.keys(), found.projection(), found.nonKeyAttributes()));
-    }
-    return kept;
-  }
-
-  private static List<TableIndex> globalIndexes(@Nullable List<Members> wanted, Table source) {
-    List<TableIndex> all = source.derivation().globalIndexes();
-    if (wanted == null) {
-      return all;
-    }
-    List<TableIndex> kept = new ArrayList<>();
-    for (Members each : wanted) {
-      GlobalIndexShape.Given given = GLOBAL_INDEX.read(each);
-      TableIndex found =
-          all.stream()
-              .filter(index ->
-                  areKeys(given.keys(), index.definition().keys().own())
-                      && given.projection() != null
-                      && isProjection(
-                          given.projection(),
-                          index.definition().projection(),
-                          index.definition().nonKeyAttributes()))
-              .findFirst()
-              .orElseThrow(() -> unknown(given.name()));
-      kept.add(TableIndex.creating(found.definition().named(given.name()), found.capacity()));
-    }
-    return kept;
-  }
-
-  private static boolean areKeys(List<Members> elements, List<KeyAttribute> keys) {
-    return elements.stream()
-        .map(element -> element.need(KeyElement.NAME))
-        .toList()
-        .equals(keys.stream().map(KeyAttribute::name).toList());
-  }
-
-  private static boolean isProjection(
-      Members given, LocalIndex.Projection projection, List<String> attributes) {
-    return projection.name().equals(given.get(Projection.TYPE, "ALL"))
-        && given.get(Projection.ATTRIBUTES, List.of()).stream()
-            .sorted()
-            .toList()
-            .equals(attributes.stream().sorted().toList());
-  }
-
-  private static ApiException unknown(String index) {
-    return ApiException.validation(
-        "One or more parameter values were invalid: Index "
-            + index
-            + " does not match a secondary index that existed in the source table and cannot be"
-            + " created during the restore operation.");
   }
 }

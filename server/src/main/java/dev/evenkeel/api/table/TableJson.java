@@ -199,7 +199,7 @@ public final class TableJson {
     }
   }
 
-  static void projection(
+  public static void projection(
       LocalIndex.Projection projection, List<String> nonKeyAttributes, JsonOut out) {
     out.object("Projection").string("ProjectionType", projection.name());
     if (!nonKeyAttributes.isEmpty()) {
@@ -250,7 +250,7 @@ public final class TableJson {
     out.endArray();
   }
 
-  static void key(KeySchema.KeyAttribute attribute, String type, JsonOut out) {
+  public static void key(KeySchema.KeyAttribute attribute, String type, JsonOut out) {
     out.object().string("AttributeName", attribute.name()).string("KeyType", type).end();
   }
 

@@ -3,24 +3,36 @@ package dev.evenkeel.api.table;
 import dev.evenkeel.api.Arns;
 import dev.evenkeel.catalogue.Catalogue;
 import dev.evenkeel.model.ApiException;
+import dev.evenkeel.model.Limits;
 import dev.evenkeel.model.Table;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The tables of this region, as requests on themselves name them: by name or by ARN, tags and
 /// policies by ARN only. What is no name of a table of this region is refused as AWS does.
-record Tables(Catalogue catalogue, Arns arns) {
+public record Tables(Catalogue catalogue, Arns arns) {
   /// @throws ApiException a ResourceNotFoundException where there is none
-  Table named(String nameOrArn) {
+  public Table named(String nameOrArn) {
     return catalogue.named(arns.tableName(nameOrArn));
   }
 
-  @Nullable Table find(String nameOrArn) {
+  public @Nullable Table find(String nameOrArn) {
     return catalogue.find(arns.tableName(nameOrArn));
   }
 
+  /// @throws ApiException a LimitExceededException where there may be no more
+  void checkRoom() {
+    if (catalogue.tables().size() >= Limits.TABLES_MAX) {
+      throw ApiException.of(
+          ApiException.Kind.LIMIT_EXCEEDED,
+          "Subscriber limit exceeded: There is a limit of "
+              + Limits.TABLES_MAX
+              + " tables per subscriber");
+    }
+  }
+
   /// See [Catalogue#change].
-  Table change(String nameOrArn, UnaryOperator<Table> change) {
+  public Table change(String nameOrArn, UnaryOperator<Table> change) {
     return catalogue.change(arns.tableName(nameOrArn), change);
   }
 }

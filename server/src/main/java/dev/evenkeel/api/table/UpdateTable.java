@@ -65,18 +65,13 @@ final class UpdateTable implements Operation.Blocking {
   private final InitialPartitions partitions;
   private final boolean limitsDecreases;
 
-  UpdateTable(
-      Clock clock,
-      Tables tables,
-      TableJson json,
-      Settling settling,
-      TableOperations.Region region) {
-    this.clock = clock;
-    this.tables = tables;
-    this.json = json;
-    this.settling = settling;
-    this.partitions = new InitialPartitions(region.partitions());
-    this.limitsDecreases = region.enforces();
+  UpdateTable(TableService service, boolean limitsDecreases) {
+    this.clock = service.environment().clock();
+    this.tables = service.tables();
+    this.json = service.json();
+    this.settling = service.settling();
+    this.partitions = service.partitions();
+    this.limitsDecreases = limitsDecreases;
   }
 
   @Override

@@ -1,4 +1,4 @@
-package dev.evenkeel.api.table;
+package dev.evenkeel.api.backup;
 
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.RecoveryWindow;
@@ -20,7 +20,7 @@ record RestorableTimes(RecoveryWindow window, long earliest, long now) {
 
   /// Blocks.
   static RestorableTimes of(
-      Table table, TableSettings.Recovery recovery, TableOperations.Archive archive) {
+      Table table, TableSettings.Recovery recovery, BackupOperations.Archive archive) {
     RecoveryWindow window = archive.windows().apply(table);
     long now = archive.time().wallMicros();
     long asked = recovery.earliestMillis(now / MILLI) * MILLI;

@@ -1,4 +1,4 @@
-package dev.evenkeel.api.table;
+package dev.evenkeel.api.backup;
 
 import dev.evenkeel.api.Arns;
 import dev.evenkeel.api.wire.Shape;
@@ -14,20 +14,34 @@ import org.jspecify.annotations.Nullable;
 /// How requests name backups, and the region's own.
 ///
 /// @param archive null in a region that has none
-record BackupRules(TableOperations.@Nullable Archive archive, Arns arns) {
+record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
   static final String NO_ARCHIVE =
       "This region has no archive for backups: start its nodes with --archive";
 
   static final Shape<String> ARN = Shape.string(37, 1024);
   static final Shape<String> NAME = Shape.name(3, 255);
+
+  /// More would not fit the catalogue's entry of a backup.
+  private static final int PARTITIONS_MAX = 2_000;
+
   private static final Pattern OF_BACKUP = Pattern.compile("arn:.+:table/[^/]+/backup/([^/]+)");
 
   /// @throws ApiException a ValidationException where the region has no archive
-  TableOperations.Archive archived() {
+  BackupOperations.Archive archived() {
     if (archive == null) {
       throw ApiException.validation(NO_ARCHIVE);
     }
     return archive;
+  }
+
+  /// @throws ApiException a ValidationException where no backup can be made of that table
+  static void checkSize(Table table) {
+    if (table.schema().partitioning().count() > PARTITIONS_MAX) {
+      throw ApiException.validation(
+          "A table of more than "
+              + PARTITIONS_MAX
+              + " partitions cannot be backed up or restored yet");
+    }
   }
 
   /// Null also where the region does without its archive now.

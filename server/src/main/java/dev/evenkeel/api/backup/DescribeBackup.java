@@ -1,4 +1,4 @@
-package dev.evenkeel.api.table;
+package dev.evenkeel.api.backup;
 
 import dev.evenkeel.api.Operation;
 import dev.evenkeel.api.Response;

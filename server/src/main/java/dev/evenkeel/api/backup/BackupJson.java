@@ -1,5 +1,6 @@
-package dev.evenkeel.api.table;
+package dev.evenkeel.api.backup;
 
+import dev.evenkeel.api.table.TableJson;
 import dev.evenkeel.api.wire.JsonOut;
 import dev.evenkeel.model.Backup;
 import dev.evenkeel.model.Expiry;

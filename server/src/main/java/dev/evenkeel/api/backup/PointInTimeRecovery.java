@@ -1,6 +1,7 @@
-package dev.evenkeel.api.table;
+package dev.evenkeel.api.backup;
 
 import dev.evenkeel.api.Response;
+import dev.evenkeel.api.table.Tables;
 import dev.evenkeel.api.wire.JsonOut;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Table;

@@ -1,7 +1,10 @@
-package dev.evenkeel.api.table;
+package dev.evenkeel.api.backup;
 
 import dev.evenkeel.api.Operation;
 import dev.evenkeel.api.Response;
+import dev.evenkeel.api.table.ResourceIds;
+import dev.evenkeel.api.table.RestoredTables;
+import dev.evenkeel.api.table.Tables;
 import dev.evenkeel.api.wire.Member;
 import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Shape;
@@ -69,7 +72,8 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
           ApiException.Kind.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
           "Point in time recovery is not enabled for table '" + table.name() + "'");
     }
-    TableOperations.Archive archive = rules.archived();
+    BackupRules.checkSize(table);
+    BackupOperations.Archive archive = rules.archived();
     long micros = RestorableTimes.of(table, recovery, archive).restored(chosen);
     long time = TimeUnit.MICROSECONDS.toMillis(micros);
     long now = archive.time().wallMillis();

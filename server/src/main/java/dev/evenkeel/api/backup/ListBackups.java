@@ -1,7 +1,8 @@
-package dev.evenkeel.api.table;
+package dev.evenkeel.api.backup;
 
 import dev.evenkeel.api.Operation;
 import dev.evenkeel.api.Response;
+import dev.evenkeel.api.table.Tables;
 import dev.evenkeel.api.wire.JsonOut;
 import dev.evenkeel.api.wire.Member;
 import dev.evenkeel.api.wire.Members;

@@ -1,7 +1,9 @@
-package dev.evenkeel.api.table;
+package dev.evenkeel.api.backup;
 
 import dev.evenkeel.api.Operation;
 import dev.evenkeel.api.Response;
+import dev.evenkeel.api.table.ResourceIds;
+import dev.evenkeel.api.table.Tables;
 import dev.evenkeel.api.wire.JsonOut;
 import dev.evenkeel.api.wire.Member;
 import dev.evenkeel.api.wire.Members;
@@ -23,9 +25,6 @@ final class CreateBackup implements Operation.Blocking {
   private static final Member<String> TABLE = INPUT.required("TableName", Shape.tableName());
   private static final Member<String> NAME = INPUT.required("BackupName", BackupRules.NAME);
   private static final Structure SHAPE = INPUT.build();
-
-  /// More would not fit the catalogue's entry.
-  private static final int PARTITIONS_MAX = 2_000;
 
   private static final Duration LOOK = Duration.ofMillis(10);
   private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(1);
@@ -62,10 +61,7 @@ final class CreateBackup implements Operation.Blocking {
           ApiException.Kind.TABLE_IN_USE,
           "Table is being " + table.status().name().toLowerCase(Locale.ROOT) + ": " + table.name());
     }
-    if (table.schema().partitioning().count() > PARTITIONS_MAX) {
-      throw ApiException.validation(
-          "A table of more than " + PARTITIONS_MAX + " partitions cannot be backed up yet");
-    }
+    BackupRules.checkSize(table);
     long until = environment.clock().monotonicNanos() + ANSWERED_WITHIN.toNanos();
     long now = environment.clock().wallMillis();
     String id = ids.backup(now);

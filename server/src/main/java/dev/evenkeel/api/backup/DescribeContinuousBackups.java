@@ -1,14 +1,18 @@
-package dev.evenkeel.api.table;
+package dev.evenkeel.api.backup;
 
 import dev.evenkeel.api.Operation;
 import dev.evenkeel.api.Response;
+import dev.evenkeel.api.table.Tables;
+import dev.evenkeel.api.wire.Member;
 import dev.evenkeel.api.wire.Members;
+import dev.evenkeel.api.wire.Shape;
 import dev.evenkeel.api.wire.Structure;
 
 /// Tells whether a table can be restored to a point in time, and to which.
 final class DescribeContinuousBackups implements Operation.Blocking {
-  private static final TableShapes.Named INPUT =
-      new TableShapes.Named("DescribeContinuousBackupsInput");
+  private static final Structure.Builder INPUT = Structure.of("DescribeContinuousBackupsInput");
+  private static final Member<String> TABLE_NAME = INPUT.required("TableName", Shape.tableName());
+  private static final Structure SHAPE = INPUT.build();
 
   private final Tables tables;
   private final BackupRules rules;
@@ -25,12 +29,12 @@ final class DescribeContinuousBackups implements Operation.Blocking {
 
   @Override
   public Structure input() {
-    return INPUT.shape;
+    return SHAPE;
   }
 
   @Override
   public Response run(Members request) {
-    PointInTimeRecovery.checkExists(tables, request.need(INPUT.tableName));
-    return PointInTimeRecovery.of(tables.named(request.need(INPUT.tableName)), rules);
+    PointInTimeRecovery.checkExists(tables, request.need(TABLE_NAME));
+    return PointInTimeRecovery.of(tables.named(request.need(TABLE_NAME)), rules);
   }
 }

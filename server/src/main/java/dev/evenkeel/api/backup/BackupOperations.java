@@ -1,0 +1,58 @@
+package dev.evenkeel.api.backup;
+
+import dev.evenkeel.api.Operation;
+import dev.evenkeel.api.table.RestoredTables;
+import dev.evenkeel.api.table.TableService;
+import dev.evenkeel.api.table.Tables;
+import dev.evenkeel.catalogue.Backups;
+import dev.evenkeel.environment.Clock;
+import dev.evenkeel.environment.Environment;
+import dev.evenkeel.model.Backup;
+import dev.evenkeel.model.Partitioning;
+import dev.evenkeel.model.RecoveryWindow;
+import dev.evenkeel.model.Table;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// All operations on backups and on recovery to a point in time, each on virtual threads.
+public final class BackupOperations {
+  private BackupOperations() {}
+
+  /// Where tables are saved.
+  ///
+  /// @param region its id there
+  /// @param ledger how the transactions' ledger is divided
+  /// @param time the region's, by which changes are committed
+  /// @param windows what it has of a table with point-in-time recovery; blocks for a little while
+  public record Archive(
+      Backups backups,
+      String region,
+      Partitioning ledger,
+      Clock time,
+      Function<Table, RecoveryWindow> windows) {
+    Backup.Moment at(long micros) {
+      return new Backup.Moment(region, ledger.begun(), micros);
+    }
+  }
+
+  /// @param archive null in a region that has none
+  public static List<Operation> of(TableService service, @Nullable Archive archive) {
+    Environment environment = service.environment();
+    Tables tables = service.tables();
+    BackupRules rules = new BackupRules(archive, tables.arns());
+    RestoredTables restored = new RestoredTables(service);
+    return Stream.of(
+            new CreateBackup(environment, tables, rules, service.ids()),
+            new DescribeBackup(rules),
+            new ListBackups(tables, rules),
+            new DeleteBackup(tables, rules),
+            new RestoreTableFromBackup(environment.clock(), rules, restored),
+            new DescribeContinuousBackups(tables, rules),
+            new UpdateContinuousBackups(tables, rules),
+            new RestoreTableToPointInTime(tables, rules, restored, service.ids()))
+        .map(operation -> Operation.onVirtualThread(operation, environment.tasks()))
+        .toList();
+  }
+}

@@ -1,0 +1,145 @@
+package dev.evenkeel.api.table;
+
+import dev.evenkeel.api.table.TableShapes.KeyElement;
+import dev.evenkeel.api.table.TableShapes.Projection;
+import dev.evenkeel.api.wire.Members;
+import dev.evenkeel.model.ApiException;
+import dev.evenkeel.model.GlobalIndex;
+import dev.evenkeel.model.KeySchema.KeyAttribute;
+import dev.evenkeel.model.LocalIndex;
+import dev.evenkeel.model.Table;
+import dev.evenkeel.model.TableCapacity;
+import dev.evenkeel.model.TableIndex;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The indexes of one table that is restored: those of its source, or those of them that the
+/// request lists, where they may have other names and throughput.
+final class RestoredIndexes {
+  private static final String INVALID = "One or more parameter values were invalid: ";
+
+  private final Table source;
+  private final TableCapacity capacity;
+
+  /// Of the indexes so far, of either kind.
+  private final Set<String> names = new HashSet<>();
+
+  /// @param capacity of the new table
+  RestoredIndexes(Table source, TableCapacity capacity) {
+    this.source = source;
+    this.capacity = capacity;
+  }
+
+  /// @param wanted null for all that the source had
+  List<LocalIndex> local(@Nullable List<Members> wanted) {
+    List<LocalIndex> left = new ArrayList<>(source.schema().localIndexes());
+    if (wanted == null) {
+      left.forEach(index -> claim(index.name()));
+      return left;
+    }
+    List<LocalIndex> kept = new ArrayList<>();
+    for (Members each : wanted) {
+      String name = each.need(LocalIndexRules.NAME);
+      LocalIndex found = take(left, name, LocalIndex::name, index -> fits(each, index));
+      kept.add(
+          new LocalIndex(
+              name, found.number(), found.keys(), found.projection(), found.nonKeyAttributes()));
+    }
+    return kept;
+  }
+
+  /// @param wanted null for all that the source had
+  List<TableIndex> global(@Nullable List<GlobalIndexShape.Given> wanted) {
+    List<TableIndex> left = new ArrayList<>(source.derivation().globalIndexes());
+    left.removeIf(index -> index.status() == TableIndex.Status.DELETING);
+    List<TableIndex> kept = new ArrayList<>();
+    if (wanted == null) {
+      for (TableIndex index : left) {
+        claim(index.name());
+        kept.add(TableIndex.creating(index.definition(), inherited(index)));
+      }
+      return kept;
+    }
+    for (GlobalIndexShape.Given given : wanted) {
+      TableIndex found =
+          take(left, given.name(), TableIndex::name, index -> fits(given, index.definition()));
+      kept.add(
+          TableIndex.creating(
+              found.definition().named(given.name()),
+              given.capacity(null).given()
+                  ? GlobalIndexRules.capacityOfNew(given, capacity.mode())
+                  : inherited(found)));
+    }
+    return kept;
+  }
+
+  /// Indexes are paid for as their table is.
+  private TableCapacity inherited(TableIndex index) {
+    return index.capacity().mode() == capacity.mode() ? index.capacity() : capacity;
+  }
+
+  /// Takes out the index that is meant: of several that fit, the one that has the name.
+  private <I> I take(List<I> left, String name, Function<I, String> nameOf, Predicate<I> fits) {
+    claim(name);
+    I found =
+        Stream.concat(left.stream().filter(each -> nameOf.apply(each).equals(name)), left.stream())
+            .filter(fits)
+            .findFirst()
+            .orElseThrow(() -> unknown(name));
+    left.remove(found);
+    return found;
+  }
+
+  private void claim(String name) {
+    if (!names.add(name)) {
+      throw ApiException.validation(INVALID + "Duplicate index name: " + name);
+    }
+  }
+
+  private static boolean fits(Members given, LocalIndex index) {
+    return areKeys(given.need(LocalIndexRules.KEYS), index.keys().attributes(), 1)
+        && isProjection(
+            given.need(LocalIndexRules.PROJECTION), index.projection(), index.nonKeyAttributes());
+  }
+
+  private static boolean fits(GlobalIndexShape.Given given, GlobalIndex index) {
+    return areKeys(given.keys(), index.keys().own(), index.keys().partition().size())
+        && given.projection() != null
+        && isProjection(given.projection(), index.projection(), index.nonKeyAttributes());
+  }
+
+  /// @param hashed so many of the first keys make the partition key
+  private static boolean areKeys(List<Members> elements, List<KeyAttribute> keys, int hashed) {
+    boolean areSame = elements.size() == keys.size();
+    for (int i = 0; areSame && i < keys.size(); i++) {
+      areSame =
+          elements.get(i).need(KeyElement.NAME).equals(keys.get(i).name())
+              && elements.get(i).need(KeyElement.TYPE).equals(i < hashed ? "HASH" : "RANGE");
+    }
+    return areSame;
+  }
+
+  private static boolean isProjection(
+      Members given, LocalIndex.Projection projection, List<String> attributes) {
+    return projection.name().equals(given.get(Projection.TYPE, "ALL"))
+        && given.get(Projection.ATTRIBUTES, List.of()).stream()
+            .sorted()
+            .toList()
+            .equals(attributes.stream().sorted().toList());
+  }
+
+  private static ApiException unknown(String index) {
+    return ApiException.validation(
+        INVALID
+            + "Index "
+            + index
+            + " does not match a secondary index that existed in the source table and cannot be"
+            + " created during the restore operation.");
+  }
+}
