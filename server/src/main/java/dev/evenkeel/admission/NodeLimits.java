@@ -36,7 +36,7 @@ public final class NodeLimits {
   /// @param pressure see [Shedding]
   public NodeLimits(LongSupplier clock, DoubleSupplier pressure) {
     this.clock = clock;
-    this.shedding = new Shedding(clock, pressure);
+    this.shedding = new Shedding(clock, pressure, table -> table != 0 && owner(table) == 0);
   }
 
   /// Until it is called nobody is refused.

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /// Keeps a node from having more to do than it can: while it is near its limit the table that takes
@@ -40,6 +41,7 @@ final class Shedding {
 
   private final LongSupplier clock;
   private final DoubleSupplier pressure;
+  private final LongPredicate isGone;
   private final Map<Long, Tenant> tenants = new ConcurrentHashMap<>();
   private final AtomicLong lookedAt;
 
@@ -51,7 +53,9 @@ final class Shedding {
 
   /// @param clock the node's monotonic one, in nanoseconds
   /// @param pressure how much the node has to do, as a share of what it can; any thread, quick
-  Shedding(LongSupplier clock, DoubleSupplier pressure) {
+  /// @param isGone whether a table was deleted
+  Shedding(LongSupplier clock, DoubleSupplier pressure, LongPredicate isGone) {
+    this.isGone = isGone;
     this.clock = clock;
     this.lookedAt = new AtomicLong(clock.getAsLong());
     this.pressure = pressure;
@@ -130,6 +134,7 @@ final class Shedding {
   ///
   /// @param looks that were due since the last: clients that are refused come back late
   private void look(double looks) {
+    tenants.keySet().removeIf(isGone::test);
     Collection<Tenant> all = tenants.values();
     long sum = all.stream().mapToLong(tenant -> tenant.taken.sum()).sum();
     Optional<Tenant> heaviest =

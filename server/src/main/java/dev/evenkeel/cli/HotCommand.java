@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
       "",
       "  evenkeel hot places",
       "",
-      "These are estimates of the last minutes, of the requests that came to this server.",
+      "These are estimates of the last minutes, of the requests to all nodes and routers.",
     })
 final class HotCommand extends TableTask {
   @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")

@@ -2,6 +2,7 @@ package dev.evenkeel.message;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// What a node says of itself with each heartbeat.
 ///
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 ///   that it serves, in thousandths
 /// @param map what it has to do with the map of all partitions
 /// @param admits whether it is a server of global admission control
+/// @param archiving null where it archives nothing
 /// @param version of the messages that it understands; a node ends the connection on any other
 public record About(
     String zone,
@@ -22,16 +24,18 @@ public record About(
     SortedMap<Long, Long> shed,
     Map map,
     boolean admits,
+    @Nullable Archiving archiving,
     int version) {
-  /// That of this program. 1: uses, grants, and writes that load a table. 2: preloads.
-  public static final int VERSION = 2;
+  /// That of this program. 1: uses, grants, and writes that load a table. 2: preloads. 3: keys that
+  /// are used most; it says whether it archives.
+  public static final int VERSION = 3;
 
   /// See `shed`.
   public static final long WHOLE_SHARE = 1_000;
 
   /// Of a node that has said nothing.
   public static final About NOTHING =
-      new About("", 0, 0, new TreeMap<>(), new TreeMap<>(), Map.TOLD, false, 0);
+      new About("", 0, 0, new TreeMap<>(), new TreeMap<>(), Map.TOLD, false, null, 0);
 
   /// Whether it understands all that this program says.
   public boolean isCurrent() {

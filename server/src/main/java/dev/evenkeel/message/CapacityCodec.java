@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The wire form of what routers and global admission control tell each other. Format: see the
-/// package.
+/// The wire form of what routers and global admission control tell each other, and of keys that are
+/// used most. Format: see the package.
 final class CapacityCodec {
   private static final int VERSION = 0x01;
 
@@ -70,6 +70,22 @@ final class CapacityCodec {
     }
     in.end();
     return grants;
+  }
+
+  static byte[] keys(List<KeyUse> keys) {
+    WireWriter out = new WireWriter(USE_BYTES * keys.size()).int8(VERSION).varint(keys.size());
+    keys.forEach(use -> out.text(use.key()).int64(use.requests()).int64(use.throttled()));
+    return out.finish();
+  }
+
+  static List<KeyUse> keys(byte[] bytes) throws IOException {
+    WireReader in = start(bytes);
+    List<KeyUse> keys = new ArrayList<>();
+    for (int left = in.count(); left > 0; left--) {
+      keys.add(new KeyUse(in.text(), in.int64(), in.int64()));
+    }
+    in.end();
+    return keys;
   }
 
   private static WireReader start(byte[] bytes) throws IOException {

@@ -160,6 +160,14 @@ public sealed interface NodeMessage {
   /// Answers [Uses]: what the router may admit from now on.
   record Grants(List<Grant> grants) implements NodeMessage {}
 
+  /// Which keys of a table clients have asked the receiver for most; answered with [UsedKeys].
+  ///
+  /// @param ofRegion whether it is to ask all other processes, too
+  record WhichKeys(long table, boolean ofRegion) implements NodeMessage {}
+
+  /// Answers [WhichKeys].
+  record UsedKeys(List<KeyUse> keys) implements NodeMessage {}
+
   /// Answers [Open], [Drop], [Has] and [Spares].
   ///
   /// @param problem empty when it is done

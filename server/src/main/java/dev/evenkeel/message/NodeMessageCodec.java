@@ -57,6 +57,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
   static final int GRANTS = 38;
   static final int PRELOADS = 39;
   static final int PRELOADED = 40;
+  static final int WHICH_KEYS = 41;
+  static final int USED_KEYS = 42;
 
   // Numbers of fields.
   private static final int KIND = 1;
@@ -89,6 +91,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
   private static final int ADMITS = 28;
   private static final int VERSION = 29;
   private static final int SHED = 30;
+  private static final int ARCHIVING = 31;
 
   @Override
   public void encode(NodeMessage message, MessageOutput out) {
@@ -162,6 +165,11 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       }
       case NodeMessage.Uses(var uses) -> kind(USES, CapacityCodec.uses(uses), out);
       case NodeMessage.Grants(var grants) -> kind(GRANTS, CapacityCodec.grants(grants), out);
+      case NodeMessage.WhichKeys(long table, boolean ofRegion) -> {
+        kind(WHICH_KEYS, table, out);
+        out.flag(FLAG, ofRegion);
+      }
+      case NodeMessage.UsedKeys(var keys) -> kind(USED_KEYS, CapacityCodec.keys(keys), out);
       case NodeMessage.HowSpread() -> out.varint(KIND, HOW_SPREAD);
       case NodeMessage.Spreads(var spread) -> {
         out.varint(KIND, SPREADS);
@@ -212,6 +220,10 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     pairs(SHED, beat.about().shed(), out);
     if (beat.about().admits()) {
       out.varint(ADMITS, 1);
+    }
+    @Nullable Archiving archiving = beat.about().archiving();
+    if (archiving != null) {
+      out.bytes(ARCHIVING, archiving.encode());
     }
     if (beat.about().version() != 0) {
       out.varint(VERSION, beat.about().version());
@@ -342,6 +354,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     private String zone = "";
     private boolean slow;
     private boolean admits;
+    private @Nullable Archiving archiving;
     private int version;
     private long target;
     private int role;
@@ -383,6 +396,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
         case TARGET -> target = in.fixed64();
         case ROLE -> role = in.count();
         case ADMITS -> admits = in.flag();
+        case ARCHIVING -> archiving = Archiving.decode(in.bytes());
         case VERSION -> version = in.count();
         case BUSY -> busy = in.bytes();
         case SHED -> shed = in.bytes();
@@ -424,6 +438,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
                     pairs(shed),
                     About.Map.of(role),
                     admits,
+                    archiving,
                     version));
         case SUPPORTS ->
             new NodeMessage.Supports(SupportFormat.decodeSupported(ByteBuffer.wrap(body)));
@@ -456,6 +471,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
         case CATALOGUE_AT -> new NodeMessage.CatalogueAt(target);
         case USES -> new NodeMessage.Uses(CapacityCodec.uses(body));
         case GRANTS -> new NodeMessage.Grants(CapacityCodec.grants(body));
+        case WHICH_KEYS -> new NodeMessage.WhichKeys(group, flag);
+        case USED_KEYS -> new NodeMessage.UsedKeys(CapacityCodec.keys(body));
         case HOW_SPREAD -> new NodeMessage.HowSpread();
         case SPREADS -> new NodeMessage.Spreads(spread());
         case DONE -> new NodeMessage.Done(text);

@@ -34,13 +34,14 @@
 /// 27 busy (bytes: (group (8) ‖ half units a second (8))*), only where there is one
 /// 28 admits (varint)      29 version (varint)  only where they say something
 /// 30 shed (bytes: (table (8) ‖ thousandths (8))*), only where there is one
+/// 31 archiving (bytes: behind (8) ‖ rehearsed (8) ‖ compared (varint) ‖ problem (text)), likewise
 ///
 ///  1 beat       body: support,           9 answer  body: outcome
 ///               number: wall clock, µs  13 open    group, configuration, number: slot,
 ///               flag: disk is full,                flag: joins, round and node: promised
 ///               stalled, slow,                     unled
 ///               replicas, bytes, zone,
-///               map, busy, shed, admits, version
+///               map, busy, shed, admits, archiving, version
 ///  2 supports   body: support           14 drop    group
 ///  3 farewell                           15 has     group
 ///  4 protocol   group, body: message    16 done    text: problem
@@ -58,6 +59,7 @@
 /// 35 spreads    text: see [Spread]      36 catalogue at  target: position
 /// 37 uses       body: uses              38 grants  body: grants
 /// 39 preloads   group                   40 preloaded  number: bytes, flag: durable, text: problem
+/// 41 which keys  group: table, flag     42 used keys  body: keys
 ///
 /// route         group, configuration, node: leader, number: generation,
 ///               table, from, to but for all of a table with the group's number
@@ -71,6 +73,7 @@
 /// ```
 /// uses   = version ‖ count (varint) ‖ (meter ‖ rate ‖ ceiling ‖ used ‖ wanted ‖ debt ‖ age)*  8 bytes each
 /// grants = version ‖ count (varint) ‖ (meter ‖ a second ‖ lasting ‖ at once)*             8 bytes each
+/// keys   = version ‖ count (varint) ‖ (key (text) ‖ requests (8) ‖ throttled (8))*
 /// ```
 ///
 /// Not here: what becomes of a request (`partition`), and whom to ask (`router`).

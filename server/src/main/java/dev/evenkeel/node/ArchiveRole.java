@@ -22,6 +22,7 @@ import dev.evenkeel.cli.ArchivePlace;
 import dev.evenkeel.cli.Settings;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.environment.ObjectStore;
+import dev.evenkeel.message.Archiving;
 import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.Table;
@@ -137,7 +138,8 @@ final class ArchiveRole {
   }
 
   /// @param parts at work
-  record Running(List<AutoCloseable> parts, ArchiveStatus status) {}
+  /// @param status any thread, quick
+  record Running(List<AutoCloseable> parts, Supplier<Archiving> status) {}
 
   /// Starts the loops of a process that keeps replicas.
   Running start(Telemetry telemetry, Autoadmin autoadmin, RequestRouter router) {
@@ -168,7 +170,12 @@ final class ArchiveRole {
     rehearsals.start();
     return new Running(
         List.of(archivist, writer, preloader, restores, cleaner, rehearsals),
-        new ArchiveStatus(archivist, rehearsals));
+        () -> status(archivist, rehearsals.last()));
+  }
+
+  private static Archiving status(Archivist archivist, Rehearsals.Last last) {
+    return new Archiving(
+        Math.round(archivist.lagSeconds()), last.millis(), last.partitions(), last.problem());
   }
 
   private record Founding(RegionPartitions partitions) implements Restores.Groups {

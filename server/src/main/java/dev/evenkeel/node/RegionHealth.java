@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.catalogue.ReservedGroups;
 import dev.evenkeel.catalogue.SystemPartition;
+import dev.evenkeel.message.About;
 import dev.evenkeel.message.Roster;
 import dev.evenkeel.routing.Zones;
 import dev.evenkeel.rpc.Absence;
@@ -140,7 +141,9 @@ final class RegionHealth {
       problems.add(stopped(stopped));
     }
     nodes.forEach(node -> node.messenger().absences().forEach(each -> problems.add(away(each))));
-    nodes.getFirst().peers().steady().forEach((node, standing) -> ailing(node, standing, problems));
+    SortedMap<Long, Peers.Standing> steady = nodes.getFirst().peers().steady();
+    steady.forEach((node, standing) -> ailing(node, standing, problems));
+    problems.addAll(withoutArchive(steady));
     problems.addAll(otherwiseTold());
     endangered.forEach((zone, groups) -> problems.add(endangered(zone, groups)));
     State calm = endangered.isEmpty() ? State.SOUND : State.AT_RISK;
@@ -182,6 +185,28 @@ final class RegionHealth {
                   + " the others': set it",
               "the clock of node " + number + " is right again"));
     }
+  }
+
+  /// Where some nodes archive and others do not, what the others lead cannot be restored.
+  private List<Problem> withoutArchive(SortedMap<Long, Peers.Standing> steady) {
+    List<Problem> problems = new ArrayList<>();
+    if (steady.values().stream().anyMatch(each -> each.about().archiving() != null)) {
+      steady.forEach((identity, standing) -> {
+        About about = standing.about();
+        if (about.isCurrent() && about.archiving() == null && !zones.of(identity).isEmpty()) {
+          String node = "node " + NodeIdentity.node(identity);
+          problems.add(
+              new Problem(
+                  "archive of " + node,
+                  "missing",
+                  node
+                      + " has no archive, so what it leads can be neither backed up nor restored:"
+                      + " give all nodes the same --archive",
+                  node + " has an archive like the others"));
+        }
+      });
+    }
+    return problems;
   }
 
   /// Where this process was told another zone of a node than the region has it.

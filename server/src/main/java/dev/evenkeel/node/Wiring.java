@@ -41,6 +41,7 @@ import dev.evenkeel.expiry.TableSweep;
 import dev.evenkeel.index.FreshReads;
 import dev.evenkeel.index.IndexOptions;
 import dev.evenkeel.index.Propagator;
+import dev.evenkeel.message.KeyUse;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.Table;
@@ -51,6 +52,7 @@ import dev.evenkeel.router.RequestRouter;
 import dev.evenkeel.routing.Zones;
 import dev.evenkeel.rpc.NodeIdentity;
 import dev.evenkeel.storagenode.ChangeRetention;
+import dev.evenkeel.storagenode.KeyPoll;
 import dev.evenkeel.storagenode.StorageNode;
 import dev.evenkeel.storagenode.StreamRetention;
 import dev.evenkeel.stream.StreamReader;
@@ -61,6 +63,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -256,20 +259,32 @@ final class Wiring {
             group -> replicas.place(group, zones),
             autoadmin.splits()::plan,
             fleet));
-    all.add(Operation.onVirtualThread(new ListHotKeys(catalogue, admission), tasks));
+    all.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
     if (isShared) {
       all.replaceAll(each -> new SecondLook(each, tasks, catchUps));
     }
     return new Operations(all, ErrorMembers::write, Wiring::unexpected);
   }
 
+  private LongFunction<List<KeyUse>> hotKeys(TableAdmission admission) {
+    if (!isShared) {
+      return table -> KeyUse.most(admission.hot().of(table));
+    }
+    KeyPoll poll = nodes.getFirst().peers().keyPoll();
+    poll.answerBy(admission.hot()::of);
+    return poll::ofRegion;
+  }
+
   private ArchiveStatus startArchive() {
     if (archiving == null || !keepsReplicas()) {
-      return ArchiveStatus.NONE;
+      return new ArchiveStatus(nodes, null);
     }
     ArchiveRole.Running running = archiving.start(options.telemetry(), autoadmin, router);
     parts.addAll(0, running.parts());
-    return running.status();
+    if (isShared) {
+      nodes.getFirst().peers().tellArchiving(running.status()::get);
+    }
+    return new ArchiveStatus(nodes, running.status());
   }
 
   private long owner(long number) {

@@ -155,6 +155,11 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
       case NodeMessage.Fetch fetch -> blocking(() -> answer.accept(piece(fetch)));
       case NodeMessage.Uses(var uses) ->
           answer.accept(new NodeMessage.Grants(node.admission(from, uses)));
+      case NodeMessage.WhichKeys question ->
+          parts
+              .environment()
+              .tasks()
+              .fork("key-poll", () -> answer.accept(node.peers().keyPoll().answer(question)));
       case NodeMessage.Where(var questions) ->
           answer.accept(node.whereabouts().memds().answer(questions));
       case NodeMessage.Claims _,

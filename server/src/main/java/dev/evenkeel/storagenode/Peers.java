@@ -2,6 +2,7 @@ package dev.evenkeel.storagenode;
 
 import dev.evenkeel.environment.Clock;
 import dev.evenkeel.message.About;
+import dev.evenkeel.message.Archiving;
 import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.paxos.Disks;
 import dev.evenkeel.replica.NodeParts;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class Peers {
   private final NodeParts node;
   private final Healing healing;
+  private final SelfReport report;
+  private final KeyPoll keyPoll;
 
   /// Null where access keys are not exchanged.
   private volatile @Nullable KeyExchange keys;
@@ -25,9 +29,16 @@ public final class Peers {
   /// How often one was told; one thread's.
   private int reminded;
 
-  Peers(NodeParts node, Healing healing) {
+  Peers(NodeParts node, Healing healing, SelfReport report) {
+    this.report = report;
     this.node = node;
     this.healing = healing;
+    this.keyPoll = new KeyPoll(node, healing.presence());
+  }
+
+  /// Which keys clients ask the region's processes for most.
+  public KeyPoll keyPoll() {
+    return keyPoll;
   }
 
   /// How a node is, as it says.
@@ -48,6 +59,25 @@ public final class Peers {
       return new Standing(own.about(), own.disks());
     }
     return new Standing(healing.presence().about(peer), node.support().disks().state(peer));
+  }
+
+  /// From now on this node's heartbeats say how its part of the archive is.
+  ///
+  /// @param how null while it archives nothing; any thread, quick
+  public void tellArchiving(Supplier<@Nullable Archiving> how) {
+    report.tellArchiving(how);
+  }
+
+  /// What the other nodes that are connected say of theirs, by identity.
+  public SortedMap<Long, Archiving> archiving() {
+    SortedMap<Long, Archiving> all = new TreeMap<>();
+    for (long peer : node.messenger().connected()) {
+      @Nullable Archiving said = standing(peer).about().archiving();
+      if (said != null) {
+        all.put(peer, said);
+      }
+    }
+    return all;
   }
 
   /// The region's time, by which changes are committed.

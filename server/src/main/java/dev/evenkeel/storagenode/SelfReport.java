@@ -3,6 +3,7 @@ package dev.evenkeel.storagenode;
 import dev.evenkeel.admission.NodeLimits;
 import dev.evenkeel.environment.Clock;
 import dev.evenkeel.message.About;
+import dev.evenkeel.message.Archiving;
 import dev.evenkeel.replica.NodeParts;
 import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.wal.Log;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// What a node says of itself with each heartbeat. Any thread; [#look] is the ticker's.
 final class SelfReport {
@@ -38,6 +41,7 @@ final class SelfReport {
   private volatile SortedMap<Long, Long> busy = new TreeMap<>();
   private volatile long addedUpAt;
   private volatile boolean slow;
+  private volatile Supplier<@Nullable Archiving> archiving = () -> null;
 
   /// @param keepsMap whether the node keeps the map of all partitions
   SelfReport(
@@ -71,7 +75,21 @@ final class SelfReport {
               .sum();
     }
     About.Map map = keepsMap.getAsBoolean() ? About.Map.KEEPS : About.Map.ASKS;
-    return new About(zone, replicas.size(), bytes, busy, limits.shed(), map, admits, About.VERSION);
+    return new About(
+        zone,
+        replicas.size(),
+        bytes,
+        busy,
+        limits.shed(),
+        map,
+        admits,
+        archiving.get(),
+        About.VERSION);
+  }
+
+  /// See [Peers#tellArchiving].
+  void tellArchiving(Supplier<@Nullable Archiving> how) {
+    archiving = how;
   }
 
   private Map<Long, Long> wanted() {

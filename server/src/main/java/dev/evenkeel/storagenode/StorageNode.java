@@ -277,7 +277,7 @@ public final class StorageNode implements AutoCloseable {
                 copies.offer(ended, to);
               }
             });
-    this.peers = new Peers(parts, healing);
+    this.peers = new Peers(parts, healing, report);
     this.whereabouts =
         new Whereabouts(parts, setup.telemetry, replicas, routes, healing.presence());
     if (!setup.storage.asksForRoutes()) {

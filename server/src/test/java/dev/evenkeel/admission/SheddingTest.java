@@ -20,7 +20,10 @@ final class SheddingTest {
   private double waiting;
   private double waitedMost;
 
-  private final Shedding shedding = new Shedding(() -> now, () -> waiting / WAITING_MAX);
+  private long deleted = -1;
+
+  private final Shedding shedding =
+      new Shedding(() -> now, () -> waiting / WAITING_MAX, table -> table == deleted);
   private final long[] asked = new long[TABLES];
   private final long[] served = new long[TABLES];
 
@@ -114,5 +117,19 @@ final class SheddingTest {
     for (int i = 0; i < 10; i++) {
       assertThat(shedding.serves(shedding.tenant(0))).isTrue();
     }
+  }
+
+  @Test
+  void tableThatIsDeletedIsForgotten() {
+    Shedding.Tenant gone = shedding.tenant(TABLES);
+    Shedding.Tenant idle = shedding.tenant(TABLES + 1);
+    deleted = TABLES;
+    int[] perSecond = new int[TABLES];
+    Arrays.fill(perSecond, 800);
+
+    run(1, perSecond);
+
+    assertThat(shedding.tenant(TABLES)).isNotSameAs(gone);
+    assertThat(shedding.tenant(TABLES + 1)).isSameAs(idle);
   }
 }

@@ -267,6 +267,27 @@ final class ThrottlingTest {
   }
 
   @Test
+  void queriesStatementsAndTransactionsCountForTheirKeys() {
+    create("'BillingMode':'PAY_PER_REQUEST'", ",'Tags':[{'Key':'evenkeel:throttle','Value':'1'}]");
+
+    database.refusal(
+        "Query", "'KeyConditionExpression':'h = :h','ExpressionAttributeValues':{':h':{'S':'a'}}");
+    database.refusal(
+        "ExecuteStatement",
+        "{'Statement':'SELECT * FROM Tab WHERE h IN [?, ?]','Parameters':[{'S':'b'},{'S':'z'}]}");
+    database.refusal(
+        "TransactGetItems",
+        "{'TransactItems':[{'Get':{'TableName':'Tab','Key':{'h':{'S':'c'}}}}]}");
+    database.refusal(
+        "TransactWriteItems",
+        "{'TransactItems':[{'Put':{'TableName':'Tab','Item':{'h':{'S':'d'}}}}]}");
+    database.refusal("Scan", "");
+
+    assertThat(database.ok("ListHotKeys", "").replace(",'requests':1,'throttled':1", ""))
+        .isEqualTo("{'Keys':[{'key':'a'},{'key':'b'},{'key':'c'},{'key':'d'}]}");
+  }
+
+  @Test
   void tagProvokesThrottlesWhateverIsConsumed() {
     create(
         "'BillingMode':'PAY_PER_REQUEST'", ",'Tags':[{'Key':'evenkeel:throttle','Value':'0.5'}]");

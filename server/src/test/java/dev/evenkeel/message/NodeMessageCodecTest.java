@@ -65,6 +65,7 @@ class NodeMessageCodecTest {
                 new TreeMap<>(),
                 About.Map.KEEPS,
                 true,
+                null,
                 1)));
     all.add(
         new NodeMessage.Beat(
@@ -79,7 +80,23 @@ class NodeMessageCodecTest {
                 new TreeMap<>(Map.of(7L, 250L)),
                 About.Map.TOLD,
                 false,
+                null,
                 0)));
+    all.add(
+        new NodeMessage.Beat(
+            new Support.Heartbeat(-2, 300),
+            1L << 50,
+            Disks.State.FINE,
+            new About(
+                "",
+                0,
+                0,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                About.Map.TOLD,
+                false,
+                new Archiving(3, 1L << 40, 300, "it differs"),
+                3)));
     all.add(new NodeMessage.Supports(new Support.Supported(-2, -1)));
     all.add(new NodeMessage.Farewell());
     all.add(new NodeMessage.WriteOut());
@@ -117,6 +134,8 @@ class NodeMessageCodecTest {
         new NodeMessage.Uses(
             List.of(new Use(15, new Use.Terms(1L << 40, 0), 3, Long.MAX_VALUE, 1, 2))));
     all.add(new NodeMessage.Grants(List.of(new Grant(-1, 0.05, 1e9, 7))));
+    all.add(new NodeMessage.WhichKeys(-7, true));
+    all.add(new NodeMessage.UsedKeys(List.of(new KeyUse("Zoë", 1L << 40, 3))));
     all.add(new NodeMessage.HowSpread());
     all.add(
         new NodeMessage.Spreads(new Spread(30, new TreeMap<>(Map.of(4, new Spread.Share(12, 0))))));

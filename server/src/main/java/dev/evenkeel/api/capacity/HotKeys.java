@@ -1,7 +1,8 @@
 package dev.evenkeel.api.capacity;
 
+import dev.evenkeel.message.KeyUse;
 import dev.evenkeel.model.AttributeValue;
-import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,19 +15,17 @@ import java.util.concurrent.locks.ReentrantLock;
 ///
 /// Source: Metwally and others, "Efficient Computation of Frequent and Top-k Elements in Data
 /// Streams", 2005 (Space-Saving)
-public final class HotKeys {
+final class HotKeys {
   private static final int KEPT = 100;
 
   /// Of the requests on keys that are not kept, one in so many stands for all: to find a place for
   /// it costs a look at every key.
   private static final int COUNTED_OF = 32;
 
-  private static final long FADES_NANOS = 60_000_000_000L;
+  static final long FADES_NANOS = 60_000_000_000L;
 
-  /// @param key of the partition
-  /// @param requests all of them
-  /// @param throttled of those the ones that were throttled
-  public record Use(AttributeValue key, long requests, long throttled) {
+  /// See [KeyUse].
+  private record Use(AttributeValue key, long requests, long throttled) {
     private Use plus(long more, long refused) {
       return new Use(key, requests + more, throttled + refused);
     }
@@ -82,16 +81,35 @@ public final class HotKeys {
     }
   }
 
-  /// The most used first.
-  List<Use> all(long now) {
+  List<KeyUse> all(long now) {
     lock.lock();
     try {
       fade(now);
-      List<Use> all = new ArrayList<>(uses.values());
-      all.sort(Comparator.comparingLong(Use::requests).reversed());
-      return all;
+      return uses.values().stream()
+          .map(use -> new KeyUse(text(use.key), use.requests, use.throttled))
+          .toList();
     } finally {
       lock.unlock();
     }
+  }
+
+  /// Whether all that was counted has faded.
+  boolean isEmpty(long now) {
+    lock.lock();
+    try {
+      fade(now);
+      return uses.isEmpty();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private static String text(AttributeValue key) {
+    return switch (key) {
+      case AttributeValue.S(var text) -> text;
+      case AttributeValue.N(var number) -> number.toPlainString();
+      case AttributeValue.B(var bytes) -> Base64.getEncoder().encodeToString(bytes.array());
+      default -> throw new IllegalArgumentException("no key: " + key);
+    };
   }
 }

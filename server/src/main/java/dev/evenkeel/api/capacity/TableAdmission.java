@@ -3,13 +3,10 @@ package dev.evenkeel.api.capacity;
 import dev.evenkeel.admission.RouterBuckets;
 import dev.evenkeel.environment.Clock;
 import dev.evenkeel.model.ApiException;
-import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.model.TableIndex;
 import dev.evenkeel.telemetry.Telemetry;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -20,17 +17,11 @@ public final class TableAdmission {
   /// that a test can see what its client does then.
   static final String TAG = "evenkeel:throttle";
 
-  private static final int SAMPLED = 16;
-
   private final RouterBuckets buckets;
   private final Clock clock;
   private final boolean enforces;
   private final CapacityMetrics metrics;
-
-  /// By the tables' numbers.
-  private final Map<Long, HotKeys> hot = new ConcurrentHashMap<>();
-
-  private int sampled;
+  private final HotTables hot;
 
   /// Requests on tables that have the tag.
   private final AtomicLong provoked = new AtomicLong();
@@ -41,6 +32,7 @@ public final class TableAdmission {
     this.clock = clock;
     this.enforces = enforces;
     this.metrics = new CapacityMetrics(telemetry);
+    this.hot = new HotTables(clock);
   }
 
   /// Takes tokens for a write, which needs those of all global indexes, too: one that has none left
@@ -108,20 +100,9 @@ public final class TableAdmission {
     return said;
   }
 
-  /// A request on an item was let through, or throttled. Of those that were let through one in
-  /// [#SAMPLED] is looked at; two that come at the same moment may count as one.
-  public void met(Table table, AttributeValue partitionKey, boolean isThrottled) {
-    if (isThrottled || ++sampled % SAMPLED == 0) {
-      long now = now();
-      hot.computeIfAbsent(table.id(), _ -> new HotKeys(now))
-          .count(partitionKey, isThrottled ? 1 : SAMPLED, isThrottled ? 1 : 0, now);
-    }
-  }
-
-  /// The partition keys of a table that are used most, the first ones first.
-  public List<HotKeys.Use> hotKeys(Table table) {
-    HotKeys keys = hot.get(table.id());
-    return keys == null ? List.of() : keys.all(now());
+  /// The keys that are used most.
+  public HotTables hot() {
+    return hot;
   }
 
   /// Has a request counted as throttled, once.

@@ -4,6 +4,7 @@ import dev.evenkeel.api.capacity.TableAdmission;
 import dev.evenkeel.message.Page;
 import dev.evenkeel.message.PageRead;
 import dev.evenkeel.model.ApiException;
+import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.Capacity;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.router.RequestRouter;
@@ -13,17 +14,20 @@ import org.jspecify.annotations.Nullable;
 /// A page for which tokens are taken; it is read once, in one of two ways.
 ///
 /// @param table null where it was deleted a moment ago
-record AdmittedPage(
+/// @param partition the table's partition key that all of the range has; null where there is none
+public record AdmittedPage(
     RequestRouter router,
     TableAdmission admission,
     @Nullable Table table,
     SearchRange range,
+    @Nullable AttributeValue partition,
     boolean consistent) {
   /// See [RequestRouter#pageFromMemory].
   @Nullable Page fromMemory(PageRead read) {
     @Nullable Page page = router.pageFromMemory(range.partitioning(), read, consistent);
     if (page != null) {
       settle(page);
+      met(false);
     }
     return page;
   }
@@ -31,18 +35,26 @@ record AdmittedPage(
   /// See [RequestRouter#page]. Blocks.
   ///
   /// @throws ApiException also where a partition throttles it
-  Page read(PageRead read, BooleanSupplier abandoned) {
+  public Page read(PageRead read, BooleanSupplier abandoned) {
     try {
       Page page = router.page(range.partitioning(), read, consistent, abandoned);
       settle(page);
+      met(false);
       return page;
     } catch (ApiException error) {
       settle(null);
+      met(error.isBusyPartition());
       if (table != null && error.isBusyPartition()) {
         admission.throttledRequest();
         throw admission.readWasThrottled(table, range.partitioning().table());
       }
       throw error;
+    }
+  }
+
+  void met(boolean isThrottled) {
+    if (table != null && partition != null) {
+      admission.hot().met(table.id(), partition, isThrottled);
     }
   }
 

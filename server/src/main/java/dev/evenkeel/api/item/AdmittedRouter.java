@@ -4,8 +4,6 @@ import dev.evenkeel.api.capacity.TableAdmission;
 import dev.evenkeel.catalogue.Catalogue;
 import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.message.ItemWrite;
-import dev.evenkeel.message.Page;
-import dev.evenkeel.message.PageRead;
 import dev.evenkeel.message.ReadOutcome;
 import dev.evenkeel.message.Refused;
 import dev.evenkeel.message.WriteOutcome;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,8 +69,8 @@ public final class AdmittedRouter {
     }
     long taken = halves(write);
     ApiException refusal = admission.write(table, taken);
-    admission.met(table, write.partition(), refusal != null);
     if (refusal != null) {
+      admission.hot().met(table.id(), write.partition(), true);
       countThrottled.run();
       done.accept(new WriteOutcome.Rejected(refusal));
       return;
@@ -98,8 +95,8 @@ public final class AdmittedRouter {
       ItemWrite write = writes.get(place);
       @Nullable Table table = catalogue.find(write.table().name());
       ApiException refusal = table == null ? null : admission.write(table, halves(write));
-      if (table != null) {
-        admission.met(table, write.partition(), refusal != null);
+      if (table != null && refusal != null) {
+        admission.hot().met(table.id(), write.partition(), true);
       }
       if (refusal == null) {
         places.add(place);
@@ -137,6 +134,7 @@ public final class AdmittedRouter {
     return switch (part) {
       case WriteOutcome.Part.Done(var effect) -> {
         settle(table, halves(write), effect);
+        admission.hot().met(table.id(), write.partition(), false);
         yield part;
       }
       case WriteOutcome.Part.NotDone(var outcome) -> {
@@ -171,8 +169,8 @@ public final class AdmittedRouter {
   }
 
   private WriteOutcome told(Table table, ItemWrite write, WriteOutcome outcome) {
+    admission.hot().met(table.id(), write.partition(), isThrottled(outcome));
     if (outcome instanceof WriteOutcome.Rejected(var error) && WriteFailures.isThrottle(error)) {
-      admission.met(table, write.partition(), true);
       return new WriteOutcome.Rejected(admission.writeWasThrottled(table, error));
     }
     return outcome;
@@ -192,8 +190,8 @@ public final class AdmittedRouter {
     }
     long taken = Capacity.readHalves(0, consistent);
     ApiException refusal = admission.read(table, table.id(), taken);
-    admission.met(table, partition, refusal != null);
     if (refusal != null) {
+      admission.hot().met(table.id(), partition, true);
       countThrottled.run();
       done.accept(new Refused(refusal));
       return;
@@ -214,7 +212,7 @@ public final class AdmittedRouter {
       Consumer<ReadOutcome> done) {
     long taken = Capacity.readHalves(0, consistent);
     if (outcome instanceof Refused(var error) && error.isBusyPartition()) {
-      admission.met(table, partition, true);
+      admission.hot().met(table.id(), partition, true);
       admission.hasRead(table, table.id(), taken, 0);
       countThrottled.run();
       done.accept(new Refused(admission.readWasThrottled(table, table.id())));
@@ -223,36 +221,33 @@ public final class AdmittedRouter {
           outcome instanceof ReadOutcome.Item(var item)
               ? Capacity.readHalves(BinaryItem.sizeOf(item), consistent)
               : 0;
+      admission.hot().met(table.id(), partition, false);
       admission.hasRead(table, table.id(), taken, consumed);
       done.accept(outcome);
     }
   }
 
-  /// Reads a page of a range; blocks.
+  /// Takes tokens for a page of a range.
   ///
   /// @param schema of the table
-  /// @param abandoned see [RequestRouter#page]
-  /// @throws ApiException also where it is throttled
-  public Page page(
+  /// @param partition the table's partition key that all of the range has; null where there is none
+  /// @throws ApiException where it is throttled
+  public AdmittedPage admit(
       TableSchema schema,
       SearchRange range,
-      PageRead read,
-      boolean consistent,
-      BooleanSupplier abandoned) {
-    return admit(schema, range, consistent).read(read, abandoned);
-  }
-
-  /// @throws ApiException where it is throttled
-  AdmittedPage admit(TableSchema schema, SearchRange range, boolean consistent) {
+      @Nullable AttributeValue partition,
+      boolean consistent) {
     @Nullable Table table = catalogue.find(schema.name());
+    AdmittedPage page = new AdmittedPage(router, admission, table, range, partition, consistent);
     if (table != null) {
       long number = range.partitioning().table();
       ApiException refusal = admission.read(table, number, Capacity.readHalves(0, consistent));
       if (refusal != null) {
+        page.met(true);
         countThrottled.run();
         throw refusal;
       }
     }
-    return new AdmittedPage(router, admission, table, range, consistent);
+    return page;
   }
 }

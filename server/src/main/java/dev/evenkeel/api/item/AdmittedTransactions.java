@@ -39,6 +39,17 @@ public final class AdmittedTransactions {
 
   /// See [Coordinator#write].
   public WriteResult write(@Nullable String token, List<TransactionAction> actions) {
+    WriteResult result = admitted(token, actions);
+    for (int i = 0; i < actions.size(); i++) {
+      ItemWrite write = actions.get(i).write();
+      boolean isThrottled =
+          result instanceof WriteResult.Canceled(var said) && isThrottle(said.get(i));
+      admission.hot().met(write.table().id(), write.partition(), isThrottled);
+    }
+    return result;
+  }
+
+  private WriteResult admitted(@Nullable String token, List<TransactionAction> actions) {
     List<TableSchema> tables = actions.stream().map(action -> action.write().table()).toList();
     List<Long> taken = actions.stream().map(action -> halves(action.write())).toList();
     List<Reason> reasons = reasons(tables, taken, admission::write);
@@ -123,6 +134,7 @@ public final class AdmittedTransactions {
     if (!reasons.isEmpty()) {
       for (int i = 0; i < reasons.size(); i++) {
         hasRead(tables.get(i), reasons.get(i) instanceof Reason.None ? each : 0, 0);
+        met(items.get(i), isThrottle(reasons.get(i)));
       }
       throw TransactionErrors.canceled(reasons);
     }
@@ -132,8 +144,13 @@ public final class AdmittedTransactions {
       int bytes =
           result instanceof ReadResult.Items(var found) ? BinaryItem.sizeOf(found.get(i)) : 0;
       hasRead(tables.get(i), each, isBusy ? 0 : Capacity.HALVES * Capacity.readHalves(bytes, true));
+      met(items.get(i), result instanceof ReadResult.Busy(var places) && places.contains(i));
     }
     return found(result, tables);
+  }
+
+  private void met(ItemKey item, boolean isThrottled) {
+    admission.hot().met(item.table().id(), item.partition(), isThrottled);
   }
 
   private List<@Nullable BinaryItem> found(ReadResult result, List<TableSchema> tables) {

@@ -14,6 +14,7 @@ import dev.evenkeel.expression.IndexCondition;
 import dev.evenkeel.expression.KeyCondition;
 import dev.evenkeel.message.Page;
 import dev.evenkeel.message.PageRead;
+import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.GlobalIndex;
 import dev.evenkeel.model.Limits;
 import dev.evenkeel.model.Table;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the items of one partition key, in the order of the sort key, of a table or an index. A
 /// small page from memory is answered on the calling thread, any other on a virtual thread.
@@ -119,7 +121,8 @@ public final class Query implements Operation {
     boolean consistent = in.get(CONSISTENT_READ, false);
     PageAnswer answer =
         new PageAnswer(tableName, query, selection, consistent, in.get(RETURN_CONSUMED_CAPACITY));
-    AdmittedPage admitted = service.router().admit(table.schema(), query, consistent);
+    AdmittedPage admitted =
+        service.router().admit(table.schema(), query, wanted.partition, consistent);
     CompletableFuture<Void> level = service.behind(table.schema(), query);
     Page page = level == null ? admitted.fromMemory(read) : null;
     if (page != null) {
@@ -136,7 +139,9 @@ public final class Query implements Operation {
   }
 
   /// @param range the part that is to be read
-  private record Wanted(SearchRange of, StoredKeys.Range range) {}
+  /// @param partition the table's key that all of it has; null in a global index
+  private record Wanted(
+      SearchRange of, @Nullable AttributeValue partition, StoredKeys.Range range) {}
 
   private Wanted wanted(TableSchema table, Members in, SearchParameters parameters) {
     QueryRange query = new QueryRange(table, service.index(table, in.get(INDEX_NAME)));
@@ -146,6 +151,7 @@ public final class Query implements Operation {
     BinaryItem startKey = in.get(EXCLUSIVE_START_KEY);
     return new Wanted(
         query,
+        condition.partition(),
         startKey == null
             ? query.of(condition)
             : query.behind(startKey, condition, !in.get(SCAN_INDEX_FORWARD, true)));
@@ -160,6 +166,7 @@ public final class Query implements Operation {
     BinaryItem startKey = in.get(EXCLUSIVE_START_KEY);
     return new Wanted(
         query,
+        null,
         startKey == null
             ? query.of(condition)
             : query.behind(startKey, condition, !in.get(SCAN_INDEX_FORWARD, true)));

@@ -124,7 +124,11 @@ final class Scan implements Operation {
             scan.fetch(selection));
     service.awaitLevel(table.schema(), scan);
     boolean consistent = in.get(CONSISTENT_READ, false);
-    Page page = service.router().page(table.schema(), scan, read, consistent, reply::isAbandoned);
+    Page page =
+        service
+            .router()
+            .admit(table.schema(), scan, null, consistent)
+            .read(read, reply::isAbandoned);
     return new PageAnswer(tableName, scan, selection, consistent, in.get(RETURN_CONSUMED_CAPACITY))
         .of(page, reply.room());
   }

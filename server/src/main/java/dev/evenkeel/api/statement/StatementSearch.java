@@ -81,7 +81,7 @@ record StatementSearch(
               ? part.range
               : search.range().behind(last, part.range, part.range, descending);
       PageRead read = new PageRead(range, descending, left, bytesLeft, part.filter, fetch);
-      @Nullable Page page = page(read, i > first);
+      @Nullable Page page = page(part, read, i > first);
       if (page == null) {
         return new Found(items, consumed, new StatementToken(i, null));
       }
@@ -100,9 +100,10 @@ record StatementSearch(
   /// @param mayEnd whether ranges before it are read and paid for: then a throttle only ends the
   ///   page
   /// @return null where it does
-  private @Nullable Page page(PageRead read, boolean mayEnd) {
+  private @Nullable Page page(Part part, PageRead read, boolean mayEnd) {
+    @Nullable AttributeValue key = search.range() instanceof QueryRange ? part.partition : null;
     try {
-      return router.page(search.table(), search.range(), read, consistent, abandoned);
+      return router.admit(search.table(), search.range(), key, consistent).read(read, abandoned);
     } catch (ApiException error) {
       if (mayEnd && WriteFailures.isThrottle(error)) {
         return null;

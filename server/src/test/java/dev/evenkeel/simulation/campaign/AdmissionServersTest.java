@@ -35,6 +35,7 @@ class AdmissionServersTest {
                         about.shed(),
                         about.map(),
                         about.admits() && zones.contains(about.zone()),
+                        about.archiving(),
                         version))
                 : message);
     region.rest(RegionCalls.SECOND);

@@ -8,7 +8,6 @@ import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.message.TogetherOutcome;
 import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.AttributeValue.Bytes;
-import dev.evenkeel.simulation.Answer;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.workload.Session;
@@ -27,19 +26,12 @@ class NamesAtRouterTest {
   private final RegionCalls calls = RegionCalls.begin(1, 3, 1, ZonedRegion::addRouter);
   private final List<ZonedNode> nodes = List.copyOf(calls.region().nodes());
 
-  private Answer call(ZonedNode node, String operation, String body) {
-    List<Answer> answers = new ArrayList<>();
-    calls.region().call(node, operation, body, answers::add);
-    calls.await(() -> !answers.isEmpty());
-    return answers.getFirst();
-  }
-
   private void assertFoundAtOnce() {
     calls.rest(3 * RegionCalls.SECOND);
-    assertThat(call(nodes.getLast(), "DescribeTable", ORDERS).error())
+    assertThat(calls.once(nodes.getLast(), "DescribeTable", ORDERS).error())
         .isEqualTo("ResourceNotFoundException");
-    OneGroup.isOk(call(nodes.getFirst(), "CreateTable", Session.creation("orders")));
-    OneGroup.isOk(call(nodes.getLast(), "DescribeTable", ORDERS));
+    OneGroup.isOk(calls.once(nodes.getFirst(), "CreateTable", Session.creation("orders")));
+    OneGroup.isOk(calls.once(nodes.getLast(), "DescribeTable", ORDERS));
   }
 
   @Test

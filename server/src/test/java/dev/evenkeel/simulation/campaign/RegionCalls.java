@@ -2,6 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import dev.evenkeel.simulation.Answer;
 import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -9,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Calls operations of a simulated region one after the other, as somebody does who looks after it.
-record RegionCalls(Simulator simulator, ZonedRegion region) {
-  static final long SECOND = 1_000_000_000;
+public record RegionCalls(Simulator simulator, ZonedRegion region) {
+  public static final long SECOND = 1_000_000_000;
   private static final int ATTEMPTS_MAX = 1_000;
 
   /// A region of that many nodes that serves.
@@ -19,7 +20,8 @@ record RegionCalls(Simulator simulator, ZonedRegion region) {
   }
 
   /// @param before its first start
-  static RegionCalls begin(long seed, int nodes, int partitions, Consumer<ZonedRegion> before) {
+  public static RegionCalls begin(
+      long seed, int nodes, int partitions, Consumer<ZonedRegion> before) {
     Simulator simulator = new Simulator(seed);
     RegionCalls calls = new RegionCalls(simulator, new ZonedRegion(simulator, nodes));
     calls.region.partitions(partitions);
@@ -33,14 +35,14 @@ record RegionCalls(Simulator simulator, ZonedRegion region) {
     simulator.runUntil(condition, 120 * SECOND);
   }
 
-  void rest(long nanos) {
+  public void rest(long nanos) {
     boolean[] isOver = new boolean[1];
     simulator.after(nanos, "rest", () -> isOver[0] = true);
     await(() -> isOver[0]);
   }
 
   /// Asks one node after the other until one carries it out, or says that it was done.
-  Answer call(String operation, String body) {
+  public Answer call(String operation, String body) {
     Answer answer = once(operation, body);
     for (int i = 0; !answer.isOk() && !answer.error().startsWith("TableAlreadyExists"); i++) {
       if (i == ATTEMPTS_MAX) {
@@ -53,8 +55,17 @@ record RegionCalls(Simulator simulator, ZonedRegion region) {
 
   /// Asks one node.
   Answer once(String operation, String body) {
+    return answer(reply -> region.call(operation, body, reply));
+  }
+
+  /// Asks that node.
+  Answer once(ZonedNode node, String operation, String body) {
+    return answer(reply -> region.call(node, operation, body, reply));
+  }
+
+  private Answer answer(Consumer<Consumer<Answer>> ask) {
     Answer[] answer = new Answer[1];
-    region.call(operation, body, each -> answer[0] = each);
+    ask.accept(each -> answer[0] = each);
     await(() -> answer[0] != null);
     return answer[0];
   }
@@ -110,7 +121,7 @@ record RegionCalls(Simulator simulator, ZonedRegion region) {
   }
 
   /// A table whose partition key is the text `p`.
-  void createTable(String name) {
+  public void createTable(String name) {
     call(
         "CreateTable",
         """

@@ -1,0 +1,74 @@
+package dev.evenkeel.node;
+
+import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.runtime.MemoryObjects;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.campaign.RegionCalls;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Every node and router tells how the whole region's archive is.
+class ArchiveStatusTest {
+  private final MemoryObjects archive = new MemoryObjects();
+  private final RegionCalls calls =
+      RegionCalls.begin(
+          1,
+          3,
+          1,
+          region -> {
+            region.archiveAll(archive);
+            region.addRouter();
+          });
+
+  @BeforeEach
+  void fill() {
+    calls.createTable("tab");
+    calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"a\"}}}");
+    calls.rest(45 * SECOND);
+  }
+
+  private List<String> statuses() {
+    return calls.region().nodes().stream().map(this::status).toList();
+  }
+
+  private String status(ZonedNode node) {
+    Database database = Objects.requireNonNull(node.machine().service());
+    String json = new RegionStatus("local", calls.region().zones(), database).json();
+    return json.substring(json.indexOf("\"archive\":"));
+  }
+
+  @Test
+  void alsoWhoHasComparedNothingItself() {
+    assertThat(statuses())
+        .hasSize(4)
+        .allSatisfy(status ->
+            assertThat(status).contains("\"compared\":1,\"problem\":\"\"", "\"problems\":[]"));
+  }
+
+  @Test
+  void aRehearsalFindsThatObjectsAreGone() throws IOException {
+    archive.deleteAll("regions/");
+
+    calls.rest(60 * SECOND);
+
+    assertThat(statuses())
+        .allSatisfy(status ->
+            assertThat(status)
+                .containsPattern("\"problem\":\"it cannot be used: .* \\(node \\d\\)"));
+  }
+
+  @Test
+  void aNodeThatArchivesNothingIsNamed() {
+    ZonedNode second = List.copyOf(calls.region().nodes()).get(1);
+    Objects.requireNonNull(second.storage()).peers().tellArchiving(() -> null);
+
+    calls.rest(SECOND);
+
+    assertThat(statuses().getFirst()).contains("node 2 has no archive");
+  }
+}

@@ -1,0 +1,44 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.ZonedNode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Whoever is asked for the keys that are used most knows of the requests to all processes.
+@ExtendWith(Silence.class)
+class HotKeysOfRegionTest {
+  private final RegionCalls calls =
+      RegionCalls.begin(
+          1,
+          3,
+          1,
+          region -> {
+            region.addRouter();
+            region.addRouter();
+          });
+
+  @Test
+  void everyNodeAndRouterTellsTheSum() {
+    calls.createTable("tab");
+    calls.call(
+        "TagResource",
+        """
+        {"ResourceArn":"arn:aws:dynamodb:local:000000000000:table/tab",
+         "Tags":[{"Key":"evenkeel:throttle","Value":"1"}]}\
+        """);
+    calls.rest(3 * RegionCalls.SECOND);
+    List<ZonedNode> all = List.copyOf(calls.region().nodes());
+
+    for (ZonedNode node : all) {
+      calls.once(node, "GetItem", "{\"TableName\":\"tab\",\"Key\":{\"p\":{\"S\":\"a\"}}}");
+    }
+
+    assertThat(all)
+        .hasSize(5)
+        .map(node -> calls.once(node, "ListHotKeys", "{\"TableName\":\"tab\"}").body())
+        .containsOnly("{\"Keys\":[{\"key\":\"a\",\"requests\":5,\"throttled\":5}]}");
+  }
+}
