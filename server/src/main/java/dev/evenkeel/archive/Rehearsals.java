@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// Shows again and again that the archive can be used: the smallest table, the largest and one by
 /// chance are put together from it, as far as their partitions are led in this process, and
@@ -100,7 +101,9 @@ public final class Rehearsals implements AutoCloseable {
         parts.archive().objects().put(name(), last.encode());
       }
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "a rehearsal waits: " + e.getMessage());
+      if (!routine.isClosed()) {
+        LOGGER.log(System.Logger.Level.WARNING, "a rehearsal waits: " + e.getMessage());
+      }
     }
   }
 
@@ -151,19 +154,30 @@ public final class Rehearsals implements AutoCloseable {
     return bytes;
   }
 
-  /// The archive follows what is stored by some seconds, and may be away for a while.
+  /// The archive follows what is stored by some seconds.
+  ///
+  /// @throws IOException where nothing can be said now: the archive is away or far behind, or the
+  ///   node stops
   private String difference(StorageReplica replica) throws IOException, InterruptedException {
     try (ArchivedLog.Snapshot snapshot = replica.progress().archived().snapshot()) {
-      String problem = "the archive is far behind";
-      for (int attempt = 0; attempt < ATTEMPTS_MAX && !routine.isClosed(); attempt++) {
+      @Nullable String problem = null;
+      for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+        if (routine.isClosed()) {
+          throw new IOException("the node is about to stop");
+        }
         if (replica.progress().archived().released() >= snapshot.state().appliedSlot()) {
           try {
             return comparison.of(snapshot);
           } catch (IOException | RuntimeException e) {
+            // It is the archive's fault only if its store answers.
+            parts.archive().objects().get(name());
             problem = "it cannot be used: " + e.getMessage();
           }
         }
         environment.tasks().pause(AGAIN_AFTER);
+      }
+      if (problem == null) {
+        throw new IOException("the archive is far behind");
       }
       return problem;
     }

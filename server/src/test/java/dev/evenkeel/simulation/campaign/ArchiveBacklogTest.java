@@ -7,6 +7,7 @@ import dev.evenkeel.runtime.MemoryObjects;
 import dev.evenkeel.simulation.Answer;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.storagenode.ArchiveBacklog;
+import dev.evenkeel.telemetry.Probes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -141,6 +142,22 @@ class ArchiveBacklogTest {
           Objects.requireNonNull(node.storage()).replicas().stream()
               .noneMatch(each -> each.progress().archived().isBehind()));
     }
+  }
+
+  @Test
+  void aRehearsalWaitsForTheArchiveAndRaisesNoAlarm() {
+    RegionCalls region = begin(false);
+    region.rest(60 * RegionCalls.SECOND);
+    put(region, 1);
+    region.rest(60 * RegionCalls.SECOND);
+    Probes probes = region.region().telemetry().probes();
+    long rehearsed = probes.count("archive.rehearsed");
+
+    archive.isAway = false;
+    region.rest(20 * RegionCalls.SECOND);
+
+    assertThat(probes.count("archive.rehearsed")).isGreaterThan(rehearsed);
+    assertThat(probes.counts()).doesNotContainKey("archive.fault-rehearsal");
   }
 
   @Test
