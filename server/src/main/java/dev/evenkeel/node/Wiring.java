@@ -282,7 +282,7 @@ final class Wiring {
     ArchiveRole.Running running = archiving.start(options.telemetry(), autoadmin, router);
     parts.addAll(0, running.parts());
     if (isShared) {
-      nodes.getFirst().peers().tellArchiving(running.status()::get);
+      nodes.getFirst().peers().tellArchiving(running.status());
     }
     return new ArchiveStatus(nodes, running.status());
   }

@@ -38,8 +38,9 @@ class HotTablesTest {
 
   @Test
   void tablesThatNobodyUsesAreForgotten() {
+    long hit = environment.wallMillis;
     hot.met(1, new S("a"), true);
-    environment.wallMillis += Duration.ofMinutes(2).toMillis();
+    environment.wallMillis = hit + Duration.ofMinutes(2).toMillis();
 
     hot.met(2, new S("a"), true);
 
