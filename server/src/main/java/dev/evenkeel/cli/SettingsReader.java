@@ -93,8 +93,8 @@ final class SettingsReader {
   /// Well below the time after which clients give a request up.
   private static final int INDEX_WAIT_MILLIS_MAX = 5_000;
 
-  /// Of a table in a region of several processes.
-  private static final String PARTITIONS_SHARED = "4";
+  /// So many take what a table on demand may use from the start.
+  private static final String PARTITIONS_ON_DEMAND = "4";
 
   private static final long PARTITION_BYTES_LEAST = 1 << 20;
   private static final long COPIED_LEAST = 1 << 20;
@@ -177,10 +177,12 @@ final class SettingsReader {
     return wait;
   }
 
-  /// One process carries a table alone, however it is divided.
+  /// One process carries a table alone, however it is divided, unless each partition is held to its
+  /// limit.
   private int partitions(Map<String, Setting> file, @Nullable RegionMember member) throws Refusal {
-    boolean isShared = member != null && member.isShared();
-    Setting found = find(PARTITIONS, isShared ? PARTITIONS_SHARED : "1", file);
+    boolean needsSeveral =
+        (member != null && member.isShared()) || capacity(file) == CapacityMode.ENFORCE;
+    Setting found = find(PARTITIONS, needsSeveral ? PARTITIONS_ON_DEMAND : "1", file);
     int count = found.integer(Partitioning.COUNT_MAX);
     if (count == 0) {
       throw Refusal.misuse(found.place() + ": a table has one partition at least");

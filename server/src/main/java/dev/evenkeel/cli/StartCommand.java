@@ -70,7 +70,8 @@ class StartCommand implements Callable<Integer> {
       names = "--partitions",
       paramLabel = "N",
       description =
-          "Partitions of a new table or global index (default: 1; 4 where nodes are processes).")
+          "Partitions of a new table or global index (default: 1; 4 where nodes are processes, or"
+              + " with --capacity enforce).")
   private @Nullable String partitions;
 
   @Option(

@@ -92,6 +92,14 @@ class SettingsReaderTest {
   }
 
   @Test
+  void aTableThatIsHeldToItsLimitsHasPartitionsForFourThousandWrites() throws Exception {
+    assertThat(read(Map.of("capacity", "enforce"), Map.of()).partitions()).isEqualTo(4);
+    assertThat(read(Map.of("capacity", "count"), Map.of()).partitions()).isOne();
+    assertThat(read(Map.of("capacity", "enforce", "partitions", "1"), Map.of()).partitions())
+        .isOne();
+  }
+
+  @Test
   void theArchiveIsAFolderOrABucket() throws Exception {
     Path data = Path.of("evenkeel-data", "archive").toAbsolutePath();
     assertThat(read(Map.of(), Map.of()).archive()).isEqualTo(new ArchivePlace.Folder(data));
