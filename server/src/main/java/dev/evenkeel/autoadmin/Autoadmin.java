@@ -12,7 +12,6 @@ import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.router.RequestRouter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -81,25 +80,14 @@ public final class Autoadmin implements AutoCloseable {
       return false;
     }
     archive.accept(table);
-    List<Backup> all =
-        backups.all().stream()
-            .filter(each ->
-                each.moment() == null
-                    && each.table().identity().uuid().equals(table.identity().uuid()))
-            .toList();
-    boolean leaves = table.settings().recovery() != null && table.restoration() == null;
-    if (leaves && all.stream().noneMatch(Backup::isLast)) {
-      long now = setup.region.peers().time().wallMillis();
-      backups.add(
-          Backup.begun(
-              String.format(Locale.ROOT, "%014d-%08x", now, (int) table.id()),
-              table.name() + "$DeletedTableBackup",
-              table,
-              now,
-              Backup.Type.SYSTEM));
-      return true;
+    if (table.settings().recovery() != null && table.restoration() == null) {
+      backups.addLast(table, setup.region.peers().time().wallMillis());
     }
-    return all.stream().anyMatch(each -> each.state() == Backup.State.CREATING);
+    return backups.all().stream()
+        .anyMatch(each ->
+            each.moment() == null
+                && each.state() == Backup.State.CREATING
+                && each.table().identity().uuid().equals(table.identity().uuid()));
   }
 
   public Backups backups() {

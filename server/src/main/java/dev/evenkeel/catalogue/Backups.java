@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +27,12 @@ import org.jspecify.annotations.Nullable;
 /// Attributes by name: `key`, `version`, `id`, `name`, `created`, `type` (USER where it is
 /// missing), `moment` [region, ledger, time]?, `state`, `table` {as in the catalogue's entry},
 /// `parts` [[group, from, to, folder, pieces, items, bytes]…].
+///
+/// `last-backup/<table's number>` says when that of a deleted table was `created`.
 public final class Backups {
   private static final String PREFIX = "backup/";
   private static final String OF_LOG = "recovery/";
+  private static final String LAST = "last-backup/";
 
   private final SystemTable items;
   private final List<FollowedItems> followed;
@@ -47,6 +51,30 @@ public final class Backups {
   public void add(Backup backup) {
     items.putIf(item(backup, 1), null);
     listeners.forEach(Runnable::run);
+  }
+
+  /// Adds the backup that a table leaves when it is deleted, unless that is there. All nodes come
+  /// here at about the same time: the time of the first one counts, so they add the same.
+  public void addLast(Table table, long nowMillis) {
+    String key = LAST + table.id();
+    if (items.get(key) == null) {
+      Map<String, AttributeValue> first = new LinkedHashMap<>();
+      first.put(SystemTable.KEY, new S(key));
+      first.put(SystemTable.VERSION, N.of(1));
+      first.put("created", N.of(nowMillis));
+      items.putIf(BinaryItem.of(first), null);
+    }
+    long created = created(Objects.requireNonNull(items.get(key)));
+    String id = Backup.newId(created, table.id());
+    if (item(id) == null) {
+      add(
+          Backup.begun(
+              id, table.name() + "$DeletedTableBackup", table, created, Backup.Type.SYSTEM));
+    }
+  }
+
+  private static long created(BinaryItem item) {
+    return TableItem.number(TableItem.value(item.toMap(), "created"));
   }
 
   /// The backup of that id, or null. One that is DELETED is there until its objects are gone.
@@ -90,9 +118,14 @@ public final class Backups {
   /// Its objects are gone.
   public void forget(String id) {
     @Nullable BinaryItem item = item(id);
-    if (item != null) {
-      items.deleteIf(item);
+    if (item == null) {
+      return;
     }
+    @Nullable BinaryItem first = items.get(LAST + backup(item).table().id());
+    if (first != null && backup(item).isLast() && created(first) == created(item)) {
+      items.deleteIf(first);
+    }
+    items.deleteIf(item);
   }
 
   private static BinaryItem item(Backup backup, long version) {

@@ -4,6 +4,7 @@ import dev.evenkeel.model.AttributeValue.Bytes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// A backup of a table.
@@ -55,6 +56,13 @@ public record Backup(
 
   public Backup {
     parts = parts.stream().sorted(Comparator.comparing(part -> part.partition().from())).toList();
+  }
+
+  /// Backups sort by when they were made, wall-clock milliseconds since 1970.
+  ///
+  /// @param distinct tells it from others of that millisecond
+  public static String newId(long createdMillis, long distinct) {
+    return String.format(Locale.ROOT, "%014d-%08x", createdMillis, (int) distinct);
   }
 
   /// Of a table as it is now.

@@ -28,7 +28,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -192,8 +191,7 @@ final class RegionRestoration {
 
   private void begin(Table source, Backup.Moment moment, Scalings former) {
     long now = environment.clock().wallMillis();
-    String id = String.format(Locale.ROOT, "%014d-%08x", now, (int) source.id());
-    Backup backup = Backup.asOf(moment, id, source, now);
+    Backup backup = Backup.asOf(moment, Backup.newId(now, source.id()), source, now);
     autoadmin.backups().add(backup);
     int count = Math.min(source.schema().partitioning().count(), Partitioning.COUNT_MAX);
     TableSchema schema =

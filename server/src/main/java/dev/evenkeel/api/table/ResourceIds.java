@@ -1,7 +1,7 @@
 package dev.evenkeel.api.table;
 
 import dev.evenkeel.environment.Environment;
-import java.util.Locale;
+import dev.evenkeel.model.Backup;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
@@ -24,9 +24,9 @@ public final class ResourceIds {
     return new UUID(high, low).toString();
   }
 
-  /// Backups sort by when they were made, wall-clock milliseconds since 1970.
+  /// See [Backup#newId].
   public String backup(long createdMillis) {
-    return String.format(Locale.ROOT, "%014d-%08x", createdMillis, (int) next());
+    return Backup.newId(createdMillis, next());
   }
 
   private long next() {
