@@ -7,6 +7,7 @@ import dev.evenkeel.environment.Environment;
 import dev.evenkeel.environment.Routine;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Backup;
+import dev.evenkeel.model.Partition;
 import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.storage.Cursor;
 import dev.evenkeel.storagenode.StorageNode;
@@ -14,8 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
-import java.util.function.Supplier;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /// Saves the partitions that are led in this process into backups that are being made.
@@ -25,20 +25,22 @@ public final class BackupWriter implements AutoCloseable {
   /// While a backup is being made, another node may come to lead what is missing.
   private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
 
-  private final List<StorageNode> here;
+  private final ArchiveParts parts;
   private final Backups backups;
-  private final Supplier<Outlet> archive;
   private final RandomGenerator random;
   private final Routine routine;
+
+  /// Of backups, by their ids. The routine's.
+  private final Rests<String> rests;
 
   /// A partition's items at a moment.
   private record Snapshot(StorageReplica replica, Cursor cursor) {}
 
   public BackupWriter(ArchiveParts parts) {
     Environment environment = parts.environment();
-    this.here = parts.here();
+    this.parts = parts;
     this.backups = parts.backups();
-    this.archive = parts::outlet;
+    this.rests = new Rests<>(parts.time());
     this.random = environment.entropy().stream("backups");
     this.routine = Routine.onCall(environment.tasks(), "backups", this::look);
     parts.catalogue().onChange(routine::wake);
@@ -62,18 +64,34 @@ public final class BackupWriter implements AutoCloseable {
             && backup.state() == Backup.State.CREATING
             && !routine.isClosed()) {
           isDone = false;
-          save(backup);
+          attempt(backup);
         }
       }
     } catch (ApiException _) {
       // The catalogue cannot be read now.
       isDone = false;
-    } catch (IOException e) {
-      isDone = false;
-      LOGGER.log(System.Logger.Level.WARNING, "a backup waits: " + e.getMessage());
     }
     if (!isDone && !routine.isClosed()) {
       routine.wakeAfter(AGAIN_AFTER);
+    }
+  }
+
+  /// What it waits for is said in the log, and in its entry.
+  private void attempt(Backup backup) {
+    long begun = parts.time().monotonicNanos();
+    try {
+      if (rests.isOver(backup.id())) {
+        save(backup);
+      }
+    } catch (IOException e) {
+      rests.failed(backup.id(), begun);
+      String why = Objects.requireNonNullElse(e.getMessage(), e.toString());
+      if (!backup.waits() && !routine.isClosed()) {
+        LOGGER.log(
+            System.Logger.Level.WARNING,
+            "a backup of table " + backup.table().name() + " waits: " + why);
+        backups.change(backup.id(), now -> now.waiting(why));
+      }
     }
   }
 
@@ -81,7 +99,7 @@ public final class BackupWriter implements AutoCloseable {
   private void save(Backup backup) throws IOException {
     Deque<Snapshot> snapshots = new ArrayDeque<>();
     try {
-      for (StorageNode node : here) {
+      for (StorageNode node : parts.here()) {
         for (StorageReplica replica : node.replicas()) {
           if (replica.partition().table() == backup.table().id()
               && replica.state().keepsItems()
@@ -92,15 +110,8 @@ public final class BackupWriter implements AutoCloseable {
       }
       while (!snapshots.isEmpty()) {
         try (Cursor cursor = snapshots.getFirst().cursor) {
-          Backup.Part part =
-              Pieces.save(
-                  archive.get(),
-                  backup,
-                  snapshots.removeFirst().replica.partition(),
-                  cursor,
-                  random.nextInt(),
-                  routine::isClosed);
-          backups.change(backup.id(), now -> now.plus(part));
+          Partition partition = snapshots.removeFirst().replica.partition();
+          Pieces.save(parts, backup, partition, cursor, random.nextInt(), routine::isClosed);
         }
       }
     } finally {

@@ -23,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class Cleaner implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Cleaner.class.getName());
 
-  /// How long the last state of a deleted table is there.
-  private static final Duration KEPT_OF_DELETED = Duration.ofDays(35);
-
   /// The table for which a backup is put together is made right after it.
   private static final Duration WANTED_WITHIN = Duration.ofMinutes(1);
 
@@ -77,11 +74,11 @@ public final class Cleaner implements AutoCloseable {
   /// The last state of a deleted table after its time, and what was put together for a table that
   /// is not there.
   private boolean isOver(Backup backup) {
-    Duration age = Duration.ofMillis(parts.time().wallMillis() - backup.createdMillis());
+    long now = parts.time().wallMillis();
     if (backup.moment() == null) {
-      return backup.isLast() && age.compareTo(KEPT_OF_DELETED) > 0;
+      return backup.isLast() && now > backup.expiresMillis();
     }
-    return age.compareTo(WANTED_WITHIN) > 0
+    return now - backup.createdMillis() > WANTED_WITHIN.toMillis()
         && parts.catalogue().tables().stream()
             .map(Table::restoration)
             .noneMatch(each -> each != null && each.backup().equals(backup.id()));

@@ -24,13 +24,14 @@ final class Pieces {
     return "backups/" + backup.id() + "/";
   }
 
-  /// Saves a partition's items as a part of a backup.
+  /// Saves a partition's items, and makes them a part of a backup unless that has been deleted
+  /// meanwhile, or has got them from somebody else.
   ///
   /// @param items that the store holds of it
   /// @param chance tells it from what others may have written who died meanwhile
   /// @param isClosed whether nobody wants it any more
-  static Backup.Part save(
-      Outlet archive,
+  static void save(
+      ArchiveParts parts,
       Backup backup,
       Partition partition,
       Cursor items,
@@ -38,6 +39,16 @@ final class Pieces {
       BooleanSupplier isClosed)
       throws IOException {
     String folder = folder(backup) + partition.group() + "-" + Integer.toHexString(chance);
+    Backup.Part part = write(parts.outlet(), folder, partition, items, isClosed);
+    @Nullable Backup after = parts.backups().change(backup.id(), now -> now.plus(part));
+    if (after == null || after.parts().stream().noneMatch(each -> each.folder().equals(folder))) {
+      parts.archive().objects().deleteAll(folder + "/");
+    }
+  }
+
+  private static Backup.Part write(
+      Outlet archive, String folder, Partition partition, Cursor items, BooleanSupplier isClosed)
+      throws IOException {
     long count = 0;
     long bytes = 0;
     try (Series pieces = new Series(archive, folder)) {

@@ -60,8 +60,7 @@ final class Recovery implements AutoCloseable {
     Leavings.settle(store, partition, outcomes::get);
     StoredKeys.Range items = PartitionKeys.items(partition);
     try (Cursor cursor = store.scanOnce(items.from(), items.to())) {
-      Backup.Part part = Pieces.save(parts.outlet(), backup, partition, cursor, chance, isClosed);
-      parts.backups().change(backup.id(), now -> now.plus(part));
+      Pieces.save(parts, backup, partition, cursor, chance, isClosed);
     }
   }
 

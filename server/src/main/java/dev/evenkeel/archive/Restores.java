@@ -25,9 +25,6 @@ public final class Restores implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Restores.class.getName());
   private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
 
-  /// After a failure a table rests so many times as long as the attempt took.
-  private static final int REST_FACTOR = 3;
-
   /// A time that is younger may not be archived yet, and nothing is wrong.
   private static final Duration YOUNG = Duration.ofSeconds(10);
 
@@ -50,8 +47,8 @@ public final class Restores implements AutoCloseable {
   private final RandomGenerator random;
   private final Routine routine;
 
-  /// Until when tables rest, by their numbers; on the monotonic clock. The routine's.
-  private final Map<Long, Long> resting = new HashMap<>();
+  /// Of tables, by their numbers. The routine's.
+  private final Rests<Long> rests;
 
   /// Tables that are being preloaded, by their numbers. The routine's.
   private final Map<Long, Preloading> preloading = new HashMap<>();
@@ -89,6 +86,7 @@ public final class Restores implements AutoCloseable {
     this.parts = parts;
     this.logged = new LoggedItems(parts, router);
     this.groups = groups;
+    this.rests = new Rests<>(parts.time());
     this.random = parts.environment().entropy().stream("restores");
     this.routine = Routine.onCall(parts.environment().tasks(), "restores", this::look);
     parts.catalogue().onChange(routine::wake);
@@ -106,11 +104,9 @@ public final class Restores implements AutoCloseable {
 
   private void look() throws InterruptedException {
     boolean isDone = true;
-    resting.values().removeIf(until -> until <= parts.time().monotonicNanos());
     for (Table table : parts.catalogue().tables()) {
       if (isLoading(table)) {
-        isDone &=
-            parts.isSeat().getAsBoolean() && !resting.containsKey(table.id()) && isLoaded(table);
+        isDone &= parts.isSeat().getAsBoolean() && rests.isOver(table.id()) && isLoaded(table);
       }
     }
     isDone &= areForgotten();
@@ -166,8 +162,7 @@ public final class Restores implements AutoCloseable {
     try {
       return load(table);
     } catch (IOException | RuntimeException e) {
-      long now = parts.time().monotonicNanos();
-      resting.put(table.id(), now + REST_FACTOR * (now - begun));
+      rests.failed(table.id(), begun);
       tell(table, Objects.requireNonNullElse(e.getMessage(), e.toString()));
       return false;
     }
@@ -200,6 +195,9 @@ public final class Restores implements AutoCloseable {
     @Nullable Backup backup = parts.backups().find(restoration.backup());
     if (backup == null) {
       throw new IOException("its backup is gone");
+    }
+    if (backup.waits()) {
+      throw new IOException("its backup waits: " + backup.problem());
     }
     if (backup.state() != Backup.State.AVAILABLE) {
       if (backup.moment() != null) {

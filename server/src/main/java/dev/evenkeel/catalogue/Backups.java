@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Attributes by name: `key`, `version`, `id`, `name`, `created`, `type` (USER where it is
 /// missing), `moment` [region, ledger, time]?, `state`, `table` {as in the catalogue's entry},
-/// `parts` [[group, from, to, folder, pieces, items, bytes]…].
+/// `parts` [[group, from, to, folder, pieces, items, bytes]…], `problem`?.
 ///
 /// `last-backup/<table's number>` says when that of a deleted table was `created`.
 public final class Backups {
@@ -144,6 +144,9 @@ public final class Backups {
     }
     item.put("state", new S(backup.state().name()));
     item.put("table", M.of(TableItem.of(backup.table(), 1).toMap()));
+    if (backup.waits()) {
+      item.put("problem", new S(backup.problem()));
+    }
     item.put("parts", new L(backup.parts().stream().map(Backups::part).toList()));
     return BinaryItem.of(item);
   }
@@ -176,7 +179,8 @@ public final class Backups {
         Backup.State.valueOf(TableItem.text(TableItem.value(item, "state"))),
         TableItem.list(TableItem.value(item, "parts")).stream()
             .map(part -> part(table.id(), TableItem.list(part)))
-            .toList());
+            .toList(),
+        item.get("problem") instanceof S(var problem) ? problem : "");
   }
 
   private static Backup.@Nullable Moment moment(@Nullable AttributeValue stored) {

@@ -42,6 +42,7 @@ final class JobLines {
       case "drain" -> "drain " + from;
       case "repair" -> "replace " + from;
       case "restore" -> "restore " + text(job, "table");
+      case "backup" -> "back up " + text(job, "table");
       default -> kind + " " + partition;
     };
   }

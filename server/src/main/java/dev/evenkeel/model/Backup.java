@@ -1,6 +1,7 @@
 package dev.evenkeel.model;
 
 import dev.evenkeel.model.AttributeValue.Bytes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param createdMillis wall-clock milliseconds since 1970
 /// @param moment null where its items are saved as they are when it is made
 /// @param parts what is saved, in the order of the keys
+/// @param problem why it is not saved further; empty where it is
 public record Backup(
     String id,
     String name,
@@ -22,7 +24,11 @@ public record Backup(
     Type type,
     @Nullable Moment moment,
     State state,
-    List<Part> parts) {
+    List<Part> parts,
+    String problem) {
+  /// How long the last state of a deleted table is there.
+  private static final Duration KEPT_OF_DELETED = Duration.ofDays(35);
+
   /// Who wanted it; `name()` is the wire's word.
   public enum Type {
     USER,
@@ -67,18 +73,23 @@ public record Backup(
 
   /// Of a table as it is now.
   public static Backup begun(String id, String name, Table table, long nowMillis, Type type) {
-    return new Backup(id, name, table, nowMillis, type, null, State.CREATING, List.of());
+    return new Backup(id, name, table, nowMillis, type, null, State.CREATING, List.of(), "");
   }
 
   /// Of a table as it was.
   public static Backup asOf(Moment moment, String id, Table table, long nowMillis) {
     return new Backup(
-        id, table.name(), table, nowMillis, Type.SYSTEM, moment, State.CREATING, List.of());
+        id, table.name(), table, nowMillis, Type.SYSTEM, moment, State.CREATING, List.of(), "");
   }
 
   /// Whether it is what a table had when it was deleted.
   public boolean isLast() {
     return type == Type.SYSTEM && moment == null;
+  }
+
+  /// When it ends, if [#isLast]; wall-clock milliseconds since 1970.
+  public long expiresMillis() {
+    return createdMillis + KEPT_OF_DELETED.toMillis();
   }
 
   /// Whether that table can still be restored to the times before.
@@ -89,7 +100,7 @@ public record Backup(
   /// As another region takes it over, which has not the table's log.
   public Backup inherited() {
     Table without = table.withSettings(settings -> settings.withRecovery(null));
-    return new Backup(id, name, without, createdMillis, type, moment, state, parts);
+    return new Backup(id, name, without, createdMillis, type, moment, state, parts, problem);
   }
 
   public String arn() {
@@ -147,6 +158,18 @@ public record Backup(
   }
 
   private Backup with(State next, List<Part> saved) {
-    return new Backup(id, name, table, createdMillis, type, moment, next, saved);
+    return new Backup(id, name, table, createdMillis, type, moment, next, saved, "");
+  }
+
+  /// Whether it is being made and cannot go on.
+  public boolean waits() {
+    return !problem.isEmpty();
+  }
+
+  /// With a problem, if it is still being made.
+  public Backup waiting(String why) {
+    return state == State.CREATING
+        ? new Backup(id, name, table, createdMillis, type, moment, state, parts, why)
+        : this;
   }
 }

@@ -1,17 +1,20 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.api.admin.Fleet;
+import dev.evenkeel.autoadmin.Autoadmin;
 import dev.evenkeel.autoadmin.Enrolment;
 import dev.evenkeel.autoadmin.Job;
 import dev.evenkeel.autoadmin.Job.Kind;
 import dev.evenkeel.autoadmin.Job.Subject;
 import dev.evenkeel.autoadmin.Jobs;
 import dev.evenkeel.autoadmin.RegionView;
+import dev.evenkeel.catalogue.Backups;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.message.Roster;
 import dev.evenkeel.message.Route;
 import dev.evenkeel.message.Spread;
 import dev.evenkeel.model.ApiException;
+import dev.evenkeel.model.Backup;
 import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.Restoration;
 import dev.evenkeel.model.Split;
@@ -46,6 +49,7 @@ final class RegionFleet implements Fleet {
   private final RequestRouter router;
   private final Enrolment enrolment;
   private final Jobs jobs;
+  private final Backups backups;
   private final @Nullable RegionRestoration restoration;
 
   /// @param restoration null where there is no archive
@@ -54,14 +58,15 @@ final class RegionFleet implements Fleet {
       RegionView region,
       RequestRouter router,
       Enrolment enrolment,
-      Jobs jobs,
+      Autoadmin autoadmin,
       @Nullable RegionRestoration restoration) {
     this.restoration = restoration;
     this.environment = environment;
     this.region = region;
     this.router = router;
     this.enrolment = enrolment;
-    this.jobs = jobs;
+    this.jobs = autoadmin.jobs();
+    this.backups = autoadmin.backups();
   }
 
   /// Whether this process keeps no replicas.
@@ -134,13 +139,33 @@ final class RegionFleet implements Fleet {
     return RegionView.member(route.configuration(), number) != 0;
   }
 
-  /// With the splits that are under way, which the catalogue keeps with their tables.
+  /// With the splits that are under way, which the catalogue keeps with their tables, and backups.
   @Override
   public List<Fleet.Work> jobs() {
-    return shown(jobs.all());
+    List<Fleet.Work> all = shown(jobs.all());
+    backups.all().stream()
+        .filter(backup -> backup.moment() == null && backup.state() == Backup.State.CREATING)
+        .forEach(backup -> all.add(shown(backup)));
+    return all;
   }
 
-  /// The same for those who may not wait, as of some seconds ago.
+  private static Fleet.Work shown(Backup backup) {
+    Table table = backup.table();
+    return new Fleet.Work(
+        table.id(),
+        "backup",
+        table.name(),
+        0,
+        0,
+        0,
+        backup.waits() ? "waiting" : "running",
+        backup.parts().size(),
+        table.schema().partitioning().count(),
+        backup.createdMillis(),
+        backup.waits() ? backup.problem() : backup.name());
+  }
+
+  /// The same but for backups, for those who may not wait, as of some seconds ago.
   List<Fleet.Work> latestJobs() {
     return shown(jobs.latest());
   }

@@ -160,7 +160,7 @@ final class Wiring {
             region,
             router,
             enrolment,
-            autoadmin.jobs(),
+            autoadmin,
             archiving == null ? null : archiving.restoration(autoadmin, arns));
     ItemService items =
         new ItemService(

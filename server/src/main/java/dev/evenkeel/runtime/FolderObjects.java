@@ -124,6 +124,7 @@ public final class FolderObjects implements ObjectStore {
     for (String name : names) {
       Files.deleteIfExists(path(name));
     }
+    room.freed();
   }
 
   @Override
@@ -137,5 +138,6 @@ public final class FolderObjects implements ObjectStore {
         Files.deleteIfExists(file);
       }
     }
+    room.freed();
   }
 }

@@ -53,6 +53,16 @@ final class FolderRoom {
     }
   }
 
+  /// Something was deleted: before the folder counts as full again, it is looked at.
+  void freed() {
+    lock.lock();
+    try {
+      lookedAt = System.nanoTime() - LOOK_NANOS;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// Files come and go meanwhile.
   private long size() throws IOException {
     long[] sum = new long[1];

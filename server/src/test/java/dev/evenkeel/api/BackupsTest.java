@@ -168,7 +168,7 @@ class BackupsTest {
     String all = db.ok("ListBackups", "{'BackupType':'SYSTEM'}");
     Matcher arn = ARN.matcher(all);
     assertThat(arn.find()).isTrue();
-    assertThat(all).contains("Tab$DeletedTableBackup");
+    assertThat(all).contains("Tab$DeletedTableBackup", "BackupExpiryDateTime");
     restore(arn.group(1), "Tab", "");
     assertThat(db.ok("Scan", "'ConsistentRead':true")).isEqualTo(before);
   }

@@ -24,5 +24,7 @@ class SeriesTest {
     }
 
     assertThat(archive.list("backups/", "")).isEmpty();
+    archive.put("log", record);
+    assertThat(archive.get("log")).as("its room is free at once").isEqualTo(record);
   }
 }

@@ -28,6 +28,9 @@ final class BackupJson {
         .string("BackupStatus", backup.state().name())
         .string("BackupType", backup.type().name())
         .seconds("BackupCreationDateTime", backup.createdMillis());
+    if (backup.isLast()) {
+      out.seconds("BackupExpiryDateTime", backup.expiresMillis());
+    }
   }
 
   /// One of a list.

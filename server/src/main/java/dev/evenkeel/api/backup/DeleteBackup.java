@@ -12,7 +12,8 @@ import dev.evenkeel.model.Backup;
 import dev.evenkeel.model.Restoration;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes a backup, unless it is being made or a table is made of it; its objects go later.
+/// Deletes a backup, unless it is being made or a table is made of it; its objects go later. One
+/// that cannot go on may be given up.
 final class DeleteBackup implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("DeleteBackupInput");
   private static final Member<String> ARN = INPUT.required("BackupArn", BackupRules.ARN);
@@ -42,7 +43,7 @@ final class DeleteBackup implements Operation.Blocking {
     if (backup.type() == Backup.Type.SYSTEM) {
       throw ApiException.validation("A backup that the system has made cannot be deleted");
     }
-    if (backup.state() == Backup.State.CREATING || isRestored(backup)) {
+    if ((backup.state() == Backup.State.CREATING && !backup.waits()) || isRestored(backup)) {
       throw ApiException.of(
           ApiException.Kind.BACKUP_IN_USE, "Backup is being used: " + backup.arn());
     }

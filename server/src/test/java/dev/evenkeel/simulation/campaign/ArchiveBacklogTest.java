@@ -160,6 +160,39 @@ class ArchiveBacklogTest {
     assertThat(probes.counts()).doesNotContainKey("archive.fault-rehearsal");
   }
 
+  private static String backUp(RegionCalls region) {
+    return region
+        .call("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"first\"}")
+        .body()
+        .replaceAll(".*(\"BackupArn\":\"[^\"]+\").*", "{$1}");
+  }
+
+  @Test
+  void aBackupSaysWhatItWaitsForAndGoesOn() {
+    RegionCalls region = begin(false);
+    String backup = backUp(region);
+
+    assertThat(region.call("ListJobs", "{}").body())
+        .contains("\"backup\"", "\"waiting\"", "the object store does not answer");
+
+    archive.isAway = false;
+    region.until("DescribeBackup", backup, said -> said.contains("AVAILABLE"));
+    assertThat(region.call("ListJobs", "{}").body()).doesNotContain("\"backup\"");
+  }
+
+  @Test
+  void aBackupThatWaitsCanBeGivenUp() throws IOException {
+    RegionCalls region = begin(false);
+    String backup = backUp(region);
+
+    assertThat(region.once("DeleteBackup", backup).body()).contains("DELETED");
+
+    archive.isAway = false;
+    region.rest(5 * RegionCalls.SECOND);
+    assertThat(region.call("ListBackups", "{}").body()).doesNotContain("first");
+    assertThat(archive.list("backups/", "")).isEmpty();
+  }
+
   @Test
   void noTimeIsPromisedThatTheArchiveLacks() {
     RegionCalls region = begin(false);
