@@ -48,6 +48,10 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
       if (i == ATTEMPTS_MAX) {
         throw new AssertionError(operation + " meets " + answer);
       }
+      if (i > ATTEMPTS_MAX / 2) {
+        // All nodes may be without power for seconds.
+        rest(SECOND / 50);
+      }
       answer = once(operation, body);
     }
     return answer;

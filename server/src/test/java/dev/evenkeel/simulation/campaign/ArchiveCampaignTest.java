@@ -1,0 +1,52 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The scenarios of the archive with fresh seeds, by `make simulate`; `ARCHIVE_SEED=7` repeats one.
+@Tag("slow")
+@Tag("simulation")
+@ExtendWith(Silence.class)
+class ArchiveCampaignTest {
+  private static final Long SEED = Long.getLong("simulation.archive.seed");
+
+  /// A seed costs as much as so many of a single node.
+  private static final int COST = 30;
+
+  @BeforeAll
+  static void noOtherSeedIsRepeated() {
+    assumeThat(System.getProperties().stringPropertyNames())
+        .noneMatch(name -> name.matches("simulation\\.(?!archive).*seed"));
+  }
+
+  static LongStream seeds() {
+    if (SEED != null) {
+      return LongStream.of(SEED);
+    }
+    long first = ThreadLocalRandom.current().nextLong(1L << 40);
+    return LongStream.rangeClosed(
+        first, first + (Integer.getInteger("simulation.runs", 300) - 1) / COST);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void whatIsRestoredIsWhatWasWritten(long seed) {
+    assertThatCode(
+            () -> {
+              RecoveryScenario.run(seed);
+              RecoveryScenario.runLost(seed);
+              PreloadScenario.run(seed);
+              PreloadScenario.runAlone(seed);
+            })
+        .as("make simulate ARCHIVE_SEED=%d", seed)
+        .doesNotThrowAnyException();
+  }
+}
