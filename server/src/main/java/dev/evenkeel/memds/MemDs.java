@@ -129,13 +129,14 @@ public final class MemDs implements AutoCloseable {
     };
   }
 
-  /// Asks a server for the route of a group.
+  /// Asks a server for the routes of groups.
   ///
-  /// @param done told what it knows; nothing where it does not answer soon
-  public void locate(long server, long group, Consumer<List<Route>> done) {
+  /// @param done told those that are otherwise than the questions say; nothing where it does not
+  ///   answer soon
+  public void locate(long server, List<Question> questions, Consumer<List<Route>> done) {
     messenger.call(
         server,
-        new NodeMessage.Where(List.of(new Question(group, new byte[0], 0))),
+        new NodeMessage.Where(questions),
         LOCATED_WITHIN,
         outcome ->
             done.accept(

@@ -47,6 +47,12 @@ public final class RouteMap {
     return route;
   }
 
+  /// The newest that is known of a group, which does not count as used.
+  public @Nullable Route peek(long group) {
+    @Nullable Directory all = directory;
+    return all == null ? known.get(group) : all.find(group);
+  }
+
   /// Every route that is known, among them some of groups that are no more.
   public List<Route> all() {
     @Nullable Directory all = directory;

@@ -4,10 +4,12 @@ import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.message.Route;
 import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.paxos.Member;
+import dev.evenkeel.paxos.Message;
 import dev.evenkeel.replica.NodeParts;
 import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.rpc.CallOutcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -16,9 +18,11 @@ import org.jspecify.annotations.Nullable;
 /// How replicas go whose group does without them.
 ///
 /// A member that was away when it was replaced still takes itself for one: it looks for its leader,
-/// and is told ([NodeMessage.NotMember]). One that was there knows that it is out, and so does a
-/// replica that was to join and never did: such a one asks now and then whether it may go, and is
-/// kept while the group has less than its storage replicas ([NodeMessage.Spares]).
+/// and is told ([NodeMessage.NotMember]). If it has never ceased to hear that node it looks for
+/// nobody, until the region's map has the group without it. One that was there knows that it is
+/// out, and so does a replica that was to join and never did: such a one asks now and then whether
+/// it may go, and is kept while the group has less than its storage replicas
+/// ([NodeMessage.Spares]).
 ///
 /// What a member forgets it must not have voted for. So a replica votes no more from the moment at
 /// which it is found to be none, and goes only if it has accepted and promised nothing since it
@@ -49,12 +53,37 @@ final class Departures {
     }
   }
 
-  /// Asks whether the group can spare a replica that knows itself to be no member, and lets it go
-  /// then.
-  void ask(StorageReplica replica) {
-    knowing(replica).forEach(other -> ask(replica, other));
+  /// Sees to those of the replicas that are no members, whether they know it or not.
+  void look(List<StorageReplica> replicas) {
+    node.whereabouts().renew(replicas.stream().map(StorageReplica::group).toList());
+    for (StorageReplica replica : replicas) {
+      if (!replica.configuration().contains(parts.self())) {
+        knowing(replica).forEach(other -> ask(replica, other));
+      } else if (isLeftOut(replica)) {
+        parts.probes().hit("replica.left-out-unawares");
+        knowing(replica).forEach(other -> askForLeader(replica, other));
+      }
+    }
   }
 
+  /// The map may be wrong: that is only a reason to ask.
+  private boolean isLeftOut(StorageReplica replica) {
+    @Nullable Route route = node.routes().peek(replica.group());
+    return route != null
+        && route.configuration().generation() > replica.configuration().generation()
+        && !route.configuration().contains(parts.self());
+  }
+
+  /// As a member does that has lost its leader.
+  private void askForLeader(StorageReplica replica, long knowing) {
+    replica.step(_ -> {
+      Message hears = new Message.Hears(replica.participant().ballot());
+      parts.messenger().send(knowing, new NodeMessage.Protocol(replica.group(), hears));
+    });
+  }
+
+  /// Asks whether the group can spare a replica that knows itself to be no member, and lets it go
+  /// then.
   private void ask(StorageReplica replica, long knowing) {
     replica.step(_ -> {
       long appends = replica.progress().appends();
@@ -88,7 +117,7 @@ final class Departures {
   private Set<Long> knowing(StorageReplica replica) {
     Set<Long> nodes = new TreeSet<>();
     replica.configuration().members().forEach(member -> nodes.add(member.node()));
-    @Nullable Route route = node.routes().find(replica.group());
+    @Nullable Route route = node.routes().peek(replica.group());
     if (route != null) {
       route.configuration().members().forEach(member -> nodes.add(member.node()));
     }

@@ -88,8 +88,8 @@ public final class Healing implements AutoCloseable {
     /// Wants the stores of this node to be durable soon.
     void checkpoint();
 
-    /// Finds out whether the group still needs a replica that is no member.
-    void former(StorageReplica replica);
+    /// Finds out which of these replicas their groups do without.
+    void former(List<StorageReplica> replicas);
 
     /// Has a node copy what is left of a group that has ended.
     void copy(StorageReplica ended, long to);
@@ -230,10 +230,7 @@ public final class Healing implements AutoCloseable {
     if (all) {
       caring.clear();
       replicas.values().forEach(each -> suspect(each, now));
-      replicas.values().stream()
-          .filter(each -> !each.configuration().contains(node.self()))
-          .filter(each -> !each.state().hasEnded())
-          .forEach(nearby::former);
+      nearby.former(replicas.values().stream().filter(each -> !each.state().hasEnded()).toList());
       replicas.values().stream()
           .filter(each -> each.state().hasEnded())
           .forEach(each -> copy(each, now));

@@ -268,8 +268,8 @@ public final class StorageNode implements AutoCloseable {
               }
 
               @Override
-              public void former(StorageReplica replica) {
-                departures.ask(replica);
+              public void former(List<StorageReplica> all) {
+                departures.look(all);
               }
 
               @Override

@@ -3,6 +3,7 @@ package dev.evenkeel.storagenode;
 import dev.evenkeel.memds.MemDs;
 import dev.evenkeel.memds.TableNames;
 import dev.evenkeel.message.NodeMessage;
+import dev.evenkeel.message.Question;
 import dev.evenkeel.message.Route;
 import dev.evenkeel.message.Spread;
 import dev.evenkeel.message.TogetherOutcome;
@@ -13,11 +14,15 @@ import dev.evenkeel.telemetry.Telemetry;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /// Where the region's partitions are, as this node finds out: it keeps the map of all of them, as a
 /// MemDS server, or asks those who do. Any thread.
 public final class Whereabouts implements AutoCloseable {
+  /// In one message.
+  private static final int QUESTIONS_MAX = 1_000;
+
   private final NodeParts node;
   private final ReplicaRegister replicas;
   private final RouteMap routes;
@@ -105,12 +110,30 @@ public final class Whereabouts implements AutoCloseable {
     } else {
       memds.locate(
           servers.getFirst(),
-          group,
+          List.of(question(group)),
           found -> {
             found.forEach(routes::learn);
             done.run();
           });
     }
+  }
+
+  /// Where this node is no MemDS server, has one say which routes of those groups are otherwise by
+  /// now. Returns at once.
+  void renew(List<Long> groups) {
+    List<Long> servers = keepsMap() ? List.of() : servers();
+    if (!servers.isEmpty()) {
+      groups.stream()
+          .map(this::question)
+          .gather(Gatherers.windowFixed(QUESTIONS_MAX))
+          .forEach(
+              some -> memds.locate(servers.getFirst(), some, news -> news.forEach(routes::learn)));
+    }
+  }
+
+  private Question question(long group) {
+    @Nullable Route known = routes.peek(group);
+    return new Question(group, new byte[0], known == null ? 0 : known.stamp());
   }
 
   /// The other nodes that can be asked for routes, those of this node's zone where there are any.

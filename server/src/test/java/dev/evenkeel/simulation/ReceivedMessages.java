@@ -6,15 +6,16 @@ import dev.evenkeel.rpc.MessageCodec;
 import dev.evenkeel.rpc.MessageInput;
 import dev.evenkeel.rpc.MessageOutput;
 import java.io.IOException;
+import java.util.function.UnaryOperator;
 
 /// Messages between nodes as they are in the memory of who received them: see
 /// [ZonedRegion#whenReceived].
 final class ReceivedMessages implements MessageCodec<NodeMessage> {
-  private final ZonedRegion region;
+  private final UnaryOperator<NodeMessage> change;
   private final NodeMessageCodec codec = new NodeMessageCodec();
 
-  ReceivedMessages(ZonedRegion region) {
-    this.region = region;
+  ReceivedMessages(UnaryOperator<NodeMessage> change) {
+    this.change = change;
   }
 
   @Override
@@ -24,6 +25,6 @@ final class ReceivedMessages implements MessageCodec<NodeMessage> {
 
   @Override
   public NodeMessage decode(MessageInput in) throws IOException {
-    return region.received(codec.decode(in));
+    return change.apply(codec.decode(in));
   }
 }

@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// One node of a region of several: its machine, its process, and the requests that clients have
@@ -35,6 +36,7 @@ public final class ZonedNode {
   private final Set<Request> inFlight = new LinkedHashSet<>();
   private @Nullable StorageNode storage;
   private boolean closing;
+  private UnaryOperator<NodeMessage> received = UnaryOperator.identity();
 
   /// Whether the present life is told to stop.
   private boolean stopping;
@@ -114,7 +116,7 @@ public final class ZonedNode {
         new NetworkMessenger<>(
             environment,
             region.telemetry(),
-            new ReceivedMessages(region),
+            new ReceivedMessages(message -> received.apply(region.received(message))),
             RpcLimits.DEFAULT,
             hello);
     StorageNode opened =
@@ -151,6 +153,11 @@ public final class ZonedNode {
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  /// As [ZonedRegion#whenReceived], of this node alone, and until it is called again.
+  public void whenReceived(UnaryOperator<NodeMessage> change) {
+    received = change;
   }
 
   /// One that has no replicas asks the others.

@@ -96,6 +96,29 @@ class FormerMemberTest {
     assertThat(seen.nodes(GROUP, false)).doesNotContain(storage.self()).isNotEmpty();
   }
 
+  /// It takes itself for a member still, and its leader's node is well: it has no cause to ask.
+  @Test
+  void aReplicaThatHasMissedItsRemovalGoesAllTheSame() {
+    ZonedNode former = followers().getFirst();
+    long identity = storage(former).self();
+    ZonedNode spare =
+        region.nodes().stream().filter(node -> replica(node) == null).findFirst().orElseThrow();
+    StorageNode leader = storage(Objects.requireNonNull(leader()));
+    await(() -> leader.peers().steady().size() == 4);
+    former.whenReceived(message ->
+        message instanceof NodeMessage.Protocol(long group, _) && group == GROUP
+            ? new NodeMessage.WriteOut()
+            : message);
+
+    leader
+        .peers()
+        .ask(leader.self(), new NodeMessage.Move(GROUP, 0, identity, storage(spare).self()));
+    await(() -> !isMember(identity));
+    assertThat(Objects.requireNonNull(replica(former)).configuration().contains(identity)).isTrue();
+
+    simulator.runUntil(() -> replica(former) == null, 70 * SECOND);
+  }
+
   /// A member that has lost the leader takes the ballot of one that is removed before it says that
   /// it gives it up. Nobody holds that ballot any more, and the node that it is of is well.
   @Test
