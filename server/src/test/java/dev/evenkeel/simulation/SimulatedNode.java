@@ -3,6 +3,7 @@ package dev.evenkeel.simulation;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.storage.ItemStore;
 import java.io.IOException;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +121,11 @@ public final class SimulatedNode<S> {
     if (clock != null) {
       clock.jump(micros);
     }
+  }
+
+  /// What its wall clock shows; nothing while it is down.
+  public OptionalLong wallMicros() {
+    return clock == null ? OptionalLong.empty() : OptionalLong.of(clock.wallMicros());
   }
 
   /// The present life stands still for so long, or longer if it does already: nothing of it runs,

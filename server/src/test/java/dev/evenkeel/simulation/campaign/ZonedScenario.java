@@ -109,7 +109,7 @@ final class ZonedScenario {
     region.partitions(TestPartitions.drawn(simulator.stream("partitions")));
     this.histories = new Histories(region);
     this.session = new Session(region, histories, padding, quiet);
-    this.follower = new StreamFollower(session);
+    this.follower = new StreamFollower(session, region.machines());
   }
 
   /// The seed of the nth run that has global indexes; the first is 1.

@@ -1,6 +1,9 @@
 package dev.evenkeel.simulation.workload;
 
+import dev.evenkeel.model.TableStreams;
+import dev.evenkeel.node.Database;
 import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.SimulatedNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,11 +35,13 @@ public final class StreamFollower implements Workload {
   private static final Pattern STRING = Pattern.compile("\"S\":\"([^\"]*)\"");
   private static final Pattern UNTIL =
       Pattern.compile("\"" + Expiring.ATTRIBUTE + "\":\\{\"N\":\"([0-9]*)\"");
+  private static final long LOOK_NANOS = 5_000_000;
   private static final int PAGE_MAX = 100;
   private static final int NEW_ITERATOR_ONE_IN = 8;
   private static final int DESCRIBED_ONE_IN = 10;
 
   private final Session session;
+  private final List<SimulatedNode<Database>> machines;
   private final RandomGenerator random;
 
   /// What the records make of the items, by key.
@@ -79,13 +85,23 @@ public final class StreamFollower implements Workload {
   /// Records went before they were read; from there on nothing can be said.
   private boolean trimmed;
 
-  public StreamFollower(Session session) {
+  /// The least that the middle one of all clocks has shown.
+  private long earliestMicros = Long.MAX_VALUE;
+
+  /// Whether it has since shown a time at which records of then were too old.
+  private boolean hasDayPassed;
+
+  private long lookedAtNanos;
+
+  public StreamFollower(Session session, List<SimulatedNode<Database>> machines) {
+    this.machines = machines;
     this.session = session;
     this.random = session.region().simulator().stream("followed");
   }
 
   @Override
   public void start() {
+    session.region().simulator().afterEachStep(this::lookAtClocks);
     new Client(session, "follower", this::act).start();
   }
 
@@ -157,7 +173,28 @@ public final class StreamFollower implements Workload {
         shard);
   }
 
+  private void lookAtClocks() {
+    long now = session.region().simulator().nowNanos();
+    if (now - lookedAtNanos < LOOK_NANOS) {
+      return;
+    }
+    lookedAtNanos = now;
+    long[] all =
+        machines.stream()
+            .flatMapToLong(machine -> machine.wallMicros().stream())
+            .sorted()
+            .toArray();
+    if (all.length > 0) {
+      long middle = all[(all.length - 1) / 2];
+      earliestMicros = Math.min(earliestMicros, middle);
+      hasDayPassed |=
+          middle - earliestMicros > TimeUnit.MICROSECONDS.convert(TableStreams.RETENTION);
+    }
+  }
+
   private void take(Step step, Answer answer) {
+    // Who asks for the oldest record is not told of those that have gone.
+    trimmed |= hasDayPassed && step.body.contains("TRIM_HORIZON");
     if (!answer.isOk()) {
       refused(step, answer);
       return;
