@@ -363,10 +363,17 @@ class ReplicaBugsTest {
         new Met(
             new PlantedBug(
                 "keeps for ever what a member had that gave way",
-                "storagenode/Healing.java",
-                "          .forEach(nearby::former);",
-                "          .forEach(_ -> {});"),
+                "storagenode/Departures.java",
+                ".forEach(other -> ask(replica, other));",
+                ".forEach(_ -> {});"),
             ZoneLossTest.class),
+        new Met(
+            new PlantedBug(
+                "keeps for ever a replica that has missed its removal",
+                "storagenode/Departures.java",
+                ".forEach(other -> askForLeader(replica, other));",
+                ".forEach(_ -> {});"),
+            FormerMemberTest.class),
         new Met(
             new PlantedBug(
                 "sends a snapshot as fast as it can",
