@@ -127,10 +127,12 @@ final class MapSize {
     byte[] key = new byte[PREFIX_BYTES + HASH_BYTES + 12];
     key[Long.BYTES] = 1;
     ByteBuffer view = ByteBuffer.wrap(key);
+    // Drawn before, and read in their order: else the drawing would miss the cache as well.
+    long[] asked = random.ints(LOOKUPS, 0, tables.length).mapToLong(at -> tables[at]).toArray();
     int found = 0;
     long begun = System.nanoTime();
     for (int i = 0; i < LOOKUPS; i++) {
-      view.putLong(0, tables[random.nextInt(tables.length)]);
+      view.putLong(0, asked[i]);
       view.putLong(PREFIX_BYTES, random.nextLong());
       byte[] entry = tree.floor(key);
       found += entry != null && Arrays.equals(entry, 2, 10, key, 0, 8) ? 1 : 0;
