@@ -21,11 +21,11 @@ import java.util.Locale;
 final class QuestionCost {
   private static final int PARTITIONS = 100;
   private static final int KEYS = 1_000;
-  private static final int REQUESTS = 5_000_000;
+  private static final int REQUESTS = 1_000_000;
   private static final int ROUNDS = 5;
 
   /// So that questions find room, as those of requests do, which take longer.
-  private static final int BURST = 2_000;
+  private static final int BURST = 300;
 
   private QuestionCost() {}
 
