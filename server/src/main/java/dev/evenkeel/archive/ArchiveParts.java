@@ -5,6 +5,7 @@ import dev.evenkeel.catalogue.Catalogue;
 import dev.evenkeel.catalogue.SystemPartition;
 import dev.evenkeel.environment.Clock;
 import dev.evenkeel.environment.Environment;
+import dev.evenkeel.message.About;
 import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.replica.StorageReplica;
@@ -43,7 +44,9 @@ public record ArchiveParts(
   Outlet outlet() {
     return new Outlet(
         archive.objects(),
-        here.getFirst().peers().wereAllCurrent() ? Packing.ZSTANDARD : Packing.GZIP);
+        here.getFirst().peers().allKnownSupport(About::supportsPreloads)
+            ? Packing.ZSTANDARD
+            : Packing.GZIP);
   }
 
   /// Clients' tables whose log is archived.

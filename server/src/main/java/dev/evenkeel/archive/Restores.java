@@ -1,6 +1,7 @@
 package dev.evenkeel.archive;
 
 import dev.evenkeel.environment.Routine;
+import dev.evenkeel.message.About;
 import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Backup;
@@ -207,7 +208,7 @@ public final class Restores implements AutoCloseable {
       }
       return false;
     }
-    if (!parts.here().getFirst().peers().areCurrent()) {
+    if (!parts.here().getFirst().peers().allSupport(About::supportsPreloads)) {
       throw new IOException("not all nodes are upgraded yet");
     }
     @Nullable Preloading preload = preloading(table);

@@ -81,7 +81,7 @@ final class PreloadedGroups {
     List<Long> nodes =
         group.members().stream()
             .map(Member::node)
-            .filter(node -> peers.standing(node).about().isCurrent())
+            .filter(node -> peers.standing(node).about().supportsPreloads())
             .toList();
     return new Answers(group, calls.ask(nodes, request));
   }

@@ -27,8 +27,9 @@ public record About(
     @Nullable Archiving archiving,
     int version) {
   /// That of this program. 1: uses, grants, and writes that load a table. 2: preloads. 3: keys that
-  /// are used most; it says whether it archives.
-  public static final int VERSION = 3;
+  /// are used most; it says whether it archives. 4: replica inventories, the health verdict and
+  /// forwarded requests.
+  public static final int VERSION = 4;
 
   /// See `shed`.
   public static final long WHOLE_SHARE = 1_000;
@@ -45,6 +46,16 @@ public record About(
   /// Whether it can be told what tables use.
   public boolean knowsUses() {
     return version >= 1;
+  }
+
+  /// Whether the node preloads replicas from the archive and reads Zstandard objects.
+  public boolean supportsPreloads() {
+    return version >= 2;
+  }
+
+  /// Whether the node reports its hot keys and whether it has an archive.
+  public boolean reportsKeysAndArchive() {
+    return version >= 3;
   }
 
   /// How a node comes to know where partitions are. Numbers are those of messages.

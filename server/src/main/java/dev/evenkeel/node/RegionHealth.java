@@ -193,7 +193,9 @@ final class RegionHealth {
     if (steady.values().stream().anyMatch(each -> each.about().archiving() != null)) {
       steady.forEach((identity, standing) -> {
         About about = standing.about();
-        if (about.isCurrent() && about.archiving() == null && !zones.of(identity).isEmpty()) {
+        if (about.reportsKeysAndArchive()
+            && about.archiving() == null
+            && !zones.of(identity).isEmpty()) {
           String node = "node " + NodeIdentity.node(identity);
           problems.add(
               new Problem(

@@ -61,7 +61,7 @@ public final class KeyPoll {
 
   private List<Long> peers() {
     return node.messenger().connected().stream()
-        .filter(peer -> presence.about(peer).isCurrent())
+        .filter(peer -> presence.about(peer).reportsKeysAndArchive())
         .toList();
   }
 

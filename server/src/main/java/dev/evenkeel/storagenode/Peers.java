@@ -85,16 +85,15 @@ public final class Peers {
     return node.clocks();
   }
 
-  /// Whether every node that is connected understands all that this one says: not so while the
-  /// region is being upgraded.
-  public boolean areCurrent() {
+  /// Whether every connected node supports a feature. False during an upgrade that introduces it.
+  public boolean allSupport(Predicate<About> feature) {
     return node.messenger().connected().stream()
-        .allMatch(peer -> standing(peer).about().isCurrent());
+        .allMatch(peer -> feature.test(standing(peer).about()));
   }
 
-  /// The same of those too that are away, as they were heard last.
-  public boolean wereAllCurrent() {
-    return areCurrent() && healing.presence().wereAllCurrent();
+  /// Like [#allSupport], but also checks the last heartbeat of each unreachable node.
+  public boolean allKnownSupport(Predicate<About> feature) {
+    return allSupport(feature) && healing.presence().allKnownSupport(feature);
   }
 
   /// The servers of global admission control, by identity. While none with that role is there,

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /// Which of the other nodes are there, as far as this one hears: those that have failed lose their
 /// places in groups, and those that are steady may be given one.
@@ -72,9 +73,9 @@ final class Presence {
     return said.getOrDefault(peer, About.NOTHING);
   }
 
-  /// See [Peers#wereAllCurrent]. Any thread.
-  boolean wereAllCurrent() {
-    return said.values().stream().allMatch(About::isCurrent);
+  /// See [Peers#allKnownSupport]. Any thread.
+  boolean allKnownSupport(Predicate<About> feature) {
+    return said.values().stream().allMatch(feature);
   }
 
   /// One that was never heard counts as alive from here on, and may fail then.

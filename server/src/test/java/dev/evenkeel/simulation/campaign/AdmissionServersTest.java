@@ -59,7 +59,7 @@ class AdmissionServersTest {
     Peers peers = peers(0, "");
 
     assertThat(peers.admitting()).isEmpty();
-    assertThat(peers.areCurrent()).isFalse();
-    assertThat(peers.wereAllCurrent()).isFalse();
+    assertThat(peers.allSupport(About::supportsPreloads)).isFalse();
+    assertThat(peers.allKnownSupport(About::supportsPreloads)).isFalse();
   }
 }
