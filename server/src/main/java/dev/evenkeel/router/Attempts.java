@@ -119,8 +119,10 @@ final class Attempts<O extends Outcome> {
         }
       }
       case CallOutcome.Failed<NodeMessage>(var reason) -> {
-        // Whatever is no change may be asked again when nobody knows what became of it.
-        if (reason.isUnknown() && request instanceof Request.Change) {
+        if (reason.isTooLarge()) {
+          fail(reason.isUnknown(), "a message between nodes exceeds the size limit");
+        } else if (reason.isUnknown() && request instanceof Request.Change) {
+          // Only reads may be retried when the outcome is unknown.
           fail(true, "the leader did not answer");
         } else {
           later();

@@ -20,7 +20,11 @@ public sealed interface CallOutcome<M> {
     /// The connection broke after sending: it may have been done.
     LOST(3, "lost"),
     /// No answer within the deadline: it may have been done, or may still be.
-    TIMED_OUT(4, "timed-out");
+    TIMED_OUT(4, "timed-out"),
+    /// The request does not fit into a frame. Nothing was done, and a retry would fail too.
+    REQUEST_TOO_LARGE(5, "request-too-large"),
+    /// The response does not fit into a frame. The request may have been carried out.
+    RESPONSE_TOO_LARGE(6, "response-too-large");
 
     private final int number;
     private final String label;
@@ -41,6 +45,7 @@ public sealed interface CallOutcome<M> {
       return switch (number) {
         case 1 -> NOT_SENT;
         case 2 -> OVERLOADED;
+        case 6 -> RESPONSE_TOO_LARGE;
         default -> LOST;
       };
     }
@@ -52,7 +57,12 @@ public sealed interface CallOutcome<M> {
 
     /// Whether the other node may have acted on the request.
     public boolean isUnknown() {
-      return this == LOST || this == TIMED_OUT;
+      return this == LOST || this == TIMED_OUT || this == RESPONSE_TOO_LARGE;
+    }
+
+    /// Whether a message exceeded the frame size, so that a retry is pointless.
+    public boolean isTooLarge() {
+      return this == REQUEST_TOO_LARGE || this == RESPONSE_TOO_LARGE;
     }
   }
 }

@@ -26,7 +26,7 @@ record Frame(Kind kind, long id, ByteBuffer body) {
     MESSAGE(3),
     REQUEST(4),
     ANSWER(5),
-    /// Instead of an answer: the number of a [CallOutcome.Reason] that says nothing was done.
+    /// Instead of an answer: the number of a [CallOutcome.Reason] that says why there is none.
     FAILURE(6),
     /// Says only that this side is there.
     PING(7);

@@ -227,8 +227,13 @@ final class Link<M> implements Network.ConnectionListener {
     /// An answer that finds no room is dropped: the caller has its deadline.
     @Override
     void give(M answer) {
+      MessageOutput body = body(answer);
+      if (isTooLarge(body)) {
+        turnAway(id, Reason.RESPONSE_TOO_LARGE);
+        return;
+      }
       requests.decrementAndGet();
-      if (!ended && !sendFrame(encode(Frame.Kind.ANSWER, id, answer))) {
+      if (!ended && !sendFrame(Frame.seal(body, Frame.Kind.ANSWER, id))) {
         messenger.meter().dropped(RpcMeter.Drop.FULL);
       }
     }
@@ -264,27 +269,33 @@ final class Link<M> implements Network.ConnectionListener {
     }
   }
 
-  private ByteBuffer encode(Frame.Kind kind, long id, M message) {
-    return Frame.seal(body(message), kind, id);
-  }
-
   private MessageOutput body(M message) {
     MessageOutput out = Frame.begin();
     messenger.codec().encode(message, out);
-    if (out.size() > Network.FRAME_BYTES_MAX) {
-      throw new IllegalArgumentException(
-          "a message of " + out.size() + " bytes does not fit into a frame");
-    }
     return out;
   }
 
-  /// False when it was dropped.
-  boolean send(M message) {
-    return sendFrame(encode(Frame.Kind.MESSAGE, 0, message));
+  private static boolean isTooLarge(MessageOutput body) {
+    return body.size() > Network.FRAME_BYTES_MAX;
+  }
+
+  /// Sends a one-way message, or counts it as dropped.
+  void send(M message) {
+    MessageOutput body = body(message);
+    if (isTooLarge(body)) {
+      messenger.meter().dropped(RpcMeter.Drop.TOO_LARGE);
+    } else if (!sendFrame(Frame.seal(body, Frame.Kind.MESSAGE, 0))) {
+      messenger.meter().dropped(RpcMeter.Drop.FULL);
+    }
   }
 
   void call(M request, Duration deadline, Consumer<CallOutcome<M>> done) {
     MessageOutput body = body(request);
+    if (isTooLarge(body)) {
+      messenger.meter().turnedAway(Reason.REQUEST_TOO_LARGE);
+      done.accept(new Failed<>(Reason.REQUEST_TOO_LARGE));
+      return;
+    }
     long id = calls.add(deadline, body.size(), done);
     if (id < 0) {
       Reason reason = id == PendingCalls.OVERLOADED ? Reason.OVERLOADED : Reason.NOT_SENT;

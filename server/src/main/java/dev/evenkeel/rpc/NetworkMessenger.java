@@ -144,8 +144,8 @@ public final class NetworkMessenger<M> implements Messenger<M> {
       meter.dropped(Drop.AWAY);
     } else if (link.identity() != node) {
       meter.dropped(Drop.OTHER_INCARNATION);
-    } else if (!link.send(message)) {
-      meter.dropped(Drop.FULL);
+    } else {
+      link.send(message);
     }
   }
 

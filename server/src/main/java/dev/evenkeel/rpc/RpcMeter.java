@@ -25,7 +25,8 @@ final class RpcMeter {
   enum Drop {
     AWAY("away"),
     OTHER_INCARNATION("other-incarnation"),
-    FULL("full");
+    FULL("full"),
+    TOO_LARGE("too-large");
 
     private final String label;
 

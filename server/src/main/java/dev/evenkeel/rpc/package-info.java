@@ -15,6 +15,8 @@
 ///   before on the same connection. Nothing is sent again. A [Messenger#send] has no outcome.
 /// - A [Messenger#call] has exactly one outcome. NOT_SENT and OVERLOADED mean that nothing was
 ///   done; LOST and TIMED_OUT that it may have been ([CallOutcome.Reason#isUnknown]).
+/// - A message that does not fit into a frame fails only its own call. A one-way message is dropped
+///   and counted.
 /// - Identities, not addresses: what is meant for one incarnation of a node's directory never
 ///   reaches another. `connected` comes before the node's first message.
 /// - Everything that waits has a bound ([RpcLimits], the network's queue). A full one drops

@@ -2,7 +2,6 @@ package dev.evenkeel.rpc;
 
 import static dev.evenkeel.rpc.TestNode.failed;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.environment.Network;
 import dev.evenkeel.rpc.CallOutcome.Answered;
@@ -61,13 +60,21 @@ class NetworkMessengerTest {
   }
 
   @Test
-  void aMessageLongerThanAFrameIsABug() throws Exception {
+  void anOversizedMessageFailsOnlyItsOwnCall() throws Exception {
     TestNode one = TestNode.start(world, ONE);
     TestNode two = TestNode.start(world, TWO);
     one.awaitPeers(two);
     Note large = new Note(1, Network.FRAME_BYTES_MAX);
-    assertThatThrownBy(() -> one.messenger.send(TWO, large))
-        .isInstanceOf(IllegalArgumentException.class);
+    one.messenger.send(TWO, large);
+    assertThat(one.call(two, large).await()).isEqualTo(failed(Reason.REQUEST_TOO_LARGE));
+    assertThat(two.received).isEmpty();
+
+    two.responsePadding = Network.FRAME_BYTES_MAX;
+    assertThat(one.call(two, Note.of(1)).await()).isEqualTo(failed(Reason.RESPONSE_TOO_LARGE));
+
+    two.responsePadding = 0;
+    assertThat(one.call(two, Note.of(3)).await()).isEqualTo(new Answered<>(Note.of(4)));
+    assertThat(one.news).containsExactly("+2");
   }
 
   @Test

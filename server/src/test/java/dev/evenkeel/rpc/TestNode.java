@@ -21,6 +21,9 @@ final class TestNode implements AutoCloseable {
 
   final List<Refusal> refusals = new CopyOnWriteArrayList<>();
 
+  /// Bytes by which each response is larger than its request.
+  volatile int responsePadding;
+
   /// Answers that are held back.
   final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
 
@@ -63,7 +66,8 @@ final class TestNode implements AutoCloseable {
     @Override
     public void request(long from, Note request, Consumer<Note> answer) {
       received.add(request);
-      Runnable give = () -> answer.accept(new Note(request.number() + 1, request.padding()));
+      Note response = new Note(request.number() + 1, request.padding() + responsePadding);
+      Runnable give = () -> answer.accept(response);
       if (holds) {
         held.add(give);
       } else {
