@@ -5,6 +5,7 @@ import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.catalogue.CatchUps;
 import dev.evenkeel.environment.Tasks;
 import dev.evenkeel.model.ApiException;
+import java.util.stream.Stream;
 
 /// An operation of a node that shares its region with others: where a request fails because of what
 /// the view of the catalogue shows or lacks, the view is brought up to date, and the request runs
@@ -12,12 +13,29 @@ import dev.evenkeel.model.ApiException;
 /// afterwards.
 ///
 /// Nothing was done when something was not found or in use, so the request may run twice.
+///
+/// A control-plane change refreshes the view before its first attempt, because a stale view can
+/// also make it succeed wrongly: enabling a setting that the view still shows as enabled writes
+/// nothing.
 public final class SecondLook implements Operation {
   private final Operation operation;
   private final Tasks tasks;
   private final CatchUps catalogue;
+  private final boolean refreshesFirst;
 
   public SecondLook(Operation operation, Tasks tasks, CatchUps catalogue) {
+    this(operation, tasks, catalogue, false);
+  }
+
+  /// Wraps a control-plane operation. As in AWS's API, the name tells whether it only reads.
+  public static SecondLook ofControlPlane(Operation operation, Tasks tasks, CatchUps catalogue) {
+    boolean isReadOnly =
+        Stream.of("Describe", "List", "Get").anyMatch(operation.name()::startsWith);
+    return new SecondLook(operation, tasks, catalogue, !isReadOnly);
+  }
+
+  private SecondLook(Operation operation, Tasks tasks, CatchUps catalogue, boolean refreshesFirst) {
+    this.refreshesFirst = refreshesFirst;
     this.operation = operation;
     this.tasks = tasks;
     this.catalogue = catalogue;
@@ -45,7 +63,11 @@ public final class SecondLook implements Operation {
 
   @Override
   public void run(Members members, Reply reply) {
-    attempt(members, reply.unless(cause -> isOfView(cause) && lookAgain(members, reply)));
+    if (refreshesFirst) {
+      lookAgain(members, reply);
+    } else {
+      attempt(members, reply.unless(cause -> isOfView(cause) && lookAgain(members, reply)));
+    }
   }
 
   private void attempt(Members members, Reply reply) {

@@ -297,7 +297,7 @@ public final class Catalogue {
     });
   }
 
-  /// @return false where the item is not of that version any more; then the view shows the newest
+  /// @return false where the item has changed meanwhile; then the view shows the newest
   private boolean put(Table next, Entry before) {
     BinaryItem item = TableItem.of(next, SystemTable.version(before.item()) + 1);
     boolean stored = items.putIf(item, before.item());

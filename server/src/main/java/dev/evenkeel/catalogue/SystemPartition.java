@@ -20,13 +20,15 @@ import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.AttributeValue.Bytes;
 import dev.evenkeel.model.KeySchema;
+import dev.evenkeel.model.Limits;
 import dev.evenkeel.model.TableSchema;
 import dev.evenkeel.router.RequestRouter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -78,12 +80,16 @@ public final class SystemPartition implements SystemTable {
   public List<BinaryItem> all() {
     List<BinaryItem> items = new ArrayList<>();
     StoredKeys.Range range = StoredKeys.all(ID, StoredKeys.Kind.ITEM);
-    Page page =
-        router.page(
-            SCHEMA.partitioning(),
-            new PageRead(range, false, Integer.MAX_VALUE, Long.MAX_VALUE, null, null),
-            true);
-    items.addAll(page.items());
+    while (true) {
+      PageRead read =
+          new PageRead(range, false, Integer.MAX_VALUE, Limits.PAGE_BYTES_MAX, null, null);
+      Page page = router.page(SCHEMA.partitioning(), read, true);
+      items.addAll(page.items());
+      if (page.last() == null) {
+        break;
+      }
+      range = new StoredKeys.Range(StoredKeys.successor(storedKey(key(page.last()))), range.to());
+    }
     items.sort(Comparator.comparing(SystemPartition::key));
     return items;
   }
@@ -102,13 +108,32 @@ public final class SystemPartition implements SystemTable {
       }
     }
     return new News(
-        news.slot(),
-        news.isWhole(),
-        changed,
-        key -> gone.contains(new Bytes(StoredKeys.item(ID, new AttributeValue.S(key), null))));
+        news.slot(), news.isWhole(), changed, key -> gone.contains(new Bytes(storedKey(key))));
   }
 
+  private static byte[] storedKey(String key) {
+    return StoredKeys.item(ID, new AttributeValue.S(key), null);
+  }
+
+  /// Joins all pages of changes. An item that appears on several pages keeps its latest value.
   private TogetherOutcome.News readNews(long since) {
+    Map<Bytes, @Nullable BinaryItem> changes = new LinkedHashMap<>();
+    long position = since;
+    TogetherOutcome.News page;
+    do {
+      page = readNewsPage(position);
+      for (int i = 0; i < page.keys().size(); i++) {
+        changes.put(page.keys().get(i), page.items().get(i));
+      }
+      position = page.slot();
+    } while (page.hasMore());
+    return page.isWhole()
+        ? new TogetherOutcome.News(
+            position, true, List.copyOf(changes.keySet()), new ArrayList<>(changes.values()))
+        : page;
+  }
+
+  private TogetherOutcome.News readNewsPage(long since) {
     CompletableFuture<TogetherOutcome> outcome = new CompletableFuture<>();
     router.read(new Request.ReadNews(ID, since), outcome::complete);
     if (await(outcome) instanceof TogetherOutcome.News news) {
@@ -163,16 +188,23 @@ public final class SystemPartition implements SystemTable {
         ApiException.Kind.SERVICE_UNAVAILABLE, "the catalogue takes no change now: " + reason);
   }
 
-  /// @param expected of that version, or null: there is no such item
+  /// Compares every attribute, not only the version: versions restart at 1 when a key is reused, as
+  /// by a table that is deleted and created again.
+  ///
+  /// @param expected null if there must be no such item
   private static Condition isAsExpected(@Nullable BinaryItem expected) {
     if (expected == null) {
       return new Condition.Predicate(
           new Operand.Call(Function.ATTRIBUTE_NOT_EXISTS, List.of(Path.of(KEY))));
     }
-    AttributeValue version =
-        Objects.requireNonNull(expected.get(VERSION), "an item of the system table has a version");
+    List<Condition> terms = new ArrayList<>();
+    expected.toMap().forEach((name, value) -> terms.add(isEqual(name, value)));
+    return new Condition.And(terms);
+  }
+
+  private static Condition isEqual(String name, AttributeValue value) {
     return new Condition.Comparison(
-        Condition.Comparator.EQ, Path.of(VERSION), new Operand.Literal(version));
+        Condition.Comparator.EQ, Path.of(name), new Operand.Literal(value));
   }
 
   private static String key(BinaryItem item) {

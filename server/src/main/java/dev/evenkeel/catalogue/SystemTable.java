@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// durable. Call it from a virtual thread: it blocks.
 ///
 /// An item has the string attribute [#KEY], its key, and the number attribute [#VERSION], which the
-/// writer raises with each change. All writes are conditional on the version that was read before.
+/// writer raises with each change. Every write is conditional on the whole item that was read
+/// before.
 ///
 /// Each method throws [dev.evenkeel.model.ApiException] with an InternalServerError when the system
 /// partition cannot answer; a write may then have happened.
@@ -29,7 +30,8 @@ public interface SystemTable {
 
   @Nullable BinaryItem get(String key);
 
-  /// All items, by key.
+  /// All items, by key. They are read in pages, so they are not a snapshot: to miss no change, get
+  /// the position from [#news] first.
   List<BinaryItem> all();
 
   /// What has changed since the table was looked at last, so that nobody has to read all of it
@@ -50,13 +52,13 @@ public interface SystemTable {
     static final News UNKNOWN = new News(0, false, List.of(), _ -> false);
   }
 
-  /// Stores the item if that with its key has the version of `expected`, or, where `expected` is
-  /// null, if there is none.
+  /// Stores the item if the stored one equals `expected`, or, where `expected` is null, if there is
+  /// none.
   ///
   /// @return whether it was stored
   boolean putIf(BinaryItem item, @Nullable BinaryItem expected);
 
-  /// Deletes the item with the key of `expected` if it has the version of `expected`.
+  /// Deletes the item with the key of `expected` if it equals `expected`.
   ///
   /// @return whether it was deleted
   boolean deleteIf(BinaryItem expected);

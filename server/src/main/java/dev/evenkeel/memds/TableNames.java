@@ -55,7 +55,8 @@ public final class TableNames {
     }
   }
 
-  /// What has changed behind a slot; null where that is not known here.
+  /// What has changed behind a slot; null where that is not known here, or does not fit into one
+  /// message.
   public TogetherOutcome.@Nullable News since(long slot) {
     lock.lock();
     try {
@@ -64,14 +65,18 @@ public final class TableNames {
       }
       List<Bytes> keys = new ArrayList<>(0);
       List<@Nullable BinaryItem> items = new ArrayList<>(0);
+      long bytes = 0;
       for (Map.Entry<Bytes, Change> each : changes.reversed().entrySet()) {
         if (each.getValue().slot <= slot) {
           break;
         }
         keys.add(each.getKey());
         items.add(each.getValue().item);
+        bytes += BinaryItem.sizeOf(each.getValue().item);
       }
-      return new TogetherOutcome.News(position, true, keys, items);
+      return bytes > TogetherOutcome.News.PAGE_BYTES
+          ? null
+          : new TogetherOutcome.News(position, true, keys, items);
     } finally {
       lock.unlock();
     }

@@ -23,11 +23,21 @@ public sealed interface TogetherOutcome extends Outcome
   /// What has changed in a partition.
   ///
   /// @param slot from where to ask on
-  /// @param isWhole whether that is all: else nobody knows any more, and all has to be read
+  /// @param isWhole whether these are all changes. If not, either more follow ([#hasMore]), or the
+  ///   changes are no longer known and the whole partition has to be read
   /// @param keys stored keys of the items
   /// @param items as they are now, in the same order; null where there is none any more
   record News(long slot, boolean isWhole, List<Bytes> keys, List<@Nullable BinaryItem> items)
-      implements TogetherOutcome {}
+      implements TogetherOutcome {
+    /// One message ends with the item that reaches this size.
+    public static final long PAGE_BYTES = 4 << 20;
+
+    /// Whether this is a page, and more changes follow its slot. Releases without paging see only
+    /// that it is incomplete, and read the whole partition instead.
+    public boolean hasMore() {
+      return !isWhole && !keys.isEmpty();
+    }
+  }
 
   /// A transaction is ongoing for an item, or it has changed meanwhile.
   ///

@@ -45,6 +45,11 @@ public sealed interface WriteOutcome extends Outcome
           applied.indexHalves,
           applied.collectionBytes);
     }
+
+    /// What the write counts towards the size limit of a transaction.
+    public long transactionBytes() {
+      return Math.max(bytesBefore, bytesAfter);
+    }
   }
 
   /// The condition did not hold of this item; nothing changed.
@@ -81,7 +86,16 @@ public sealed interface WriteOutcome extends Outcome
   /// None of the actions is done.
   ///
   /// @param reasons one for each action, in order
-  record Canceled(List<Reason> reasons) implements OfSeveral {}
+  record Canceled(List<Reason> reasons) implements OfSeveral {
+    /// The total size of the items that the reasons return.
+    public long itemBytes() {
+      long bytes = 0;
+      for (Reason reason : reasons) {
+        bytes += reason instanceof Reason.ConditionFailed(var item) ? BinaryItem.sizeOf(item) : 0;
+      }
+      return bytes;
+    }
+  }
 
   /// Why an action of a transaction cannot be done.
   sealed interface Reason {

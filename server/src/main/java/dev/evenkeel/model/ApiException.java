@@ -158,6 +158,11 @@ public final class ApiException extends RuntimeException {
     return validation("Item size to update has exceeded the maximum allowed size");
   }
 
+  /// The items of a transaction together exceed [Limits#TRANSACTION_BYTES_MAX].
+  public static ApiException transactionTooLarge() {
+    return validation("Transaction request cannot exceed 4 MB in size");
+  }
+
   /// A partition takes no more requests now. Whoever knows the table words it for the client.
   public static ApiException busyPartition() {
     return of(Kind.THROTTLING, null);

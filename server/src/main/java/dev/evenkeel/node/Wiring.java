@@ -246,12 +246,13 @@ final class Wiring {
     List<Operation> all = new ArrayList<>();
     all.addAll(ItemOperations.of(items, transactions.coordinator(), tasks));
     all.addAll(StatementOperations.of(items, transactions.coordinator(), tasks));
-    all.addAll(TableOperations.of(tables, options.endpoint(), known.enforces));
-    all.addAll(
-        BackupOperations.of(tables, archiving == null ? null : archiving.forBackups(autoadmin)));
-    all.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalings(), arns));
     all.addAll(StreamOperations.of(streams, arns, tasks));
-    all.addAll(
+    List<Operation> control = new ArrayList<>();
+    control.addAll(TableOperations.of(tables, options.endpoint(), known.enforces));
+    control.addAll(
+        BackupOperations.of(tables, archiving == null ? null : archiving.forBackups(autoadmin)));
+    control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalings(), arns));
+    control.addAll(
         AdminOperations.of(
             environment,
             catalogue,
@@ -259,10 +260,12 @@ final class Wiring {
             group -> replicas.place(group, zones),
             autoadmin.splits()::plan,
             fleet));
-    all.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
+    control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
     if (isShared) {
       all.replaceAll(each -> new SecondLook(each, tasks, catchUps));
+      control.replaceAll(each -> SecondLook.ofControlPlane(each, tasks, catchUps));
     }
+    all.addAll(control);
     return new Operations(all, ErrorMembers::write, Wiring::unexpected);
   }
 

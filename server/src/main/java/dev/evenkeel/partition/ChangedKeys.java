@@ -50,19 +50,23 @@ public final class ChangedKeys {
     }
   }
 
-  /// The stored keys of items that have changed behind that slot; null where that is not known any
-  /// more.
-  public @Nullable List<Bytes> since(long slot) {
+  /// The last change of an item.
+  ///
+  /// @param key the item's stored key
+  public record Change(Bytes key, long slot) {}
+
+  /// The items that changed after a slot, oldest change first; null if that is no longer known.
+  public @Nullable List<Change> since(long slot) {
     if (slot < floor) {
       return null;
     }
-    List<Bytes> keys = new ArrayList<>(0);
+    List<Change> changes = new ArrayList<>(0);
     for (Map.Entry<Bytes, Long> each : slots.reversed().entrySet()) {
       if (each.getValue() <= slot) {
         break;
       }
-      keys.add(each.getKey());
+      changes.add(new Change(each.getKey(), each.getValue()));
     }
-    return keys;
+    return changes.reversed();
   }
 }

@@ -8,6 +8,8 @@ import dev.evenkeel.message.Request;
 import dev.evenkeel.message.TransactionAction;
 import dev.evenkeel.message.TransactionId;
 import dev.evenkeel.message.WriteOutcome;
+import dev.evenkeel.model.ApiException;
+import dev.evenkeel.model.Limits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -68,6 +70,20 @@ final class Transactions {
       fits = false;
     }
 
+    /// Whether the items exceed the limit of a transaction. If it is cancelled, only the items that
+    /// it would return count.
+    boolean isTooLarge() {
+      long bytes = 0;
+      if (fits) {
+        for (WriteOutcome.Effect effect : effects) {
+          bytes += effect.transactionBytes();
+        }
+      } else {
+        bytes = new WriteOutcome.Canceled(reasons).itemBytes();
+      }
+      return bytes > Limits.TRANSACTION_BYTES_MAX;
+    }
+
     WriteOutcome outcome() {
       return new WriteOutcome.Transacted(micros, effects);
     }
@@ -108,6 +124,10 @@ final class Transactions {
       Judgement judgement = new Judgement(micros);
       for (int i = 0; i < keys.size(); i++) {
         judgement.judge(actions.get(i), trials.get(i), keys.get(i), known.get(i));
+      }
+      if (judgement.isTooLarge()) {
+        return new Verdict.Answer(
+            new WriteOutcome.Rejected(ApiException.transactionTooLarge()), judgement.dependsOn);
       }
       return judgement.fits
           ? fitting.verdict(judgement)

@@ -11,6 +11,8 @@ import dev.evenkeel.message.Unreadable;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue.Bytes;
 import dev.evenkeel.model.Capacity;
+import dev.evenkeel.model.Limits;
+import dev.evenkeel.partition.ChangedKeys;
 import dev.evenkeel.partition.Locks;
 import dev.evenkeel.partition.RecentChanges;
 import dev.evenkeel.storage.ItemStore;
@@ -75,28 +77,43 @@ final class GroupReads {
       done.accept(refusal);
       return;
     }
-    List<Bytes> keys = replica.applier().followed().since(since);
+    List<ChangedKeys.Change> changes = replica.applier().followed().since(since);
     long slot = replica.state().appliedSlot();
-    if (keys == null || keys.isEmpty()) {
-      done.accept(held(new TogetherOutcome.News(slot, keys != null, List.of(), List.of())));
+    if (changes == null || changes.isEmpty()) {
+      done.accept(held(new TogetherOutcome.News(slot, changes != null, List.of(), List.of())));
       return;
     }
-    // Items may be newer than the slot: then they are told once more.
     environment
         .tasks()
         .reads()
         .execute(() -> {
-          List<@Nullable BinaryItem> items = new ArrayList<>(keys.size());
           try {
-            for (Bytes key : keys) {
-              byte[] value = store.get(key.array());
-              items.add(value == null ? null : BinaryItem.wrap(value));
-            }
-            done.accept(held(new TogetherOutcome.News(slot, true, keys, items)));
+            done.accept(held(page(changes, slot)));
           } catch (IOException e) {
             done.accept(new Unreadable(String.valueOf(e.getMessage())));
           }
         });
+  }
+
+  /// Reads the changed items, oldest change first. A page ends only between two slots, because the
+  /// next page starts after a slot. An item may be newer than the page's slot; it is then reported
+  /// again. Blocks on the disk.
+  private TogetherOutcome.News page(List<ChangedKeys.Change> changes, long appliedSlot)
+      throws IOException {
+    List<Bytes> keys = new ArrayList<>();
+    List<@Nullable BinaryItem> items = new ArrayList<>();
+    long bytes = 0;
+    long reached = 0;
+    for (ChangedKeys.Change change : changes) {
+      if (bytes >= TogetherOutcome.News.PAGE_BYTES && change.slot() > reached) {
+        return new TogetherOutcome.News(reached, false, keys, items);
+      }
+      keys.add(change.key());
+      items.add(item(change.key().array()));
+      bytes += BinaryItem.sizeOf(items.getLast());
+      reached = change.slot();
+    }
+    return new TogetherOutcome.News(appliedSlot, true, keys, items);
   }
 
   private void read(List<byte[]> keys, int looks, Consumer<TogetherOutcome> done) {
@@ -109,6 +126,7 @@ final class GroupReads {
     replica.applier().recent();
     long slot = replica.state().appliedSlot();
     List<@Nullable BinaryItem> items = new ArrayList<>(keys.size());
+    long bytes = 0;
     for (byte[] key : keys) {
       switch (store.lookup(key)) {
         case Lookup.Found found -> items.add(BinaryItem.wrap(found.value()));
@@ -118,16 +136,26 @@ final class GroupReads {
           return;
         }
       }
+      bytes += BinaryItem.sizeOf(items.getLast());
+      if (bytes > Limits.TRANSACTION_BYTES_MAX) {
+        done.accept(tooLarge());
+        return;
+      }
     }
     done.accept(held(new TogetherOutcome.Items(slot, items)));
   }
 
   private void readDisk(List<byte[]> keys, long slot, int looks, Consumer<TogetherOutcome> done) {
     List<@Nullable BinaryItem> items = new ArrayList<>(keys.size());
+    long bytes = 0;
     try {
       for (byte[] key : keys) {
-        byte[] value = store.get(key);
-        items.add(value == null ? null : BinaryItem.wrap(value));
+        items.add(item(key));
+        bytes += BinaryItem.sizeOf(items.getLast());
+        if (bytes > Limits.TRANSACTION_BYTES_MAX) {
+          done.accept(tooLarge());
+          return;
+        }
       }
     } catch (IOException e) {
       done.accept(new Unreadable(String.valueOf(e.getMessage())));
@@ -145,6 +173,16 @@ final class GroupReads {
             done.accept(still);
           }
         });
+  }
+
+  /// Blocks on the disk.
+  private @Nullable BinaryItem item(byte[] key) throws IOException {
+    byte[] value = store.get(key);
+    return value == null ? null : BinaryItem.wrap(value);
+  }
+
+  private TogetherOutcome tooLarge() {
+    return held(new Refused(ApiException.transactionTooLarge()));
   }
 
   private TogetherOutcome still(List<byte[]> keys, long since) {

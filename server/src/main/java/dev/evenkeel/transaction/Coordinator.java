@@ -12,6 +12,7 @@ import dev.evenkeel.message.TransactionCodec;
 import dev.evenkeel.message.TransactionId;
 import dev.evenkeel.message.Unreadable;
 import dev.evenkeel.message.WriteOutcome;
+import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue.Bytes;
 import dev.evenkeel.model.Limits;
 import dev.evenkeel.telemetry.Probes;
@@ -254,12 +255,12 @@ public final class Coordinator {
       }
       micros = Math.max(micros, at + 1);
       for (WriteOutcome.Effect effect : effects) {
-        bytes += Math.max(effect.bytesBefore(), effect.bytesAfter());
+        bytes += effect.transactionBytes();
       }
     }
     if (bytes > Limits.TRANSACTION_BYTES_MAX && work.actions.size() > 1) {
       settlement.cancel(entry);
-      return new WriteResult.Refused(TransactionLimits.tooLarge());
+      return new WriteResult.Refused(ApiException.transactionTooLarge());
     }
     return decide(entry.committed(micros), work, prepared);
   }
@@ -328,9 +329,16 @@ public final class Coordinator {
         }
       } else if (each.getValue() instanceof WriteOutcome.Unknown(var reason)) {
         other = new WriteResult.Unavailable(reason);
+      } else if (each.getValue() instanceof WriteOutcome.Rejected(var error)
+          && error.kind() == ApiException.Kind.VALIDATION) {
+        // The reasons would be incomplete without this partition's.
+        return new WriteResult.Refused(error);
       } else if (!(each.getValue() instanceof WriteOutcome.Transacted)) {
         other = result(each.getValue());
       }
+    }
+    if (new WriteOutcome.Canceled(reasons).itemBytes() > Limits.TRANSACTION_BYTES_MAX) {
+      return new WriteResult.Refused(ApiException.transactionTooLarge());
     }
     if (isCanceled || other == null) {
       probes.hit("transaction.canceled");
@@ -410,7 +418,8 @@ public final class Coordinator {
   private static ReadResult failed(TogetherOutcome outcome, List<Integer> places) {
     return switch (outcome) {
       case TogetherOutcome.Conflict(int place) -> new ReadResult.Conflict(places.get(place));
-      case Refused _ -> new ReadResult.Busy(places);
+      case Refused(var error) ->
+          error.isBusyPartition() ? new ReadResult.Busy(places) : new ReadResult.Rejected(error);
       case Unreadable(var reason) -> new ReadResult.Failed(reason);
       // Split meanwhile: the next look asks its children.
       case NotLeader(_, var children) when !children.isEmpty() ->

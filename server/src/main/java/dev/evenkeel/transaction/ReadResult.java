@@ -1,6 +1,7 @@
 package dev.evenkeel.transaction;
 
 import dev.evenkeel.codec.BinaryItem;
+import dev.evenkeel.model.ApiException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ public sealed interface ReadResult {
 
   /// The partition of the items at these places has all that it takes.
   record Busy(List<Integer> places) implements ReadResult {}
+
+  /// A partition rejected the read, because its items exceed the size limit.
+  record Rejected(ApiException error) implements ReadResult {}
 
   /// They cannot be read now, for our fault.
   record Failed(String reason) implements ReadResult {}

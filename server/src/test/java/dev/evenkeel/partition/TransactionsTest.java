@@ -25,6 +25,7 @@ import dev.evenkeel.model.PartitionSchema;
 import dev.evenkeel.model.StreamSettings;
 import dev.evenkeel.paxos.Options;
 import dev.evenkeel.replica.OnePartition;
+import dev.evenkeel.storagenode.StorageOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +42,33 @@ class TransactionsTest {
   private static final Transaction SECOND =
       new Transaction(new TransactionId(2_000, 2), "token/second");
 
+  /// Less than a transaction may hold.
+  private static final long OPEN_BYTES = 2 << 20;
+
   private final OnePartition partition;
 
   TransactionsTest() throws IOException {
-    partition = new OnePartition();
+    Options usual = Options.DEFAULT;
+    Options protocol =
+        new Options(
+            usual.lease(),
+            usual.heartbeat(),
+            usual.retransmit(),
+            usual.stagger(),
+            usual.grayPatience(),
+            usual.stall(),
+            usual.messageBytes(),
+            usual.window(),
+            usual.memoryBytes(),
+            OPEN_BYTES);
+    StorageOptions storage = StorageOptions.DEFAULT;
+    partition =
+        new OnePartition(
+            new StorageOptions(
+                storage.checkpointInterval(),
+                storage.logSegmentsMax(),
+                storage.failedAfter(),
+                protocol));
   }
 
   @AfterEach
@@ -129,7 +153,7 @@ class TransactionsTest {
   @Test
   void aTransactionOfMoreBytesThanMayBeOpenGoesOnAsItBegan() {
     int bytes = 390_000;
-    int count = Math.toIntExact(Options.DEFAULT.openBytes() / bytes) + 2;
+    int count = Math.toIntExact(OPEN_BYTES / bytes) + 2;
     TransactionAction[] puts = new TransactionAction[count];
     for (int i = 0; i < count; i++) {
       puts[i] = put("k" + i, "v".repeat(bytes));
@@ -139,6 +163,26 @@ class TransactionsTest {
     for (int i = 0; i < count; i++) {
       assertThat(value("k" + i)).hasSize(bytes);
     }
+    assertThat(partition.unsettled()).isEmpty();
+  }
+
+  @Test
+  void itemsOverTheSizeLimitAreNeitherLockedNorReturned() {
+    int count = 11;
+    TransactionAction[] checks = new TransactionAction[count];
+    TransactionAction[] failing = new TransactionAction[count];
+    TransactionAction[] returning = new TransactionAction[count];
+    for (int i = 0; i < count; i++) {
+      partition.put("k" + i, "v".repeat(390_000));
+      checks[i] = check("k" + i, "attribute_exists(pk)");
+      ItemWrite write = check("k" + i, "attribute_not_exists(pk)").write();
+      failing[i] = new TransactionAction(write, false);
+      returning[i] = new TransactionAction(write, true);
+    }
+    assertThat(List.of(transact(null, checks), prepare(FIRST, checks), transact(null, returning)))
+        .allSatisfy(
+            outcome -> assertThat(outcome).asString().contains("Rejected", "cannot exceed 4 MB"));
+    assertThat(transact(null, failing)).isInstanceOf(WriteOutcome.Canceled.class);
     assertThat(partition.unsettled()).isEmpty();
   }
 

@@ -50,6 +50,7 @@ public final class OnePartition implements AutoCloseable {
 
   private static final long MEMORY_BYTES = 256L << 20;
 
+  private final StorageOptions options;
   private final RealEnvironment environment =
       RealEnvironment.inMemory(
           MEMORY_BYTES,
@@ -60,6 +61,11 @@ public final class OnePartition implements AutoCloseable {
   private StorageNode node;
 
   public OnePartition() throws IOException {
+    this(StorageOptions.DEFAULT);
+  }
+
+  public OnePartition(StorageOptions options) throws IOException {
+    this.options = options;
     node = openNode();
     open(TABLE.id());
   }
@@ -96,7 +102,7 @@ public final class OnePartition implements AutoCloseable {
             file,
             new Zones(Map.of(1, "a")),
             LogOptions.DEFAULT.inMemory(),
-            StorageOptions.DEFAULT));
+            options));
   }
 
   public StorageReplica replica() {

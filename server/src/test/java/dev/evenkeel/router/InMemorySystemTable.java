@@ -6,6 +6,7 @@ import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -98,12 +99,7 @@ public final class InMemorySystemTable implements SystemTable {
   }
 
   private boolean holds(String key, @Nullable BinaryItem expected) {
-    BinaryItem stored = items.get(key);
-    if (stored == null || expected == null) {
-      return stored == null && expected == null;
-    }
-    AttributeValue version = stored.get(VERSION);
-    return version != null && version.equals(expected.get(VERSION));
+    return Objects.equals(items.get(key), expected);
   }
 
   private static String key(BinaryItem item) {

@@ -162,6 +162,7 @@ public final class AdmittedTransactions {
       }
       case ReadResult.Failed(var reason) ->
           throw ApiException.internal("The items cannot be read now: " + reason);
+      case ReadResult.Rejected(var error) -> throw error;
       case ReadResult.Conflict(int place) -> reasons.set(place, Reason.Conflict.INSTANCE);
       case ReadResult.Busy(var places) -> {
         admission.throttledRequest();

@@ -15,7 +15,6 @@ import dev.evenkeel.model.Limits;
 import dev.evenkeel.model.TableSchema;
 import dev.evenkeel.transaction.Coordinator;
 import dev.evenkeel.transaction.ItemKey;
-import dev.evenkeel.transaction.TransactionLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
@@ -109,7 +108,7 @@ public final class TransactGetItems implements Operation.Gathering {
       bytes += BinaryItem.sizeOf(item);
     }
     if (bytes > Limits.TRANSACTION_BYTES_MAX) {
-      throw TransactionLimits.tooLarge();
+      throw ApiException.transactionTooLarge();
     }
     if (!room.holdItems(bytes)) {
       throw AnswerRoom.busy();

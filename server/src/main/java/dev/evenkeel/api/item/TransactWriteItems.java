@@ -14,7 +14,6 @@ import dev.evenkeel.message.WriteOutcome;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Limits;
 import dev.evenkeel.transaction.Coordinator;
-import dev.evenkeel.transaction.TransactionLimits;
 import dev.evenkeel.transaction.WriteResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -118,7 +117,7 @@ final class TransactWriteItems implements Operation.Blocking {
       read.add(each);
     }
     if (bytes > Limits.TRANSACTION_BYTES_MAX) {
-      throw TransactionLimits.tooLarge();
+      throw ApiException.transactionTooLarge();
     }
     return read;
   }
