@@ -2,7 +2,6 @@ package dev.evenkeel.cli;
 
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,8 +40,8 @@ final class ArchiveSetting {
               + place.value()
               + "' is neither a folder (file:/path/to/folder) nor a bucket (s3://bucket/prefix)");
     }
-    return new ArchivePlace.Folder(
-        Path.of(place.value().substring(FILE.length())).toAbsolutePath());
+    Setting directory = new Setting(place.place(), place.value().substring(FILE.length()));
+    return new ArchivePlace.Folder(directory.path().toAbsolutePath());
   }
 
   static void refuseWithoutBucket(Setting endpoint) throws Refusal {

@@ -4,6 +4,7 @@ import dev.evenkeel.bench.BenchCommand;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -49,6 +50,7 @@ public final class Program implements Runnable {
     CommandLine line =
         named == null ? all(commands) : new CommandLine(new Program()).addSubcommand(named.get());
     line.setCaseInsensitiveEnumValuesAllowed(true)
+        .registerConverter(Path.class, Program::path)
         .setOut(writer(surroundings.out()))
         .setErr(writer(surroundings.err()))
         .setParameterExceptionHandler((failure, given) -> misused(failure))
@@ -103,6 +105,14 @@ public final class Program implements Runnable {
   public void run() {
     if (spec != null) {
       spec.commandLine().usage(spec.commandLine().getOut());
+    }
+  }
+
+  private static Path path(String value) {
+    try {
+      return new Setting("path", value).path();
+    } catch (Refusal refusal) {
+      throw new CommandLine.TypeConversionException(refusal.getMessage());
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.evenkeel.cli;
 
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -13,6 +14,9 @@ record Setting(String place, String value) {
   /// A folder with the letter of a drive, or one that another machine shares.
   static final Pattern OF_WINDOWS =
       Pattern.compile("([A-Za-z]):[\\\\/]+(.*)|\\\\\\\\[^\\\\].*", Pattern.DOTALL);
+
+  /// The start of a path that a shell would have expanded.
+  private static final Pattern UNEXPANDED = Pattern.compile("~|\\$[{A-Za-z_]|%\\w+%");
 
   private static final Pattern SIZE =
       Pattern.compile("([0-9]{1,18}) ?([KMGT]?)(?:i?B)?", Pattern.CASE_INSENSITIVE);
@@ -61,16 +65,42 @@ record Setting(String place, String value) {
     return value;
   }
 
+  /// Returns the value as a path, with a leading `~` expanded to the home directory.
   Path path() throws Refusal {
     Matcher ofWindows = OF_WINDOWS.matcher(nonEmpty());
     if (File.separatorChar == '/' && ofWindows.matches()) {
       throw bad("a path of this system but of Windows" + underLinux(ofWindows));
     }
     try {
-      return Path.of(value);
+      return UNEXPANDED.matcher(value).lookingAt() ? expanded() : Path.of(value);
     } catch (InvalidPathException e) {
       throw bad("a path that this system can name (" + e.getReason() + ")");
     }
+  }
+
+  /// No shell expands a configuration file or `--flag=~/x`. Taken literally, such a value would
+  /// create a directory named `~` or `$HOME`.
+  private Path expanded() throws Refusal {
+    String literal = "write ./" + value + " for a path with exactly this name";
+    if (!value.equals("~") && !value.startsWith("~/")) {
+      throw Refusal.misuse(
+          place + ": cannot expand '" + value + "'; use an absolute path or ~/, or " + literal);
+    }
+    // Earlier releases did not expand the value, so the user's data may be at the literal path.
+    if (Files.exists(Path.of(value))) {
+      throw Refusal.misuse(
+          place
+              + ": '"
+              + value
+              + "' also exists under a directory named ~ in the working directory;"
+              + " move it to your home directory, or "
+              + literal);
+    }
+    String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+    if (!Path.of(home).isAbsolute()) {
+      throw Refusal.misuse(place + ": cannot expand '" + value + "' because HOME is not set");
+    }
+    return Path.of(home, value.substring(1));
   }
 
   /// Where the Linux that runs within Windows finds the same folder.

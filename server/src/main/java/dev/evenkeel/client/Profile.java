@@ -68,7 +68,9 @@ public record Profile(@Nullable Credentials credentials, @Nullable String region
       Map<String, String> variables, String variable, String home, String usual) {
     String named = variables.getOrDefault(variable, "");
     if (!named.isEmpty()) {
-      return Path.of(named);
+      return named.startsWith("~/") && !home.isEmpty()
+          ? Path.of(home, named.substring(1))
+          : Path.of(named);
     }
     return home.isEmpty() ? null : Path.of(home, ".aws", usual);
   }

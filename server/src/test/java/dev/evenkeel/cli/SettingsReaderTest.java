@@ -2,6 +2,7 @@ package dev.evenkeel.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -278,5 +279,28 @@ class SettingsReaderTest {
         .isThrownBy(() -> read(flags, variables))
         .withMessageContaining(message)
         .satisfies(refusal -> assertThat(refusal.exitCode()).isEqualTo(ExitCodes.MISUSE));
+  }
+
+  @Test
+  void tildeIsExpandedInEveryPath() throws Refusal {
+    Path home = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
+    SettingsReader reader =
+        new SettingsReader(
+            Map.of("data-dir", "~/data", "archive", "file:~/archive", "ready-file", "~/ready"),
+            Map.of("EVENKEEL_CERT", "~/tls.pem", "EVENKEEL_KEY", "./~/key.pem"));
+    Settings settings = reader.read();
+    assertThat(settings.dataDirectory()).isEqualTo(home.resolve("data"));
+    assertThat(settings.archive()).isEqualTo(new ArchivePlace.Folder(home.resolve("archive")));
+    assertThat(settings.tls())
+        .isEqualTo(new ServerTls(home.resolve("tls.pem"), Path.of("./~/key.pem")));
+    assertThat(reader.supervision().readyFile()).isEqualTo(home.resolve("ready"));
+  }
+
+  @Test
+  void pathThatOnlyAShellCanExpandIsRejected() {
+    for (String path : new String[] {"~ada/data", "$HOME/data", "${HOME}/data", "%APPDATA%/data"}) {
+      assertThatThrownBy(() -> new SettingsReader(Map.of("data-dir", path), Map.of()).read())
+          .hasMessageStartingWith("--data-dir: cannot expand '" + path + "'");
+    }
   }
 }
