@@ -2,13 +2,16 @@ package dev.evenkeel.cli;
 
 import dev.evenkeel.client.TypedForm;
 import dev.evenkeel.model.AttributeValue;
+import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Conditions as people write them, made into DynamoDB's expressions: values stand where they are
 /// meant, and names may be any word.
@@ -20,16 +23,24 @@ import java.util.regex.Pattern;
 ///
 /// Functions and operators are DynamoDB's; `begins_with` and `contains` may also stand between name
 /// and value, and `exists` and `missing` behind a name. A value gets the type that its attribute
-/// has in a key, and in a key condition it needs no quotation marks.
+/// has in a key, and in a key condition it needs no quotation marks. In a filter, an unquoted word
+/// in the place of a value is rejected, because it could be a string or another attribute.
 final class Conditions {
   private static final Pattern TOKEN =
       Pattern.compile(
           "\\s*(?:(?<text>\"(?:[^\"\\\\]|\\\\.)*\"|'(?:[^']|'')*')"
-              + "|`(?<name>[^`]+)`"
+              + "|`(?<name>[^`]+)`(?<rest>[.\\[][^\\s=<>!(),\"'`]+)?"
               + "|(?<sign><>|!=|==|<=|>=|[=<>(),])"
               + "|(?<word>[^\\s=<>!(),\"'`]+))");
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d+)?");
+
+  /// Digits that lose a plus sign or leading zeros as a number, like a postal code.
+  private static final Pattern NUMBER_OR_CODE = Pattern.compile("\\+\\d+|0\\d+");
+
+  /// Functions whose result or operand does not have the type of their attribute.
+  private static final Set<String> RETYPING = Set.of("size", "attribute_type");
+
   private static final Set<String> JOINTS = Set.of("and", "or", "not", "between", "in");
   private static final Set<String> INFIXES = Set.of("begins_with", "contains");
 
@@ -52,7 +63,7 @@ final class Conditions {
     }
   }
 
-  /// @param isOfKey whether a word behind an operator is a value, not another attribute
+  /// @param isOfKey whether a word behind an operator is a value; otherwise it is rejected
   AttributeValue.S expression(String text, boolean isOfKey) throws Refusal {
     return new AttributeValue.S(new Translation(text, isOfKey).run());
   }
@@ -72,6 +83,13 @@ final class Conditions {
           .append(part.substring(bracket));
     }
     return path.toString();
+  }
+
+  /// A path whose first name is quoted. `rest` is empty or starts with a dot or a bracket.
+  private String quotedPath(String first, String rest) {
+    int dot = rest.indexOf('.');
+    return name(first)
+        + (dot < 0 ? rest : rest.substring(0, dot + 1) + path(rest.substring(dot + 1)));
   }
 
   private String name(String name) {
@@ -100,6 +118,15 @@ final class Conditions {
 
     /// Whether an operator is waiting for its right side.
     private boolean isCompared;
+
+    /// The function whose first argument is next; empty if there is none.
+    private String function = "";
+
+    /// The key type that values are converted to; null if the subject has none.
+    private AttributeValue.@Nullable Type type;
+
+    /// Whether the comparison began with a value, as in `5 < people`.
+    private boolean isReversed;
 
     /// Closes a function whose name stood between name and value.
     private String closing = "";
@@ -131,9 +158,10 @@ final class Conditions {
       if (quoted != null) {
         value(unquoted(quoted), true);
       } else if (token.group("name") != null) {
-        attribute(token.group("name"), name(token.group("name")));
+        String rest = Objects.requireNonNullElse(token.group("rest"), "");
+        attribute(token.group("name") + rest, quotedPath(token.group("name"), rest));
       } else if (sign != null) {
-        isCompared |= !"(),".contains(sign);
+        isCompared |= !"()".contains(sign);
         append(sign.equals("!=") ? "<>" : sign.equals("==") ? "=" : sign);
       } else if (word != null) {
         word(word, text.substring(end).stripLeading().startsWith("("));
@@ -144,8 +172,10 @@ final class Conditions {
       String lower = word.toLowerCase(Locale.ROOT);
       if (JOINTS.contains(lower)) {
         isCompared = lower.equals("between") || lower.equals("in") || isBetween();
+        isReversed &= isCompared;
         append(lower.toUpperCase(Locale.ROOT));
       } else if (isCalled) {
+        function = lower;
         append(lower);
       } else if (INFIXES.contains(lower) && !subject.isEmpty()) {
         out.insert(subjectAt, lower + "(");
@@ -153,20 +183,41 @@ final class Conditions {
         closing = ")";
         isCompared = true;
       } else if ((lower.equals("exists") || lower.equals("missing")) && !subject.isEmpty()) {
-        String function = lower.equals("exists") ? "attribute_exists(" : "attribute_not_exists(";
-        out.insert(subjectAt, function);
+        out.insert(
+            subjectAt, lower.equals("exists") ? "attribute_exists(" : "attribute_not_exists(");
         append(")");
-      } else if (NUMBER.matcher(word).matches()) {
+      } else {
+        operand(word, lower);
+      }
+    }
+
+    private void operand(String word, String lower) throws Refusal {
+      if (NUMBER.matcher(word).matches()) {
+        if (type == null && NUMBER_OR_CODE.matcher(word).matches()) {
+          throw ambiguous(word, new BigInteger(word) + " for a number");
+        }
         value(word, false);
       } else if (isCompared && isOfKey) {
         value(word, true);
       } else if (lower.equals("true") || lower.equals("false")) {
-        append(placeholder(new AttributeValue.Bool(lower.equals("true"))));
+        literal(new AttributeValue.Bool(lower.equals("true")));
       } else if (lower.equals("null")) {
-        append(placeholder(AttributeValue.Null.INSTANCE));
+        literal(AttributeValue.Null.INSTANCE);
+      } else if (isCompared && function.isEmpty() && !isReversed) {
+        throw ambiguous(word, word.replaceFirst("^[^.\\[]+", "`$0`") + " for an attribute");
       } else {
         attribute(word, path(word));
       }
+    }
+
+    private static Refusal ambiguous(String word, String alternative) {
+      return Refusal.misuse(
+          "ambiguous value '"
+              + word
+              + "' in the filter; write \""
+              + word
+              + "\" for a string or "
+              + alternative);
     }
 
     /// Whether the last `BETWEEN` still waits for its `AND`.
@@ -179,13 +230,15 @@ final class Conditions {
       if (!isCompared) {
         subject = words;
         subjectAt = out.length();
+        type = RETYPING.contains(function) ? null : types.get(subject);
       }
+      function = "";
       isCompared = false;
       append(path);
     }
 
     private void value(String content, boolean isText) throws Refusal {
-      AttributeValue.Type type = types.get(subject);
+      type = isCompared ? type : null;
       AttributeValue value =
           type != null
               ? KeyArguments.value(subject, type, content)
@@ -193,6 +246,11 @@ final class Conditions {
       if (value == null) {
         throw Refusal.misuse("'" + content + "' is a number that DynamoDB cannot hold");
       }
+      literal(value);
+    }
+
+    private void literal(AttributeValue value) {
+      isReversed |= !isCompared;
       append(placeholder(value) + closing);
       closing = "";
       isCompared = false;

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Conditions in people's words become DynamoDB's expressions.
 class ConditionsTest {
@@ -61,7 +62,7 @@ class ConditionsTest {
       delimiter = '|',
       quoteCharacter = '~',
       value = {
-        "a.b[1].c != d or not (size(e) > 5)|"
+        "a.b[1].c != `d` or not (size(e) > 5)|"
             + "{'#n0.#n1[1].#n2 <> #n3 OR NOT ( size ( #n4 ) > :v0 )',"
             + "{'#n0':'a','#n1':'b','#n2':'c','#n3':'d','#n4':'e'},{':v0':{'N':'5'}}}",
         "tags contains \"x\" and mayor exists and gone missing|"
@@ -70,6 +71,12 @@ class ConditionsTest {
         "open = true and a in (1, 'b', null)|"
             + "{'#n0 = :v0 AND #n1 IN ( :v1 , :v2 , :v3 )',{'#n0':'open','#n1':'a'},"
             + "{':v0':{'BOOL':true},':v1':{'N':'1'},':v2':{'S':'b'},':v3':{'NULL':true}}}",
+        "size(country) > 1 and tags contains true and 5 < n|"
+            + "{'size ( #n0 ) > :v0 AND contains(#n1 , :v1) AND :v2 < #n2',"
+            + "{'#n0':'country','#n1':'tags','#n2':'n'},"
+            + "{':v0':{'N':'1'},':v1':{'BOOL':true},':v2':{'N':'5'}}}",
+        "a = `b`[0].c or a > size(b)|"
+            + "{'#n0 = #n1[0].#n2 OR #n0 > size ( #n1 )',{'#n0':'a','#n1':'b','#n2':'c'}}",
         "a between 1 and 2 and b = 3|"
             + "{'#n0 BETWEEN :v0 AND :v1 AND #n1 = :v2',{'#n0':'a','#n1':'b'},"
             + "{':v0':{'N':'1'},':v1':{'N':'2'},':v2':{'N':'3'}}}",
@@ -91,5 +98,29 @@ class ConditionsTest {
         .hasMessage("'year' is a number, and 'abc' is none");
     assertThatThrownBy(() -> conditions.expression("country = \"PT", true))
         .hasMessage("cannot read the condition from here: \"PT");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "city = Porto",
+        "country <> Porto",
+        "a = true and city >= Porto",
+        "1 < a or city = Porto",
+        "city in ('Faro', Porto)",
+        "city between 'A' and Porto",
+        "city contains Porto",
+        "begins_with(city, Porto)"
+      })
+  void filterRejectsAnUnquotedWordAsAValue(String filter) {
+    assertThatThrownBy(() -> conditions.expression(filter, false))
+        .hasMessage(
+            "ambiguous value 'Porto' in the filter; write \"Porto\" for a string or `Porto` for an attribute");
+  }
+
+  @Test
+  void filterRejectsDigitsThatWouldChangeAsANumber() {
+    assertThatThrownBy(() -> conditions.expression("zip = 04109", false))
+        .hasMessageEndingWith("write \"04109\" for a string or 4109 for a number");
   }
 }
