@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,6 +32,12 @@ import picocli.CommandLine.Parameters;
 final class ExportCommand extends TableTask {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+  /// Extensions that promise a format or compression that `export` cannot write.
+  private static final Pattern UNSUPPORTED =
+      Pattern.compile(
+          "xls[xmb]?|ods|numbers|tsv|tab|xml|html?|ya?ml|toml|pdf|sql|db|sqlite3?|parquet|avro|orc"
+              + "|arrow|feather|ion|bson|zip|7z|rar|tar|tgz|gz|gzip|bz2|xz|zstd?|lz4|br|snappy");
+
   @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
   private String table = "";
 
@@ -38,7 +45,7 @@ final class ExportCommand extends TableTask {
       index = "1",
       arity = "0..1",
       paramLabel = "FILE",
-      description = "The file (default: standard output).")
+      description = "The file; add .gz to compress it (default: standard output).")
   private @Nullable String file;
 
   @Option(
@@ -61,17 +68,22 @@ final class ExportCommand extends TableTask {
 
   @Override
   int run(DynamoClient client) throws CallFailure, Refusal, InterruptedException {
+    Form form = form();
     TableShape shape = TableShape.describe(client, table);
     Tally tally = new Tally();
-    Export copy = new Export(client, shape, form(), PATIENCE, tally);
+    Export copy = new Export(client, shape, form, PATIENCE, tally);
     try (ProgressLine progress = new ProgressLine(surroundings(), tally)) {
-      if (file == null) {
+      if (file == null || file.equals("-")) {
         copy.run(surroundings().out());
+        if (surroundings().out().checkError()) {
+          throw Refusal.because("cannot write to standard output; the export is incomplete");
+        }
       } else {
         copy.run(
             Path.of(file),
             items -> progress.print("going on behind " + items + " items that are there already"));
-        progress.print(progress.summary() + " from " + table);
+        progress.print(
+            progress.summary() + " from " + table + (form == Form.LINES ? ", as JSON Lines" : ""));
       }
       return ExitCodes.DONE;
     } catch (IOException e) {
@@ -81,7 +93,15 @@ final class ExportCommand extends TableTask {
 
   private Form form() throws Refusal {
     String name = file == null ? "" : file.toLowerCase(Locale.ROOT);
+    name =
+        name.endsWith(Export.GZIP) ? name.substring(0, name.length() - Export.GZIP.length()) : name;
     String ending = name.substring(name.lastIndexOf('.') + 1);
+    if (name.contains(".") && UNSUPPORTED.matcher(ending).matches()) {
+      throw Refusal.misuse(
+          "cannot export to a ."
+              + ending
+              + " file; use .jsonl, .json or .csv, optionally with .gz");
+    }
     return switch (format == null ? ending : format) {
       case "csv" -> Form.CSV;
       case "json" -> Form.ARRAY;

@@ -9,12 +9,14 @@ import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.transfer.Import;
 import dev.evenkeel.transfer.ReadingOptions;
 import dev.evenkeel.transfer.Tally;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,6 +58,14 @@ final class ImportCommand extends TableTask implements Import.Listener {
 
   @Parameters(index = "1", paramLabel = "FILE", description = "The file, or - for standard input.")
   private String file = "";
+
+  @Option(
+      names = "--format",
+      paramLabel = "NAME",
+      description =
+          "How to read objects such as {\"N\":\"12\"}. auto: as typed values, with a warning if the"
+              + " rest is plain. plain: as maps. dynamodb: require DynamoDB JSON (default: auto).")
+  private ReadingOptions.Format format = ReadingOptions.Format.AUTO;
 
   @Option(
       names = "--types",
@@ -95,7 +106,7 @@ final class ImportCommand extends TableTask implements Import.Listener {
   @Override
   int run(DynamoClient client) throws CallFailure, TextFault, Refusal, InterruptedException {
     TableShape shape = TableShape.describe(client, table);
-    ReadingOptions options = new ReadingOptions(charset(), decimal, types);
+    ReadingOptions options = new ReadingOptions(charset(), decimal, types, format);
     Tally tally = new Tally();
     try (ProgressLine line = new ProgressLine(surroundings(), tally)) {
       progress = line;
@@ -103,6 +114,8 @@ final class ImportCommand extends TableTask implements Import.Listener {
       return file.equals("-")
           ? ofInput(copy, options, tally)
           : said(copy.run(existing(), options, isKept(), tally));
+    } catch (EOFException | ZipException e) {
+      throw Refusal.because(file + " is a truncated or corrupt gzip file");
     } catch (IOException | UncheckedIOException e) {
       throw Refusal.because(String.valueOf(e.getMessage()));
     }
@@ -137,15 +150,17 @@ final class ImportCommand extends TableTask implements Import.Listener {
     try {
       Files.copy(surroundings().in(), kept);
       Import.Outcome outcome = copy.run(kept, options, false, tally);
-      Path refusals = outcome.refusals();
-      if (refusals == null) {
-        return said(outcome);
-      }
-      Path here = Path.of(String.valueOf(refusals.getFileName()));
-      Files.move(refusals, here, StandardCopyOption.REPLACE_EXISTING);
-      return said(new Import.Outcome(outcome.items(), outcome.refused(), outcome.repeated(), here));
+      Path refusals = outcome.refusals() == null ? null : outcome.refusals().getFileName();
+      return said(
+          new Import.Outcome(outcome.items(), outcome.refused(), outcome.repeated(), refusals));
     } finally {
       Files.deleteIfExists(kept);
+      // Rejected lines move to the working directory, even if the import has failed.
+      try (DirectoryStream<Path> rejected = Files.newDirectoryStream(folder)) {
+        for (Path each : rejected) {
+          Files.move(each, each.getFileName(), StandardCopyOption.REPLACE_EXISTING);
+        }
+      }
       Files.deleteIfExists(folder);
     }
   }
@@ -186,6 +201,11 @@ final class ImportCommand extends TableTask implements Import.Listener {
   @Override
   public void begins(String note) {
     say(note);
+  }
+
+  @Override
+  public void warn(String warning) {
+    say("warning: " + warning);
   }
 
   @Override

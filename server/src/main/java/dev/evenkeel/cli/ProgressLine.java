@@ -51,7 +51,8 @@ final class ProgressLine implements AutoCloseable {
 
   /// `12,345 items, 4.5 MB/s`; without a rate where it took no time.
   String summary() {
-    String items = String.format(Locale.ROOT, "%,d items", tally.items().get());
+    long count = tally.items().get();
+    String items = String.format(Locale.ROOT, count == 1 ? "%,d item" : "%,d items", count);
     long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
     return millis < 1_000
         ? items

@@ -6,9 +6,9 @@ import dev.evenkeel.client.JsonText;
 import dev.evenkeel.client.TextFault;
 import dev.evenkeel.client.TypedForm;
 import dev.evenkeel.model.AttributeValue;
+import dev.evenkeel.text.SavedText;
 import dev.evenkeel.transfer.PlainForm;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -55,7 +55,11 @@ final class PutCommand extends TableTask {
 
   private String input() throws Refusal {
     try {
-      return new String(surroundings().in().readAllBytes(), StandardCharsets.UTF_8);
+      SavedText input = SavedText.of(surroundings().in().readAllBytes());
+      if (input.isGuess()) {
+        throw Refusal.misuse("standard input is not valid UTF-8");
+      }
+      return input.text();
     } catch (IOException e) {
       throw Refusal.because("cannot read standard input: " + e.getMessage());
     }

@@ -5,7 +5,6 @@ import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.Numbers;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
-import java.io.Reader;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -13,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonEncoding;
 import tools.jackson.core.JsonGenerator;
@@ -22,6 +22,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 
 /// JSON as values, for what it says and nothing more: objects are maps, arrays are lists. Numbers
@@ -39,23 +40,36 @@ public final class JsonText {
                   .build())
           .build();
 
+  private static final Pattern PARSER_ADVICE =
+      Pattern.compile("(: enable `|: maybe a |: was expecting \\(| \\((?!')).*", Pattern.DOTALL);
+
   private JsonText() {}
 
   /// The one value that `text` is.
   ///
   /// @throws TextFault naming line and column
   public static AttributeValue parse(String text) throws TextFault {
-    return only(FACTORY.createParser(ObjectReadContext.empty(), text));
+    return parse(text, 1);
+  }
+
+  /// Parses a part of a file.
+  ///
+  /// @param firstLine the line of the file on which `text` starts
+  public static AttributeValue parse(String text, long firstLine) throws TextFault {
+    try {
+      return only(FACTORY.createParser(ObjectReadContext.empty(), text));
+    } catch (JacksonException e) {
+      throw new TextFault(problem(e, text) + place(e.getLocation(), firstLine));
+    }
   }
 
   /// The same of UTF-8.
   public static AttributeValue parse(byte[] text) throws TextFault {
-    return only(FACTORY.createParser(ObjectReadContext.empty(), text));
-  }
-
-  /// A parser that stands before the first token, for [#read].
-  public static JsonParser parser(Reader text) {
-    return FACTORY.createParser(ObjectReadContext.empty(), text);
+    try {
+      return only(FACTORY.createParser(ObjectReadContext.empty(), text));
+    } catch (JacksonException e) {
+      throw new TextFault(problem(e, "") + place(e.getLocation(), 1));
+    }
   }
 
   private static AttributeValue only(JsonParser json) throws TextFault {
@@ -65,16 +79,14 @@ public final class JsonText {
       }
       AttributeValue value = read(json);
       if (json.nextToken() != null) {
-        throw fault(json, "nothing more was expected");
+        throw new InvalidValue(json, "nothing more was expected");
       }
       return value;
-    } catch (JacksonException e) {
-      throw fault(e);
     }
   }
 
   /// The value that begins with the parser's current token.
-  public static AttributeValue read(JsonParser json) throws TextFault {
+  private static AttributeValue read(JsonParser json) {
     return switch (json.currentToken()) {
       case START_OBJECT -> members(json);
       case START_ARRAY -> {
@@ -89,51 +101,59 @@ public final class JsonText {
       case VALUE_TRUE -> new AttributeValue.Bool(true);
       case VALUE_FALSE -> new AttributeValue.Bool(false);
       case VALUE_NULL -> AttributeValue.Null.INSTANCE;
-      default -> throw fault(json, "a value was expected");
+      default -> throw new InvalidValue(json, "a value was expected");
     };
   }
 
-  private static AttributeValue members(JsonParser json) throws TextFault {
+  private static AttributeValue members(JsonParser json) {
     SequencedMap<String, AttributeValue> members = new LinkedHashMap<>();
     while (json.nextToken() != JsonToken.END_OBJECT) {
       String name = json.currentName();
       json.nextToken();
       if (members.put(name, read(json)) != null) {
-        throw fault(json, "\"" + name + "\" is there twice");
+        throw new InvalidValue(json, "\"" + name + "\" is there twice");
       }
     }
     return new AttributeValue.M(members);
   }
 
-  private static AttributeValue number(JsonParser json) throws TextFault {
+  private static AttributeValue number(JsonParser json) {
     try {
       return AttributeValue.N.of(json.getString());
     } catch (ApiException e) {
-      throw fault(json, String.valueOf(e.getMessage()));
+      throw new InvalidValue(json, String.valueOf(e.getMessage()));
     }
   }
 
-  private static TextFault fault(JsonParser json, String what) {
-    return new TextFault(what + place(json.currentLocation()));
+  /// Well-formed JSON that does not represent exactly one value.
+  private static final class InvalidValue extends StreamReadException {
+    private static final long serialVersionUID = 1L;
+
+    InvalidValue(JsonParser json, String problem) {
+      super(json, problem, json.currentLocation());
+    }
   }
 
-  /// What the parser says, without its names of Java classes and codes of characters.
-  public static TextFault fault(JacksonException e) {
-    String what = e.getOriginalMessage().replaceAll(" \\(code \\d+[^)]*\\)", "");
-    int end = what.indexOf(": ");
-    String brief = what.startsWith("Unexpected character") && end > 0 ? what : firstPart(what);
-    return new TextFault("this is no JSON: " + brief + place(e.getLocation()));
+  /// Describes a parser error without the parser's Java names and configuration advice.
+  private static String problem(JacksonException e, String text) {
+    if (e instanceof InvalidValue) {
+      return e.getOriginalMessage();
+    }
+    long at = e.getLocation() == null ? -1 : e.getLocation().getCharOffset();
+    if (at > 0
+        && at < text.length()
+        && "]}".indexOf(text.charAt((int) at)) >= 0
+        && text.substring(0, (int) at).stripTrailing().endsWith(",")) {
+      return "invalid JSON: trailing comma before " + text.charAt((int) at);
+    }
+    String message = e.getOriginalMessage().replaceAll(" \\(code \\d+[^)]*\\)", "");
+    return "invalid JSON: " + PARSER_ADVICE.matcher(message).replaceFirst("");
   }
 
-  private static String firstPart(String what) {
-    int end = what.indexOf(" (");
-    return end > 0 ? what.substring(0, end) : what;
-  }
-
-  private static String place(TokenStreamLocation at) {
+  private static String place(TokenStreamLocation at, long firstLine) {
     return at == null || at.getLineNr() < 1
         ? ""
-        : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
+        : " (line " + (firstLine - 1 + at.getLineNr()) + ", column " + at.getColumnNr() + ")";
   }
 
   /// Writes a value as compact JSON; see [#write].

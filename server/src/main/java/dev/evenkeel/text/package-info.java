@@ -9,7 +9,8 @@
 /// typed, so whoever acts on such text asks [SavedText#isGuess] first, and has the file saved anew
 /// rather than open a folder of another name.
 ///
-/// [SavedFile] does the same for files that are too long to be held in memory.
+/// [SavedFile] does the same for files that are too long to be held in memory. [Decoding] finds the
+/// lines of such a file that contradict an encoding.
 ///
 /// Not here: what the text means (`cli` for settings, `runtime` for keys and certificates,
 /// `transfer` for items).

@@ -22,15 +22,26 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 /// Writes items by parallel requests of 25. Items with the same key are written in the order in
 /// which they came, so the last one stays.
 final class BatchWriter implements AutoCloseable {
   private static final int ITEMS_MAX = 25;
+
+  /// A batch is sent once it reaches this size, which bounds the memory of the requests in flight.
+  private static final int BATCH_BYTES = 512 << 10;
+
   private static final int REQUESTS = 8;
   private static final int KEYS_MAX = 50_000;
   private static final long WAIT_MILLIS_MIN = 50;
   private static final long WAIT_MILLIS_MAX = 5_000;
+
+  private static final String UNPARSABLE = "SerializationException";
+
+  /// Errors that a single item can cause.
+  private static final Set<String> ITEM_ERRORS =
+      Set.of("ValidationException", "ItemCollectionSizeLimitExceededException", UNPARSABLE);
 
   private final String table;
   private final Duration patience;
@@ -47,6 +58,7 @@ final class BatchWriter implements AutoCloseable {
   private final Set<String> keys = new HashSet<>();
 
   private List<Entry> batch = new ArrayList<>();
+  private long batchBytes;
 
   /// @param patience how long a throttled or lost request is tried again
   /// @param refusals told of each item that the server does not take; any thread
@@ -66,13 +78,15 @@ final class BatchWriter implements AutoCloseable {
   }
 
   /// @param key the same text for the same key
-  void add(Entry entry, String key) throws CallFailure, InterruptedException {
+  /// @param bytes the approximate size of the item
+  void add(Entry entry, String key, long bytes) throws CallFailure, InterruptedException {
     if (keys.size() == KEYS_MAX || !keys.add(key)) {
       drain();
       keys.add(key);
     }
     batch.add(entry);
-    if (batch.size() == ITEMS_MAX) {
+    batchBytes += bytes;
+    if (batch.size() == ITEMS_MAX || batchBytes >= BATCH_BYTES) {
       send();
     }
   }
@@ -107,6 +121,7 @@ final class BatchWriter implements AutoCloseable {
   private void send() throws CallFailure, InterruptedException {
     List<Entry> sent = batch;
     batch = new ArrayList<>();
+    batchBytes = 0;
     DynamoClient client = clients.take();
     requireSound();
     workers.execute(() -> {
@@ -127,18 +142,26 @@ final class BatchWriter implements AutoCloseable {
       writeAll(client, request(entries));
       tally.items().addAndGet(entries.size());
     } catch (CallFailure refused) {
-      if (!refused.code().equals("ValidationException")
-          && !refused.code().equals("ItemCollectionSizeLimitExceededException")) {
+      if (!ITEM_ERRORS.contains(refused.code())) {
         throw refused;
       }
-      if (entries.size() == 1) {
-        refusals.accept(entries.getFirst(), refused.reason());
-        return;
-      }
-      int half = entries.size() / 2;
-      write(client, entries.subList(0, half));
-      write(client, entries.subList(half, entries.size()));
+      boolean isUnparsable = refused.reason().equals(UNPARSABLE);
+      isolate(
+          client, entries, isUnparsable ? "invalid Unicode or nesting too deep" : refused.reason());
+    } catch (StreamConstraintsException _) {
+      isolate(client, entries, "the item is nested too deeply");
     }
+  }
+
+  private void isolate(DynamoClient client, List<Entry> entries, String reason)
+      throws CallFailure, InterruptedException {
+    if (entries.size() == 1) {
+      refusals.accept(entries.getFirst(), reason);
+      return;
+    }
+    int half = entries.size() / 2;
+    write(client, entries.subList(0, half));
+    write(client, entries.subList(half, entries.size()));
   }
 
   private void writeAll(DynamoClient client, byte[] request)

@@ -1,5 +1,7 @@
 package dev.evenkeel.transfer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.evenkeel.client.JsonText;
 import dev.evenkeel.client.TextFault;
 import dev.evenkeel.client.TypedForm;
@@ -14,11 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class Cells {
   private static final String FORMULA = "=+-@\t\r";
 
-  /// Whole or with a point. No sign but minus, no zeros in front, no exponent: those are telephone
-  /// numbers, postal codes and part numbers.
-  private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?");
+  /// A spreadsheet's exponent always has a sign, unlike the part number `1E5`.
+  static final String EXPONENT = "([eE][-+]\\d+)?";
+
+  /// No plus sign and no leading zeros: those are telephone numbers and postal codes.
+  private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?" + EXPONENT);
 
   private static final Pattern SIGNED = Pattern.compile("[-+]?\\d+(\\.\\d+)?");
+
+  private static final int BRIEF_CHARS = 60;
 
   private Cells() {}
 
@@ -72,9 +78,24 @@ final class Cells {
     return json == null ? null : TypedForm.value(json);
   }
 
+  /// Returns the cell that [#typed] reads as this value.
+  static String withType(AttributeValue value) {
+    return new String(JsonText.bytes(TypedForm.of(value)), UTF_8);
+  }
+
+  /// Shortens a cell and replaces its control characters, for use in a message.
+  static String brief(String cell) {
+    return (cell.length() > BRIEF_CHARS ? cell.substring(0, BRIEF_CHARS) + "…" : cell)
+        .replaceAll("\\p{Cc}", " ");
+  }
+
   /// Whether the apostrophe in front of a cell is a mark.
   static boolean isMarked(String cell) {
-    return cell.length() > 1 && cell.charAt(0) == '\'' && needsMark(cell.substring(1));
+    int start = 0;
+    while (start < cell.length() && cell.charAt(start) == '\'') {
+      start++;
+    }
+    return start > 0 && start < cell.length() && needsMark(cell.substring(start));
   }
 
   /// The text of a cell, without its mark.

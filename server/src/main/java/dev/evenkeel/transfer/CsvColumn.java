@@ -5,6 +5,7 @@ import dev.evenkeel.client.TypedForm;
 import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.transfer.Cells.Kind;
 import dev.evenkeel.transfer.ReadingOptions.Decimal;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +15,14 @@ import org.jspecify.annotations.Nullable;
 /// where `1.234` may be a thousand and more, the person has to say.
 final class CsvColumn {
   private static final Pattern WITH_COMMA =
-      Pattern.compile("-?(0|[1-9]\\d*|[1-9]\\d{0,2}(\\.\\d{3})+)(,\\d+)?");
+      Pattern.compile("-?(0|[1-9]\\d*|[1-9]\\d{0,2}(\\.\\d{3})+)(,\\d+)?" + Cells.EXPONENT);
   private static final Pattern WITH_POINT = Pattern.compile("-?[1-9]\\d{0,2}(,\\d{3})+(\\.\\d+)?");
   private static final Pattern MAYBE_THOUSANDS = Pattern.compile("-?[1-9]\\d{0,2}(\\.\\d{3})+");
 
+  private static final Pattern TRAILING_ZERO = Pattern.compile("-?\\d+\\.\\d*0");
+
   private final String name;
+  private final boolean readsTypedValues;
   private final @Nullable Decimal decimal;
 
   /// What it is by the table's key or the person's word; null where the cells decide.
@@ -34,14 +38,27 @@ final class CsvColumn {
   /// The first cell that is no number.
   private String odd = "";
 
-  CsvColumn(String name, @Nullable Kind given, @Nullable Decimal decimal) {
+  /// The first cell that loses a trailing zero when it is stored as a number.
+  private String rewritten = "";
+
+  /// The first cell whose leading apostrophe is removed.
+  private String marked = "";
+
+  private boolean hasValues;
+
+  CsvColumn(String name, @Nullable Kind given, ReadingOptions options) {
     this.name = name;
     this.given = given;
-    this.decimal = decimal;
+    this.decimal = options.decimal();
+    this.readsTypedValues = options.format() != ReadingOptions.Format.PLAIN;
   }
 
   String name() {
     return name;
+  }
+
+  boolean hasValues() {
+    return hasValues;
   }
 
   Kind kind() {
@@ -50,7 +67,8 @@ final class CsvColumn {
 
   /// @param isForeign whether the file is of a country that writes commas for points
   void see(long line, String cell, boolean isForeign) {
-    if (cell.isBlank() || Cells.typed(cell) != null) {
+    hasValues |= !cell.isBlank();
+    if (cell.isBlank() || name.isEmpty() || (readsTypedValues && Cells.typed(cell) != null)) {
       return;
     }
     String content = cell.strip();
@@ -61,11 +79,18 @@ final class CsvColumn {
     }
     boolean isComma = content.indexOf(',') >= 0 && WITH_COMMA.matcher(content).matches();
     hasCommas |= isComma;
-    Kind kind = Cells.isMarked(cell) ? Kind.TEXT : Cells.kind(pointed(content));
+    boolean isMarked = Cells.isMarked(cell);
+    if (isMarked && marked.isEmpty()) {
+      marked = Cells.brief(cell) + " on line " + line;
+    }
+    Kind kind = isMarked ? Kind.TEXT : Cells.kind(pointed(content));
     if (kind == Kind.NUMBER) {
       numbers++;
+      if (rewritten.isEmpty() && TRAILING_ZERO.matcher(pointed(content)).matches()) {
+        rewritten = "'" + content + "' on line " + line;
+      }
     } else {
-      odd = others == 0 ? "line " + line + " has '" + brief(content) + "'" : odd;
+      odd = others == 0 ? "line " + line + " has '" + Cells.brief(content) + "'" : odd;
       others++;
     }
     seen = seen == null || seen == kind ? kind : Kind.TEXT;
@@ -92,7 +117,28 @@ final class CsvColumn {
       return name
           + " has commas in its numbers and stays text (--decimal comma or point reads them)";
     }
-    return numbers > others ? name + " stays text, for " + odd + " among its numbers" : "";
+    return numbers > 0 && numbers >= others
+        ? name + " stays text, for " + odd + " among its numbers"
+        : "";
+  }
+
+  /// Describes how the stored values differ from the cells.
+  List<String> warnings() {
+    if (kind() == Kind.NUMBER && given == null && !rewritten.isEmpty()) {
+      return List.of(
+          "column '"
+              + name
+              + "' was imported as numbers, so "
+              + rewritten
+              + " lost its trailing zero; pass --types "
+              + name
+              + "=text to keep the text, or --types "
+              + name
+              + "=number to confirm");
+    }
+    return kind() == Kind.TEXT && !marked.isEmpty()
+        ? List.of("column '" + name + "': removed the apostrophe that marks text, as in " + marked)
+        : List.of();
   }
 
   /// The number as DynamoDB writes it; what is none stays as it is.
@@ -109,14 +155,11 @@ final class CsvColumn {
         : content.replace('.', ' ');
   }
 
-  private static String brief(String cell) {
-    return cell.length() > 40 ? cell.substring(0, 40) + "…" : cell;
-  }
-
   /// @throws TextFault when the cell is not what the column is
-  AttributeValue value(String cell) throws TextFault {
-    AttributeValue typed = Cells.typed(cell);
+  AttributeValue value(long line, String cell, TypeConversions conversions) throws TextFault {
+    AttributeValue typed = readsTypedValues ? Cells.typed(cell) : null;
     if (typed != null) {
+      conversions.compare(line, name, null, typed);
       return typed;
     }
     String content = cell.strip();
@@ -130,7 +173,12 @@ final class CsvColumn {
                   : null;
           case JSON -> {
             AttributeValue json = Cells.json(content);
-            yield json == null ? null : PlainForm.value(json);
+            if (json == null || !readsTypedValues) {
+              yield json;
+            }
+            AttributeValue converted = PlainForm.value(json);
+            conversions.compare(line, name, json, converted);
+            yield converted;
           }
           case BINARY -> TypedForm.binary(content);
         };
@@ -141,7 +189,7 @@ final class CsvColumn {
               + " is "
               + kind()
               + ", and '"
-              + brief(content)
+              + Cells.brief(content)
               + "' is none"
               + (hasComma ? " (--decimal comma reads decimal commas)" : ""));
     }

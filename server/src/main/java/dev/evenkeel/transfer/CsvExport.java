@@ -44,8 +44,8 @@ final class CsvExport {
     private boolean hasOthers;
 
     void see(AttributeValue value) {
-      if (value instanceof AttributeValue.S(var text)) {
-        Cells.Kind kind = text.isBlank() ? Cells.Kind.TEXT : Cells.kind(text);
+      if (value instanceof AttributeValue.S(var text) && !text.isBlank()) {
+        Cells.Kind kind = Cells.kind(text);
         texts = !hasTexts || texts == kind ? kind : Cells.Kind.TEXT;
         hasTexts = true;
       } else if (plainKind(value) != null) {
@@ -65,13 +65,13 @@ final class CsvExport {
     }
 
     String cell(AttributeValue value) {
-      if (value instanceof AttributeValue.S(var text) && !text.isEmpty()) {
+      if (value instanceof AttributeValue.S(var text) && !text.isBlank()) {
         return Cells.marked(text, texts != Cells.Kind.TEXT);
       }
       if (!hasTexts && others != null && plainKind(value) == others) {
         return plain(value);
       }
-      return new String(JsonText.bytes(TypedForm.of(value)), UTF_8);
+      return Cells.withType(value);
     }
   }
 
@@ -84,7 +84,8 @@ final class CsvExport {
   /// A key's cell: the table says what it is.
   private static String ofKey(AttributeValue value) {
     return switch (value) {
-      case AttributeValue.S(var text) -> Cells.marked(text, false);
+      case AttributeValue.S(var text) ->
+          text.isBlank() ? Cells.withType(value) : Cells.marked(text, false);
       case AttributeValue.B(var bytes) -> JsonText.base64(bytes);
       default -> plain(value);
     };
@@ -102,9 +103,7 @@ final class CsvExport {
     }
     Writer out = new BufferedWriter(new OutputStreamWriter(to, UTF_8), 1 << 16);
     out.write(MARK);
-    out.write(
-        CsvText.row(
-            columns.keySet().stream().map(name -> Cells.marked(name, false)).toList(), ','));
+    out.write(CsvText.row(columns.keySet().stream().map(CsvHeader::cell).toList(), ','));
     try (BufferedReader lines = Files.newBufferedReader(items)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         out.write(CsvText.row(cells(item(line), columns, table), ','));
@@ -118,8 +117,14 @@ final class CsvExport {
     List<String> cells = new ArrayList<>(columns.size());
     columns.forEach((name, column) -> {
       AttributeValue value = item.get(name);
-      boolean isOfKey = table.types().containsKey(name);
-      cells.add(value == null ? "" : isOfKey ? ofKey(value) : column.cell(value));
+      if (value == null) {
+        cells.add("");
+      } else if (!table.types().containsKey(name)) {
+        cells.add(column.cell(value));
+      } else {
+        // An item that is older than an index may hold another type in the index's key.
+        cells.add(value.type() == table.types().get(name) ? ofKey(value) : Cells.withType(value));
+      }
     });
     return cells;
   }

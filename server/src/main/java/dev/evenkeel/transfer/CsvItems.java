@@ -8,31 +8,24 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A CSV file as a spreadsheet or [CsvExport] saves it: rows below the one that names the key.
 final class CsvItems implements ItemSource {
-  /// The column in which a file of refused rows has the reasons.
-  static final String REASON = "(refused because)";
-
-  /// Rows in which the names are looked for: a title, a date, a note.
-  private static final int ROWS_ABOVE_MAX = 50;
-
   private final CsvReader rows;
+  private final CsvHeader header;
   private final List<CsvColumn> columns;
-  private final List<String> names;
-  private final char delimiter;
-  private final String note;
+  private final TypeConversions conversions = new TypeConversions();
 
-  private CsvItems(CsvReader rows, List<CsvColumn> columns, char delimiter, String note) {
+  /// The line of the first data row that equals the header, or 0.
+  private long repeatedHeaderLine;
+
+  private CsvItems(CsvReader rows, CsvHeader header, List<CsvColumn> columns) {
     this.rows = rows;
-    this.delimiter = delimiter;
+    this.header = header;
     this.columns = columns;
-    this.names = columns.stream().map(CsvColumn::name).toList();
-    this.note = note;
   }
 
   /// Reads the whole file once, to find out what its columns are.
@@ -40,99 +33,50 @@ final class CsvItems implements ItemSource {
   /// @throws TextFault when no row names the key, or a column may be two things
   static CsvItems open(ItemFile file, TableShape table, ReadingOptions options)
       throws IOException, TextFault {
-    char delimiter = CsvReader.delimiter(file.beginning());
-    boolean isSpaced = CsvReader.isSpaced(file.beginning(), delimiter);
+    CsvHeader header = CsvHeader.find(file, table);
     List<CsvColumn> columns = new ArrayList<>();
-    List<String> names;
-    int above;
-    try (CsvReader first = new CsvReader(file.reader(), delimiter, isSpaced)) {
-      Heading heading = heading(first, table);
-      names = heading.names();
-      above = heading.above();
-      for (String name : names) {
-        columns.add(new CsvColumn(name, given(name, table, options), options.decimal()));
-      }
-      requireKnown(options, names);
+    for (String name : header.names()) {
+      columns.add(new CsvColumn(name, given(name, table, options), options));
+    }
+    requireKnown(options, header.names());
+    try (CsvReader first = header.dataRows(file)) {
       for (CsvReader.Row row = first.next(); row != null; row = first.next()) {
         for (int at = 0; at < columns.size(); at++) {
-          columns.get(at).see(row.line(), row.cell(at), delimiter == ';');
+          columns.get(at).see(row.line(), row.cell(at), header.delimiter() == ';');
         }
       }
     }
     for (CsvColumn column : columns) {
       column.decide();
     }
-    CsvReader rows = new CsvReader(file.reader(), delimiter, isSpaced);
-    for (int left = above; left >= 0; left--) {
-      rows.next();
-    }
-    return new CsvItems(rows, columns, delimiter, note(delimiter, above, columns));
-  }
-
-  /// @param above how many rows stand above it
-  private record Heading(List<String> names, int above) {}
-
-  private static Heading heading(CsvReader rows, TableShape table) throws IOException, TextFault {
-    String keys = String.join(" and ", table.keys());
-    String first = "";
-    for (int above = 0; above < ROWS_ABOVE_MAX; above++) {
-      CsvReader.Row row = rows.next();
-      if (row == null) {
-        break;
-      }
-      List<String> names = named(row.cells(), table.keys());
-      if (names.containsAll(table.keys())) {
-        return new Heading(names, above);
-      }
-      first = first.isEmpty() ? "; line " + row.line() + " is: " + brief(row.cells()) : first;
-    }
-    throw new TextFault(
-        "no row names the columns " + keys + ", which are the key of " + table.name() + first);
-  }
-
-  /// The names of columns; those of the key as the table writes them, whatever capitals they have.
-  private static List<String> named(List<String> cells, List<String> keys) {
-    List<String> names = new ArrayList<>();
-    cells.forEach(cell -> names.add(Cells.text(cell).strip()));
-    for (String key : keys) {
-      int at =
-          names.stream()
-              .map(name -> name.toLowerCase(Locale.ROOT))
-              .toList()
-              .indexOf(key.toLowerCase(Locale.ROOT));
-      if (at >= 0 && !names.contains(key)) {
-        names.set(at, key);
-      }
-    }
-    return names;
-  }
-
-  private static String brief(List<String> cells) {
-    String text = String.join(" | ", cells);
-    return text.length() > 80 ? text.substring(0, 80) + "…" : text;
+    return new CsvItems(header.dataRows(file), header, columns);
   }
 
   private static @Nullable Kind given(String name, TableShape table, ReadingOptions options)
       throws TextFault {
-    AttributeValue.Type type = table.types().get(name);
-    if (type != null) {
-      return switch (type) {
-        case N -> Kind.NUMBER;
-        case B -> Kind.BINARY;
-        default -> Kind.TEXT;
-      };
+    Kind requested =
+        switch (options.kinds().get(name)) {
+          case null -> null;
+          case "text", "S" -> Kind.TEXT;
+          case "number", "N" -> Kind.NUMBER;
+          case "truth", "BOOL" -> Kind.TRUTH;
+          case "json" -> Kind.JSON;
+          case "binary", "B" -> Kind.BINARY;
+          case String other ->
+              throw new TextFault(
+                  "--types: '" + other + "' is none of text, number, truth, json and binary");
+        };
+    Kind ofKey =
+        switch (table.types().get(name)) {
+          case null -> requested;
+          case N -> Kind.NUMBER;
+          case B -> Kind.BINARY;
+          default -> Kind.TEXT;
+        };
+    if (requested != null && requested != ofKey) {
+      throw new TextFault("--types: '" + name + "' is a key attribute of type " + ofKey);
     }
-    return switch (options.kinds().get(name)) {
-      case null -> null;
-      case "text", "S" -> Kind.TEXT;
-      case "number", "N" -> Kind.NUMBER;
-      case "truth", "BOOL" -> Kind.TRUTH;
-      case "json" -> Kind.JSON;
-      case "binary", "B" -> Kind.BINARY;
-      case String other ->
-          throw new TextFault(
-              "--types: '" + other + "' is none of text, number, truth, json and binary");
-    };
+    return ofKey;
   }
 
   private static void requireKnown(ReadingOptions options, List<String> names) throws TextFault {
@@ -143,9 +87,10 @@ final class CsvItems implements ItemSource {
     }
   }
 
-  private static String note(char delimiter, int above, List<CsvColumn> columns) {
+  @Override
+  public String note() {
     String between =
-        switch (delimiter) {
+        switch (header.delimiter()) {
           case ';' -> "semicolons";
           case '\t' -> "tabs";
           case '|' -> "bars";
@@ -162,8 +107,10 @@ final class CsvItems implements ItemSource {
             .filter(hint -> !hint.isEmpty())
             .map(hint -> "; " + hint)
             .collect(Collectors.joining());
+    int above = header.rowsAbove();
     return "CSV with "
         + between
+        + (header.isSpaced() ? " and spaces" : "")
         + (above == 0 ? "" : ", " + above + (above == 1 ? " row" : " rows") + " above the names")
         + (kinds.isEmpty() ? "; all columns are text" : "; " + kinds + ", the rest is text")
         + hints;
@@ -175,30 +122,60 @@ final class CsvItems implements ItemSource {
     if (row == null) {
       return null;
     }
+    try {
+      return Entry.of(row.line(), row.cells(), item(row));
+    } catch (TextFault fault) {
+      return Entry.refused(row.line(), row.cells(), fault.reason());
+    }
+  }
+
+  private AttributeValue.M item(CsvReader.Row row) throws TextFault {
+    if (!row.problem().isEmpty()) {
+      throw new TextFault(row.problem());
+    }
+    if (row.cells().size() > columns.size()) {
+      throw new TextFault(
+          "there are " + row.cells().size() + " cells for " + columns.size() + " columns");
+    }
+    if (repeatedHeaderLine == 0 && repeatsHeader(row)) {
+      repeatedHeaderLine = row.line();
+    }
     SequencedMap<String, AttributeValue> item = new LinkedHashMap<>();
     for (int at = 0; at < columns.size(); at++) {
       CsvColumn column = columns.get(at);
-      String cell = row.cell(at);
-      if (cell.isEmpty() || column.name().isEmpty() || column.name().equals(REASON)) {
-        continue;
-      }
-      try {
-        item.put(column.name(), column.value(cell));
-      } catch (TextFault fault) {
-        return Entry.refused(row.line(), row.cells(), fault.reason());
+      if (!row.cell(at).isEmpty() && !column.name().isEmpty()) {
+        item.put(column.name(), column.value(row.line(), row.cell(at), conversions));
       }
     }
-    return row.cells().size() > columns.size()
-        ? Entry.refused(
-            row.line(),
-            row.cells(),
-            "there are " + row.cells().size() + " cells for " + columns.size() + " columns")
-        : Entry.of(row.line(), row.cells(), new AttributeValue.M(item));
+    return new AttributeValue.M(item);
+  }
+
+  /// In concatenated files, a byte order mark may precede the first cell.
+  private boolean repeatsHeader(CsvReader.Row row) {
+    List<String> expected = header.row().cells();
+    return row.cell(0).replace("\uFEFF", "").equals(expected.getFirst())
+        && row.cells().subList(1, row.cells().size()).equals(expected.subList(1, expected.size()));
   }
 
   @Override
-  public String note() {
-    return note;
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>(conversions.warnings());
+    for (int at = 0; at < columns.size(); at++) {
+      CsvColumn column = columns.get(at);
+      String title = header.row().cell(at);
+      if (!column.name().isEmpty()) {
+        warnings.addAll(column.warnings());
+        if (!title.equals(column.name()) && !title.equals(CsvHeader.cell(column.name()))) {
+          warnings.add("column '" + title + "' was imported as '" + column.name() + "'");
+        }
+      } else if (column.hasValues() && !title.equals(CsvHeader.REASON)) {
+        warnings.add("column " + (at + 1) + " has no name, so its values were not imported");
+      }
+    }
+    if (repeatedHeaderLine > 0) {
+      warnings.add("line " + repeatedHeaderLine + " repeats the header and was read as an item");
+    }
+    return warnings;
   }
 
   @Override
@@ -208,22 +185,23 @@ final class CsvItems implements ItemSource {
 
   @Override
   public String head() {
-    List<String> head = new ArrayList<>(names);
-    head.remove(REASON);
-    head.addFirst(REASON);
-    return "\uFEFF" + CsvText.row(head, delimiter);
+    return "\uFEFF" + withReason(header.row().cells(), CsvHeader.REASON);
   }
 
-  /// With the reason in front, where a row of any length has it.
   @Override
   public String refused(Entry entry, String reason) {
-    List<String> cells = new ArrayList<>(entry.source());
-    int before = names.indexOf(REASON);
-    if (before >= 0 && before < cells.size()) {
-      cells.remove(before);
+    return withReason(entry.source(), "line " + entry.line() + ": " + reason);
+  }
+
+  /// The reason comes first, where a row of any length has it. It replaces an earlier reason.
+  private String withReason(List<String> row, String reason) {
+    List<String> cells = new ArrayList<>(row);
+    int earlier = header.row().cells().indexOf(CsvHeader.REASON);
+    if (earlier >= 0 && earlier < cells.size()) {
+      cells.remove(earlier);
     }
-    cells.addFirst("line " + entry.line() + ": " + reason);
-    return CsvText.row(cells, delimiter);
+    cells.addFirst(reason);
+    return CsvText.row(cells, header.delimiter());
   }
 
   @Override

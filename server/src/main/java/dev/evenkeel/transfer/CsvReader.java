@@ -12,21 +12,23 @@ import org.jspecify.annotations.Nullable;
 /// Rows of cells, as spreadsheets save them: cells with delimiters, line breaks or quotation marks
 /// stand in quotation marks. Lines end in any of the three ways.
 final class CsvReader implements Closeable {
-  private static final int BUFFER_CHARS = 64 * 1024;
+  /// The memory that a cell needs besides its text, in characters.
+  private static final int CELL_OVERHEAD = 16;
 
-  /// More than an item may hold.
-  private static final int CELL_CHARS_MAX = 1024 * 1024;
-
-  private final Reader text;
+  private final TextCursor text;
   private final char delimiter;
   private final boolean isSpaced;
-  private final char[] buffer = new char[BUFFER_CHARS];
-  private int at;
-  private int end;
-  private long line = 1;
+  private final StringBuilder cell = new StringBuilder();
+
+  /// The size of the current row. Characters beyond the limit are counted but not kept.
+  private long rowChars;
+
+  private String problem = "";
 
   /// @param line where it begins, from 1
-  record Row(long line, List<String> cells) {
+  /// @param cells empty if the row is too large
+  /// @param problem why the row must be rejected; empty for a valid row
+  record Row(long line, List<String> cells, String problem) {
     /// The cell of a column; empty where the row is shorter.
     String cell(int column) {
       return column < cells.size() ? cells.get(column) : "";
@@ -35,16 +37,16 @@ final class CsvReader implements Closeable {
 
   /// @param isSpaced whether a space behind a delimiter belongs to it
   CsvReader(Reader text, char delimiter, boolean isSpaced) {
-    this.text = text;
+    this.text = new TextCursor(text);
     this.isSpaced = isSpaced;
     this.delimiter = delimiter;
   }
 
   /// The next row that has a cell with something in it; null at the end.
   @Nullable Row next() throws IOException, TextFault {
-    while (peek() >= 0) {
+    while (text.peek() != TextCursor.END) {
       Row row = row();
-      if (row.cells().stream().anyMatch(cell -> !cell.isBlank())) {
+      if (!row.problem().isEmpty() || row.cells().stream().anyMatch(each -> !each.isBlank())) {
         return row;
       }
     }
@@ -52,73 +54,61 @@ final class CsvReader implements Closeable {
   }
 
   private Row row() throws IOException, TextFault {
-    long first = line;
+    long line = text.line();
+    rowChars = 0;
+    problem = "";
     List<String> cells = new ArrayList<>();
-    while (true) {
-      cells.add(cell());
-      int ended = peek();
-      at++;
-      if (ended == delimiter) {
-        at += isSpaced && peek() == ' ' ? 1 : 0;
-        continue;
+    boolean isTooLarge = false;
+    int separator;
+    do {
+      readCell();
+      rowChars += CELL_OVERHEAD;
+      isTooLarge |= rowChars > SizeLimits.RECORD_CHARS_MAX || SizeLimits.isTooLarge(cell);
+      if (!isTooLarge) {
+        cells.add(cell.toString());
       }
-      if (ended == '\r' && peek() == '\n') {
-        at++;
+      separator = text.take();
+      if (separator == '\r') {
+        text.takeIf('\n');
+      } else if (separator == delimiter && isSpaced) {
+        text.takeIf(' ');
       }
-      line++;
-      return new Row(first, cells);
+    } while (separator == delimiter);
+    return isTooLarge
+        ? new Row(line, List.of(), SizeLimits.TOO_LARGE)
+        : new Row(line, cells, problem);
+  }
+
+  private void readCell() throws IOException, TextFault {
+    cell.setLength(0);
+    boolean isQuoted = text.takeIf('"');
+    if (isQuoted) {
+      readQuoted();
+    }
+    int quotedLength = cell.length();
+    while (!text.isAtLineEnd() && text.peek() != delimiter) {
+      append(text.take());
+    }
+    if (isQuoted && !cell.substring(quotedLength).isBlank()) {
+      problem = "text follows a closing quote; write a quote inside a cell as \"\"";
+      cell.insert(quotedLength, '"').insert(0, '"');
     }
   }
 
-  private String cell() throws IOException, TextFault {
-    StringBuilder cell = new StringBuilder();
-    if (peek() == '"') {
-      quoted(cell);
-    }
-    while (peek() >= 0) {
-      int from = at;
-      while (at < end && !ends(buffer[at])) {
-        at++;
+  private void readQuoted() throws IOException, TextFault {
+    long line = text.line();
+    for (int next = text.take(); next != '"' || text.takeIf('"'); next = text.take()) {
+      if (next == TextCursor.END) {
+        throw new TextFault("line " + line + ": a cell begins with \" and never ends");
       }
-      cell.append(buffer, from, at - from);
-      if (at < end) {
-        break;
-      }
-    }
-    return cell.toString();
-  }
-
-  private boolean ends(char letter) {
-    return letter == delimiter || letter == '\n' || letter == '\r';
-  }
-
-  private void quoted(StringBuilder cell) throws IOException, TextFault {
-    long first = line;
-    at++;
-    while (true) {
-      int letter = peek();
-      if (letter < 0 || cell.length() > CELL_CHARS_MAX) {
-        throw new TextFault("line " + first + ": a cell begins with \" and never ends");
-      }
-      at++;
-      if (letter == '"') {
-        if (peek() != '"') {
-          return;
-        }
-        at++;
-      }
-      line += letter == '\n' ? 1 : 0;
-      cell.append((char) letter);
+      append(next);
     }
   }
 
-  /// The next letter, which is not taken; -1 at the end.
-  private int peek() throws IOException {
-    if (at == end) {
-      end = Math.max(0, text.read(buffer));
-      at = 0;
+  private void append(int character) {
+    if (++rowChars <= SizeLimits.RECORD_CHARS_MAX) {
+      cell.append((char) character);
     }
-    return end == 0 ? -1 : buffer[at];
   }
 
   @Override
@@ -136,27 +126,5 @@ final class CsvReader implements Closeable {
             .collect(Collectors.joining("\n"));
     String spaced = delimiter + " ";
     return lines.contains(spaced) && lines.replace(spaced, "").indexOf(delimiter) < 0;
-  }
-
-  /// What stands between cells: whatever divides most of the first lines.
-  static char delimiter(String beginning) {
-    char best = ',';
-    long most = 0;
-    List<String> lines = beginning.lines().filter(each -> !each.isBlank()).limit(20).toList();
-    for (char candidate : new char[] {',', ';', '\t', '|'}) {
-      long divided = 0;
-      long cuts = 0;
-      for (String each : lines) {
-        long found = each.replaceAll("\"[^\"]*\"", "").chars().filter(c -> c == candidate).count();
-        divided += found > 0 ? 1 : 0;
-        cuts = Math.max(cuts, found);
-      }
-      long worth = divided * BUFFER_CHARS + cuts;
-      if (worth > most) {
-        most = worth;
-        best = candidate;
-      }
-    }
-    return best;
   }
 }

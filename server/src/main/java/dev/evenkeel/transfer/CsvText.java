@@ -10,15 +10,17 @@ final class CsvText {
   static String row(List<String> cells, char delimiter) {
     StringBuilder row = new StringBuilder();
     for (int at = 0; at < cells.size(); at++) {
-      append(row.append(at == 0 ? "" : delimiter), cells.get(at), delimiter);
+      append(row.append(at == 0 ? "" : delimiter), cells.get(at));
     }
     return row.append("\r\n").toString();
   }
 
-  private static void append(StringBuilder row, String cell, char delimiter) {
+  private static void append(StringBuilder row, String cell) {
+    // An import reads a file that starts with a bracket as JSON.
     boolean isQuoted =
         !cell.isEmpty()
-            && (cell.chars().anyMatch(letter -> isSpecial(letter, delimiter))
+            && ((row.isEmpty() && "[{#".indexOf(cell.charAt(0)) >= 0)
+                || cell.chars().anyMatch(letter -> isSpecial(letter))
                 || Character.isWhitespace(cell.charAt(0))
                 || Character.isWhitespace(cell.charAt(cell.length() - 1)));
     if (isQuoted) {
@@ -28,12 +30,9 @@ final class CsvText {
     }
   }
 
-  private static boolean isSpecial(int letter, char delimiter) {
-    return letter == delimiter
+  private static boolean isSpecial(int letter) {
+    return CsvHeader.DELIMITERS.indexOf(letter) >= 0
         || letter == '"'
-        || letter == ','
-        || letter == ';'
-        || letter == '\t'
         || letter == '\r'
         || letter == '\n';
   }

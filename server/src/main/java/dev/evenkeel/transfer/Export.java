@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -29,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
+import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
@@ -38,6 +40,9 @@ import tools.jackson.core.JsonGenerator;
 /// A [Bookmark] has the place of every segment of the scan, and the file's length at that time: an
 /// export that was interrupted cuts the file there and goes on.
 public final class Export {
+  /// The extension of a compressed file.
+  public static final String GZIP = ".gz";
+
   private static final int SEGMENTS = 4;
   private static final Duration BETWEEN_MARKS = Duration.ofSeconds(1);
   private static final String BYTES = "bytes";
@@ -97,7 +102,8 @@ public final class Export {
     }
   }
 
-  /// Writes the table to a file, going on where the same export was interrupted.
+  /// Writes the table to a file, going on where the same export was interrupted. A name that ends
+  /// in `.gz` selects gzip compression.
   ///
   /// @param goesOn told how many items were there already, if any
   public void run(Path file, LongConsumer goesOn)
@@ -119,10 +125,16 @@ public final class Export {
       scan(Channels.newOutputStream(channel), bookmark);
     }
     Path complete = part;
-    if (form == Form.CSV) {
+    boolean isGzip = file.toString().toLowerCase(Locale.ROOT).endsWith(GZIP);
+    if (form == Form.CSV || isGzip) {
       complete = file.resolveSibling(file.getFileName() + ".rows");
-      try (OutputStream out = Files.newOutputStream(complete)) {
-        CsvExport.write(part, table, out);
+      try (OutputStream raw = Files.newOutputStream(complete);
+          OutputStream out = isGzip ? new GZIPOutputStream(raw, 1 << 16) : raw) {
+        if (form == Form.CSV) {
+          CsvExport.write(part, table, out);
+        } else {
+          Files.copy(part, out);
+        }
       }
     }
     Files.move(complete, file, StandardCopyOption.REPLACE_EXISTING);
@@ -242,7 +254,7 @@ public final class Export {
         switch (form) {
           case TYPED -> JsonText.write(AttributeValue.M.of(Map.of("Item", json)), out);
           case CSV -> JsonText.write(json, out);
-          default -> JsonText.write(PlainForm.ofItem(Answers.item(json)), out);
+          default -> JsonText.write(ScanResponse.unambiguous(Answers.item(json)), out);
         }
       }
       if (form != Form.ARRAY) {

@@ -6,6 +6,7 @@ import dev.evenkeel.client.DynamoClient;
 import dev.evenkeel.client.TableShape;
 import dev.evenkeel.client.TextFault;
 import dev.evenkeel.model.AttributeValue;
+import dev.evenkeel.model.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,9 @@ public final class Import {
 
     /// An entry was not taken; any thread.
     void refused(long line, String reason);
+
+    /// Reports input that was changed or left out without being rejected.
+    void warn(String warning);
   }
 
   /// What became of a file.
@@ -80,7 +84,7 @@ public final class Import {
       throws IOException, TextFault, CallFailure, InterruptedException {
     ItemFile opened = new ItemFile(file, options, tally.bytes());
     tally.bytesAll().set(Files.size(file));
-    Bookmark bookmark = new Bookmark(file, job(file));
+    Bookmark bookmark = new Bookmark(file, job(file, options));
     Map<String, AttributeValue> before = isResumable ? bookmark.read() : Map.of();
     try (ItemSource source = opened.items(table, options);
         Refusals refusals =
@@ -95,7 +99,7 @@ public final class Import {
       listener.begins(source.note() + opened.encodingNote());
       skip(source, Answers.number(before.get(ITEMS)));
       long mark = System.nanoTime();
-      for (Entry entry = source.next(); entry != null; entry = source.next()) {
+      for (Entry entry = next(source, writer); entry != null; entry = next(source, writer)) {
         entries++;
         take(entry, writer, refusals);
         if (isResumable && System.nanoTime() - mark >= betweenMarks.toNanos()) {
@@ -106,8 +110,25 @@ public final class Import {
       }
       writer.drain();
       bookmark.remove();
+      source.warnings().forEach(listener::warn);
       return new Outcome(
           entries, refusals.count(), repeated, refusals.count() == 0 ? null : refusals.file());
+    }
+  }
+
+  /// If the rest of the file is unreadable, finishes the pending writes and reports how far it got.
+  private @Nullable Entry next(ItemSource source, BatchWriter writer)
+      throws IOException, TextFault, CallFailure, InterruptedException {
+    try {
+      return source.next();
+    } catch (TextFault fault) {
+      writer.drain();
+      source.warnings().forEach(listener::warn);
+      throw new TextFault(
+          fault.reason()
+              + "; the import stopped after "
+              + entries
+              + (entries == 1 ? " item" : " items"));
     }
   }
 
@@ -126,10 +147,15 @@ public final class Import {
       refusals.add(entry, entry.problem());
       return;
     }
+    long bytes = SizeLimits.bytesMin(entry.item());
+    if (bytes > Limits.ITEM_BYTES_MAX) {
+      refusals.add(entry, SizeLimits.TOO_LARGE);
+      return;
+    }
     try {
       String key = KeyText.of(entry.item(), table);
       repeated += keys.isRepeated(key) ? 1 : 0;
-      writer.add(entry, key);
+      writer.add(entry, key, bytes);
     } catch (TextFault fault) {
       refusals.add(entry, fault.reason());
     }
@@ -142,8 +168,8 @@ public final class Import {
         REFUSED_BYTES, AttributeValue.N.of(refusals.bytes()));
   }
 
-  /// Another file under the same name is another job.
-  private String job(Path file) throws IOException {
+  /// Another file under the same name is another job, and so are other options.
+  private String job(Path file, ReadingOptions options) throws IOException {
     return "import into "
         + table.name()
         + " at "
@@ -151,13 +177,15 @@ public final class Import {
         + ", "
         + Files.size(file)
         + " bytes of "
-        + Files.getLastModifiedTime(file);
+        + Files.getLastModifiedTime(file)
+        + ", "
+        + options;
   }
 
-  /// `places.csv` → `places.refused.csv`.
+  /// `places.csv` → `places.refused.csv`. Never the name of the input, which is still being read.
   private static Path refused(Path file, String ending) {
-    String name = String.valueOf(file.getFileName());
-    int dot = name.indexOf('.', 1);
-    return file.resolveSibling((dot < 0 ? name : name.substring(0, dot)) + ".refused." + ending);
+    String name = String.valueOf(file.getFileName()).replaceFirst("(?i)\\.gz$", "");
+    int dot = name.lastIndexOf('.');
+    return file.resolveSibling((dot <= 0 ? name : name.substring(0, dot)) + ".refused." + ending);
   }
 }

@@ -1,20 +1,24 @@
 package dev.evenkeel.transfer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.evenkeel.client.JsonText;
 import dev.evenkeel.client.TableShape;
 import dev.evenkeel.client.TextFault;
 import dev.evenkeel.model.AttributeValue;
+import dev.evenkeel.text.Decoding;
 import dev.evenkeel.text.SavedFile;
+import dev.evenkeel.transfer.JsonSplitter.Layout;
 import java.io.BufferedInputStream;
-import java.io.BufferedReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
@@ -23,10 +27,7 @@ final class ItemFile {
   private static final int BEGINNING_CHARS = 64 * 1024;
   private static final int BUFFER_BYTES = 256 * 1024;
 
-  private static final Pattern NOTES = Pattern.compile("\\A(#[^\\n]*\\n\\s*)+(?=\\{)");
-
-  /// The answer of a Scan, up to its first item.
-  private static final Pattern ANSWER = Pattern.compile("\\s*\\{\\s*\"Items\"\\s*:\\s*(?=\\[)");
+  private static final Pattern NOTES = Pattern.compile("\\A(#[^\\r\\n]*\\s+)++(?=[{\\[])");
 
   private final Path path;
   private final boolean isPacked;
@@ -35,7 +36,7 @@ final class ItemFile {
   private final AtomicLong bytesRead;
 
   /// @param bytesRead counts what is read of the file itself
-  ItemFile(Path path, ReadingOptions options, AtomicLong bytesRead) throws IOException {
+  ItemFile(Path path, ReadingOptions options, AtomicLong bytesRead) throws IOException, TextFault {
     this.path = path;
     this.bytesRead = bytesRead;
     try (InputStream file = Files.newInputStream(path)) {
@@ -43,11 +44,18 @@ final class ItemFile {
       isPacked = magic.length == 2 && magic[0] == (byte) 0x1F && magic[1] == (byte) 0x8B;
     }
     try (InputStream file = bytes()) {
+      BinaryFormats.reject(file.readNBytes(BinaryFormats.PREFIX_BYTES));
+    }
+    try (InputStream file = bytes()) {
       SavedFile found = SavedFile.of(file);
       saved =
           options.encoding() == null
               ? found
               : new SavedFile(options.encoding(), found.markBytes(), false);
+    }
+    // SavedFile has already checked a file that it found to be UTF-8 without a byte order mark.
+    if (options.encoding() != null || !saved.equals(new SavedFile(UTF_8, 0, false))) {
+      requireDecodable();
     }
     char[] letters = new char[BEGINNING_CHARS];
     try (Reader text = reader()) {
@@ -59,8 +67,37 @@ final class ItemFile {
     }
   }
 
+  /// A reader would silently replace invalid bytes, and a wrong guess would garble valid UTF-8.
+  private void requireDecodable() throws IOException, TextFault {
+    String fix = "; save the file as UTF-8 or pass --encoding";
+    Decoding utf8 = saved.isGuess() ? decode(UTF_8) : null;
+    if (utf8 != null && utf8.nonAsciiLine() > 0) {
+      throw new TextFault(
+          "line "
+              + utf8.invalidLine()
+              + ": invalid UTF-8, although line "
+              + utf8.nonAsciiLine()
+              + " contains UTF-8 characters"
+              + fix);
+    }
+    long invalidLine = decode(saved.encoding()).invalidLine();
+    if (invalidLine > 0) {
+      throw new TextFault("line " + invalidLine + ": invalid " + saved.encoding() + fix);
+    }
+  }
+
+  private Decoding decode(Charset encoding) throws IOException {
+    try (InputStream file = bytes()) {
+      file.skipNBytes(saved.markBytes());
+      return Decoding.of(file, encoding);
+    }
+  }
+
   private InputStream bytes() throws IOException {
-    InputStream file = new Counted(Files.newInputStream(path), bytesRead);
+    return decompressed(new Counted(Files.newInputStream(path), bytesRead));
+  }
+
+  private InputStream decompressed(InputStream file) throws IOException {
     return isPacked
         ? new GZIPInputStream(file, BUFFER_BYTES)
         : new BufferedInputStream(file, BUFFER_BYTES);
@@ -69,6 +106,11 @@ final class ItemFile {
   /// The text from its first letter on.
   Reader reader() throws IOException {
     return saved.reader(bytes());
+  }
+
+  /// Like [#reader], but does not count towards the progress.
+  Reader uncountedReader() throws IOException {
+    return saved.reader(decompressed(Files.newInputStream(path)));
   }
 
   /// The first letters, by which the form is told.
@@ -91,12 +133,12 @@ final class ItemFile {
       throw new TextFault("the file is empty");
     }
     bytesRead.set(0);
-    boolean isAnswer = ANSWER.matcher(beginning).lookingAt();
-    if (start.startsWith("{") && !isAnswer && isLine(start)) {
-      return new JsonLines(new BufferedReader(reader(), BUFFER_BYTES));
+    if (start.startsWith("{") || start.startsWith("[")) {
+      return new JsonItems(
+          this, isJsonLines(start) ? Layout.LINES : Layout.DOCUMENT, table, options);
     }
-    if (start.startsWith("[") || start.startsWith("{")) {
-      return objects(isAnswer);
+    if (options.format() == ReadingOptions.Format.DYNAMODB) {
+      throw new TextFault("--format dynamodb: the file does not start with a JSON object or array");
     }
     ItemSource items = CsvItems.open(this, table, options);
     // It was read once already.
@@ -104,26 +146,24 @@ final class ItemFile {
     return items;
   }
 
-  /// Whether the first object ends with its line, or the second line begins another.
-  private static boolean isLine(String text) {
-    int end = text.indexOf('\n');
-    if (end < 0 || text.substring(end).stripLeading().startsWith("{")) {
+  /// Whether the first line is a whole object, or an invalid one that the next line does not
+  /// continue.
+  private static boolean isJsonLines(String text) {
+    List<String> lines =
+        text.lines().map(String::strip).filter(line -> !line.isEmpty()).limit(2).toList();
+    String first = lines.getFirst();
+    if (!first.startsWith("{")) {
+      return false;
+    }
+    boolean expectsValue = "[,:".indexOf(first.charAt(first.length() - 1)) >= 0;
+    if (lines.size() == 1 || (lines.get(1).matches("(?s)[{#].*") && !expectsValue)) {
       return true;
     }
     try {
-      return JsonText.parse(text.substring(0, end)) instanceof AttributeValue.M;
+      return JsonText.parse(first) instanceof AttributeValue.M;
     } catch (TextFault _) {
       return false;
     }
-  }
-
-  private ItemSource objects(boolean isAnswer) throws IOException {
-    Reader text = reader();
-    Matcher answer = ANSWER.matcher(beginning);
-    if (answer.lookingAt() && text.skip(answer.end()) < answer.end()) {
-      throw new IOException(path + " became shorter while it was read");
-    }
-    return new JsonArray(text, isAnswer);
   }
 
   /// Counts what is read through it.

@@ -31,12 +31,17 @@ public final class PlainForm {
           TypedForm.of(value);
       case AttributeValue.L(var elements) ->
           new AttributeValue.L(elements.stream().map(PlainForm::of).toList());
-      case AttributeValue.M(var members)
-          when members.size() == 1 && TYPES.contains(members.firstEntry().getKey()) ->
-          TypedForm.of(value);
+      case AttributeValue.M map when hasTypeDescriptor(map) -> TypedForm.of(value);
       case AttributeValue.M map -> ofItem(map);
       default -> value;
     };
+  }
+
+  /// Whether `json` is an object whose only member is named like a type. It may still be invalid.
+  static boolean hasTypeDescriptor(AttributeValue json) {
+    return json instanceof AttributeValue.M(var members)
+        && members.size() == 1
+        && TYPES.contains(members.firstEntry().getKey());
   }
 
   /// An item, whose attributes may have any name.

@@ -66,6 +66,16 @@ abstract class NodeCommands {
     return Program.run(command, new NodeLauncher(), surroundings);
   }
 
+  /// The standard output of the last command.
+  final String output() {
+    return out.toString(UTF_8);
+  }
+
+  /// The standard error of the last command.
+  final String errors() {
+    return err.toString(UTF_8);
+  }
+
   /// What a command prints that succeeds.
   final String done(String... command) {
     assertThat(run(command)).as(err.toString(UTF_8)).isZero();

@@ -170,8 +170,8 @@ class TransferTest {
     assertThat(run("import", "places", file.toString())).isEqualTo(2);
     assertThat(said())
         .isEqualTo(
-            "evenkeel: no row names the columns country and city, which are the key of places;"
-                + " line 1 is: Places\n");
+            "evenkeel: no header row names the key of table 'places' (country, city);"
+                + " the file starts with: Places\n");
   }
 
   @Test
@@ -236,7 +236,7 @@ class TransferTest {
     assertThat(items()).hasSize(1);
     assertThat(folder.resolve("a.refused.jsonl"))
         .content()
-        .contains("# line 1: this is no JSON")
+        .contains("# line 1: invalid JSON: trailing comma before }")
         .endsWith(
             "# line 3: the key country is of type N, and S in the table\n{\"country\":1,\"city\":\"x\"}\n");
   }

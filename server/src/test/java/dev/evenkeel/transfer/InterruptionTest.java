@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// What was copied before an interruption is not copied again, and nothing is lost.
 class InterruptionTest {
   private static final int ITEMS = 2_000;
-  private static final ReadingOptions PLAIN = new ReadingOptions(null, null, Map.of());
+  private static final ReadingOptions PLAIN =
+      new ReadingOptions(null, null, Map.of(), ReadingOptions.Format.AUTO);
 
   @TempDir private Path folder;
   private final AtomicLong wentOnBehind = new AtomicLong();
@@ -52,6 +53,9 @@ class InterruptionTest {
 
           @Override
           public void refused(long line, String reason) {}
+
+          @Override
+          public void warn(String warning) {}
         };
     return new Import(table.client(), FakeTable.shape(), Duration.ofSeconds(20), listener)
         .run(file, PLAIN, true, new Tally());
@@ -157,5 +161,8 @@ class InterruptionTest {
 
     @Override
     public void refused(long line, String reason) {}
+
+    @Override
+    public void warn(String warning) {}
   }
 }
