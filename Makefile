@@ -4,6 +4,10 @@ MAVEN := ./scripts/maven --batch-mode --no-transfer-progress
 SEED  ?=
 SEEDS ?=
 HOURS ?=
+# Not empty when one seed of a campaign is repeated.
+CAMPAIGN_SEED := $(SEED)$(REGION_SEED)$(TRANSACTION_SEED)$(ARCHIVE_SEED)$(PROTOCOL_SEED)
+# The scripted scenarios. The excluded classes have a campaign, or need their fixed seeds.
+SCENARIOS := dev/evenkeel/simulation/campaign/*Test,!*SimulationTest,!*CampaignTest,!*Bugs*Test,!ShrinkingTest,!PointInTimeTest
 # Classes of what strikes a region, with commas between them.
 FAULTS ?=
 ARGS  ?=
@@ -14,37 +18,57 @@ JOBS  ?= 1
 CAUGHT := server/target/surefire-reports/*BugsTest-output.txt
 # What simulation says of its runs.
 SIMULATED := server/target/surefire-reports/*CampaignTest-output.txt
+# In a short run, the optimizing JIT compiler uses more CPU time than it saves.
+SHORT_RUN := -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m
 # Says which tests of clients will be skipped.
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test format check simulate model mutants fuzz chaos conformance clients bench scale growth package dist dist-test clean
+.PHONY: help build test test-extended format check simulate simulate-campaigns simulate-scenarios model mutants fuzz chaos conformance clients bench scale growth package dist dist-test clean
 
 help: ## list the verbs
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 build: ## compile everything, tests too
 	$(MAVEN) test-compile
 
-test: ## formatter, linter, unit, architecture, simulation and conformance tests
+test: ## run the unit, architecture, API and Java SDK tests, and two seeds of each simulation
+	$(MAVEN) test -Dtests.included='!extended' -Dtest.jvm.tuning='$(SHORT_RUN)'
+
+test-extended: ## run the longer tests: all fixed seeds, region scenarios, other SDKs, the console
 	@$(SKIPPED)
-	$(MAVEN) test
+	$(MAVEN) test -Dtests.included=extended
 
 format: ## put all sources into the house's format
 	$(MAVEN) --quiet spotless:apply
 
-check: ## formatter, linter and null checker only
-	$(MAVEN) --quiet test-compile
+# Error Prone runs inside the compiler. Without its status files, Maven compiles everything again.
+check: ## check formatting (Spotless), bug patterns (Error Prone) and null safety (NullAway)
+	@rm -rf */target/maven-status
+	$(MAVEN) --quiet test-compile -Pcheck
 
-simulate: ## long simulation; SEED=n, REGION_SEED=n, TRANSACTION_SEED=n, ARCHIVE_SEED=n or PROTOCOL_SEED=n [FAULTS=A,B] [UNTIL=milliseconds] repeats one, SEEDS=n sets how many, HOURS=n goes on for so long
-	@rm -f $(SIMULATED); end=$$(( $$(date +%s) + $(or $(HOURS),0) * 3600 )); \
+simulate: ## simulate every scenario with fresh seeds; SEEDS=n sets how many, HOURS=n how long; SEED=n, REGION_SEED=n, TRANSACTION_SEED=n, ARCHIVE_SEED=n, PROTOCOL_SEED=n [FAULTS=A,B] [UNTIL=milliseconds] or TEST_SEED=n repeats a failure
+	@end=$$(( $$(date +%s) + $(or $(HOURS),0) * 3600 )); \
 	while :; do \
-	  $(MAVEN) test -pl server -Dtests.included=simulation -Dtests.excluded=none \
-	    $(if $(ARCHIVE_SEED),-Dtest=ArchiveCampaignTest -Dsimulation.archive.seed=$(ARCHIVE_SEED)) \
-	    $(if $(SEED),-Dsimulation.seed=$(SEED)) $(if $(REGION_SEED),-Dsimulation.region.seed=$(REGION_SEED)) $(if $(TRANSACTION_SEED),-Dsimulation.transaction.seed=$(TRANSACTION_SEED)) $(if $(PROTOCOL_SEED),-Dsimulation.protocol.seed=$(PROTOCOL_SEED)) $(if $(SEEDS),-Dsimulation.runs=$(SEEDS)) $(if $(FAULTS),-Dsimulation.faults=$(FAULTS)) $(if $(UNTIL),-Dsimulation.strikes.until=$(UNTIL)) || exit; \
-	  grep -h '^[0-9]* runs ' $(SIMULATED) || true; \
+	  $(if $(TEST_SEED),,$(MAKE) --no-print-directory simulate-campaigns || exit;) \
+	  $(if $(CAMPAIGN_SEED),,$(MAKE) --no-print-directory simulate-scenarios \
+	    TEST_SEED=$(or $(TEST_SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')) || exit;) \
 	  [ $$(date +%s) -lt $$end ] || break; \
 	done
+
+# The campaigns draw their own seeds and faults.
+simulate-campaigns:
+	@rm -f $(SIMULATED)
+	$(MAVEN) test -pl server -Dtests.included=simulation -Dtests.excluded=none \
+	  $(if $(ARCHIVE_SEED),-Dtest=ArchiveCampaignTest -Dsimulation.archive.seed=$(ARCHIVE_SEED)) \
+	  $(if $(SEED),-Dsimulation.seed=$(SEED)) $(if $(REGION_SEED),-Dsimulation.region.seed=$(REGION_SEED)) $(if $(TRANSACTION_SEED),-Dsimulation.transaction.seed=$(TRANSACTION_SEED)) $(if $(PROTOCOL_SEED),-Dsimulation.protocol.seed=$(PROTOCOL_SEED)) $(if $(SEEDS),-Dsimulation.runs=$(SEEDS)) $(if $(FAULTS),-Dsimulation.faults=$(FAULTS)) $(if $(UNTIL),-Dsimulation.strikes.until=$(UNTIL))
+	@grep -h '^[0-9]* runs ' $(SIMULATED) || true
+
+# The scripted scenarios and the randomized unit tests, with TEST_SEED added to their fixed seeds.
+simulate-scenarios:
+	$(MAVEN) test -pl server -Dseed=$(TEST_SEED) -Dtest='$(SCENARIOS)' && \
+	  $(MAVEN) test -pl server -Dseed=$(TEST_SEED) -Dtests.included=seeded || \
+	  { echo 'repeat with: make simulate TEST_SEED=$(TEST_SEED)'; exit 1; }
 
 model: ## the TLA+ specification and its mutants; see spec/README.md
 	./spec/run --jobs $(JOBS) $(if $(LONG),--long)
@@ -58,7 +82,7 @@ mutants: ## plant known bugs one by one; each must be caught: the table says by 
 
 fuzz: ## requests made from the service model: SECONDS=n by seeds (SEED=n begins at one), then five minutes of Jazzer
 	$(MAVEN) test -pl server -Dtest=RequestsTest -Dfuzz.seconds=$(or $(SECONDS),300) $(if $(SEED),-Dfuzz.seed=$(SEED))
-	JAZZER_FUZZ=1 $(MAVEN) test -pl fuzz -am -Dtest=CoverageTest -Dtests.excluded=none \
+	JAZZER_FUZZ=1 $(MAVEN) test -pl fuzz -am -Dtest=CoverageTest -Dtests.excluded=none -DforkCount=1 \
 	  -Dsurefire.failIfNoSpecifiedTests=false
 
 chaos: ## real processes, killed under load, cut off, paused, without power; PARTITIONS=n of each table; LONG=1 until 100,000 operations are acknowledged
@@ -69,13 +93,13 @@ chaos: ## real processes, killed under load, cut off, paused, without power; PAR
 
 conformance: ## AWS's SDKs and CLI; ENDPOINT=http://host:port tests a running server
 	@$(SKIPPED)
-	$(MAVEN) test -pl conformance -am -Dsurefire.failIfNoSpecifiedTests=false \
+	$(MAVEN) test -pl conformance -am -Dsurefire.failIfNoSpecifiedTests=false -DforkCount=1 \
 	  -Dtest='dev.evenkeel.conformance.**.*Test' $(if $(ENDPOINT),-Dconformance.endpoint=$(ENDPOINT))
 
 clients: ## clients from the registries, each doing its work; ENDPOINT=http://host:port tests a running server
 	@./scripts/missing-clients --all | sed 's/^/not installed, so its clients are skipped: /'
 	@rm -f conformance/target/clients.txt
-	@$(MAVEN) --quiet test -pl conformance -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none \
+	@$(MAVEN) --quiet test -pl conformance -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -DforkCount=1 \
 	  -Dtest='dev.evenkeel.conformance.clients.**' $(if $(ENDPOINT),-Dconformance.endpoint=$(ENDPOINT)); \
 	  status=$$?; cat conformance/target/clients.txt; exit $$status
 
@@ -107,7 +131,7 @@ dist: ## packages for Linux on x64, under dist/: a tarball, a Debian package, an
 	  ./packaging/image "$$program"
 
 dist-test: ## install what `make dist` made where nothing else is, and use it; needs root
-	$(MAVEN) test -pl conformance -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none \
+	$(MAVEN) test -pl conformance -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -DforkCount=1 \
 	  -Dtest='dev.evenkeel.conformance.packages.**'
 
 clean: ## remove what was built

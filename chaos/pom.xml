@@ -13,6 +13,11 @@
   <name>Evenkeel chaos</name>
   <description>Real processes, killed, starved and damaged: tests only</description>
 
+  <properties>
+    <!-- These tests measure real time, so they run one at a time. -->
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.evenkeel</groupId>

@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One small application, with a few thousand real records, in four clients. Each prints its
 /// [Story]; nothing is set for them but the endpoint, credentials and a region.
+@Tag("extended")
 class ApplicationTest {
   private static final Path APPLICATIONS = Path.of("src", "test", "applications").toAbsolutePath();
   private static final Path NODE_FOLDER = Path.of("target", "javascript").toAbsolutePath();

@@ -5,9 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.runtime.BucketServer;
+import dev.evenkeel.runtime.ReservedPort;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +30,7 @@ import software.amazon.awssdk.services.dynamodb.waiters.DynamoDbWaiter;
 
 /// A server, started as a user does, whose archive is in a bucket.
 @Timeout(180)
+@Tag("extended")
 class BucketArchiveTest {
   private static final Path PROGRAM = Path.of("src", "test", "applications", "bin", "evenkeel");
 
@@ -70,10 +71,7 @@ class BucketArchiveTest {
 
   @Test
   void aServerThatDoesNotReachItsArchiveServesAndSaysSo() throws Exception {
-    URI nobody;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      nobody = URI.create("http://127.0.0.1:" + free.getLocalPort());
-    }
+    URI nobody = URI.create("http://127.0.0.1:" + ReservedPort.next());
     Process server = start(bucket(nobody));
     try (DynamoDbClient ddb = client(server)) {
       create(ddb, "orders");

@@ -9,11 +9,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The data browser: its source is checked as the server's is, and a real browser uses the page.
 /// What is run is in the folder `console`.
+@Tag("extended")
 class ConsoleTest {
   private static final Path CHECKS = Path.of("..", "console").toAbsolutePath().normalize();
 

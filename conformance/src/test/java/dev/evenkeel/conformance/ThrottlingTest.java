@@ -38,8 +38,6 @@ class ThrottlingTest {
   /// More than a table of five units takes before it has saved anything.
   private static final int WRITES_MAX = 100;
 
-  private static final int WRITES = 20;
-
   @TempDir Path directory;
   private Launcher.Running node;
 
@@ -93,9 +91,12 @@ class ThrottlingTest {
 
   private static void write(DynamoDbClient ddb, int times) {
     for (int i = 0; i < times; i++) {
-      String key = "k" + i;
-      ddb.putItem(r -> r.tableName(TABLE).item(item("p", key)));
+      put(ddb, i);
     }
+  }
+
+  private static void put(DynamoDbClient ddb, int number) {
+    ddb.putItem(r -> r.tableName(TABLE).item(item("p", "k" + number)));
   }
 
   @Test
@@ -131,10 +132,14 @@ class ThrottlingTest {
         };
     try (DynamoDbClient usual =
         client().overrideConfiguration(c -> c.addExecutionInterceptor(counting)).build()) {
-      write(usual, WRITES);
+      // A slow machine needs more writes to exceed the rate.
+      int written = 0;
+      while (sent.get() == written && written < WRITES_MAX) {
+        put(usual, written++);
+      }
 
-      assertThat(sent.get()).as("requests").isGreaterThan(WRITES);
-      assertThat(usual.scan(r -> r.tableName(TABLE)).count()).isEqualTo(WRITES);
+      assertThat(sent.get()).as("requests").isGreaterThan(written);
+      assertThat(usual.scan(r -> r.tableName(TABLE)).count()).isEqualTo(written);
     }
   }
 }

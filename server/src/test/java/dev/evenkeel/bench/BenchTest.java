@@ -3,6 +3,7 @@ package dev.evenkeel.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.runtime.ReservedPort;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -154,10 +155,9 @@ class BenchTest {
 
   @Test
   void unreachableEndpointIsOneLineAndAnExitCode() {
-    URI gone = server.endpoint();
-    server.close();
+    URI gone = URI.create("http://127.0.0.1:" + ReservedPort.next());
     ByteArrayOutputStream progress = new ByteArrayOutputStream();
-    BenchOptions options = options(Workload.GET, 1, 1, 1);
+    BenchOptions options = options(gone, Workload.GET, 1, 1, 1);
     assertThat(Bench.run(options, SILENT, new PrintStream(progress, true)))
         .isEqualTo(Bench.EXIT_FAILED);
     assertThat(progress.toString(UTF_8))
@@ -176,9 +176,13 @@ class BenchTest {
   }
 
   private BenchOptions options(Workload workload, long operations, int connections, int threads) {
+    return options(server.endpoint(), workload, operations, connections, threads);
+  }
+
+  private static BenchOptions options(
+      URI endpoint, Workload workload, long operations, int connections, int threads) {
     return new BenchOptions(
-        new BenchOptions.Target(
-            server.endpoint(), "local", null, "usertable", Duration.ofSeconds(5)),
+        new BenchOptions.Target(endpoint, "local", null, "usertable", Duration.ofSeconds(5)),
         workload,
         new BenchOptions.Data(200, 1_024, 10, 1, null, false, 1),
         new BenchOptions.Pace(

@@ -17,9 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Programs that end with whoever started them, below shells that are killed.
+@Tag("extended")
 class StarterTest {
   private static final long PATIENCE_SECONDS = 60;
 

@@ -5,22 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.Limits;
+import dev.evenkeel.simulation.TestSeed;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Repeat with `-Dseed=…`.
+@Tag("seeded")
 class ItemCheckTest {
   private static final int ROUNDS = 1_000;
 
-  private final long seed = Long.getLong("seed", RandomGenerator.getDefault().nextLong());
+  private final long seed = TestSeed.VALUE;
 
   @Test
   void itemsPass() throws IOException {

@@ -5,16 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue;
+import dev.evenkeel.simulation.TestSeed;
 import java.util.Map;
 import java.util.Random;
-import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Repeat with `-Dseed=…`.
+@Tag("seeded")
 class RandomConditionTest {
   private static final int ROUNDS = 5_000;
 
-  private final long seed = Long.getLong("seed", RandomGenerator.getDefault().nextLong());
+  private final long seed = TestSeed.VALUE;
 
   @Test
   void whatIsPrintedReadsAsItWas() {

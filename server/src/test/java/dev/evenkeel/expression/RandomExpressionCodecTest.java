@@ -7,23 +7,25 @@ import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.expression.ExpressionCodecTest.Wire;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue;
+import dev.evenkeel.simulation.TestSeed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random conditions and updates there and back, and bytes that are nearly theirs. Repeat with
 /// `-Dseed=…`.
+@Tag("seeded")
 class RandomExpressionCodecTest {
   private static final int ROUNDS = 2_000;
   private static final int FLIPS = 20;
 
-  private final long seed = Long.getLong("seed", RandomGenerator.getDefault().nextLong());
+  private final long seed = TestSeed.VALUE;
 
   @Test
   void conditionsMeanTheSameThereAndBack() throws IOException {

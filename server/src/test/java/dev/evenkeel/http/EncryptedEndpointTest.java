@@ -12,10 +12,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -43,11 +44,12 @@ class EncryptedEndpointTest extends HttpEndpointTest {
     return options.withTls(tls);
   }
 
-  /// A client that waits for a handshake would not understand more than the end.
+  /// The server closes the connection without a handshake. The client sees a reset if its
+  /// ClientHello was sent by then, and the end of the stream otherwise.
   @Override
   void requireTurnedAway(Socket client) throws IOException {
     InputStream in = client.getInputStream();
-    assertThatThrownBy(in::read).isInstanceOf(SSLHandshakeException.class);
+    assertThatThrownBy(in::read).isInstanceOfAny(SSLException.class, SocketException.class);
   }
 
   @Override

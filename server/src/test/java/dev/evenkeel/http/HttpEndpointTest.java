@@ -126,6 +126,7 @@ class HttpEndpointTest {
     requireTurnedAway(connect(endpoint));
     write(first, Desk.post("Echo", "2"));
     assertThat(read(first).text()).isEqualTo("2");
+    assertThat(telemetry.scrape()).contains("evenkeel_http_connections_refused_total 1.0");
   }
 
   @Test

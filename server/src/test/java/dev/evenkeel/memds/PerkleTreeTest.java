@@ -3,6 +3,7 @@ package dev.evenkeel.memds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.message.MapPart;
+import dev.evenkeel.simulation.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -11,17 +12,18 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The tree against a sorted map. Repeat with `-Dseed=…`.
+@Tag("seeded")
 class PerkleTreeTest {
   private static final int STEPS = 4_000;
   private static final int KEY_BYTES_MAX = 5;
   private static final byte[] EVERYTHING = {};
 
-  private final long seed = Long.getLong("seed", RandomGenerator.getDefault().nextLong());
+  private final long seed = TestSeed.VALUE;
   private final Random random = new Random(seed);
   private final NavigableMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
   private PerkleTree tree = new PerkleTree(PerkleTreeTest::hash);

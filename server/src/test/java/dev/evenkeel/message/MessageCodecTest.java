@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.model.ApiException;
+import dev.evenkeel.simulation.TestSeed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -13,14 +14,15 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The wire form of requests and outcomes. Repeat with `-Dseed=…`.
+@Tag("seeded")
 class MessageCodecTest {
   private static final int FLIPS = 2_000;
 
-  private final long seed = Long.getLong("seed", RandomGenerator.getDefault().nextLong());
+  private final long seed = TestSeed.VALUE;
 
   /// Decodes a message and encodes it again.
   private interface Again {

@@ -16,6 +16,7 @@ import dev.evenkeel.paxos.Support;
 import dev.evenkeel.paxos.Value;
 import dev.evenkeel.rpc.MessageInput;
 import dev.evenkeel.rpc.MessageOutput;
+import dev.evenkeel.simulation.TestSeed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -27,10 +28,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The wire form of messages between nodes. Repeat with `-Dseed=…`.
+@Tag("seeded")
 class NodeMessageCodecTest {
   private static final int FLIPS = 1_000;
   private static final long GROUP = 0x0102030405060708L;
@@ -44,7 +46,7 @@ class NodeMessageCodecTest {
               new Member(3, Member.Kind.LOG)));
 
   private final NodeMessageCodec codec = new NodeMessageCodec();
-  private final long seed = Long.getLong("seed", RandomGenerator.getDefault().nextLong());
+  private final long seed = TestSeed.VALUE;
 
   private static List<NodeMessage> messages() {
     Value command = new Value.Command("abc".getBytes(UTF_8));

@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Every node and router tells how the whole region's archive is.
+@Tag("seeded")
 class ArchiveStatusTest {
   private final MemoryObjects archive = new MemoryObjects();
   private final RegionCalls calls =

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Zones of a region in one process, whose stores are damaged while it is down.
+@Tag("extended")
 class DamagedZoneTest {
   @TempDir private Path folder;
 

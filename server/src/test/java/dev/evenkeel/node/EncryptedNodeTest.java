@@ -13,10 +13,12 @@ import dev.evenkeel.runtime.NetworkOptions.TlsFiles;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node whose clients speak TLS, and the commands that ask it.
+@Tag("extended")
 class EncryptedNodeTest {
   @TempDir private Path folder;
   private final Shell shell = new Shell();

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real directories of which a part was taken away.
+@Tag("extended")
 class LostFoldersTest {
   private static final String MARK = "begun=true\n";
 

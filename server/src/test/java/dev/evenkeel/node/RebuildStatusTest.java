@@ -13,9 +13,12 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the status says while a node that has lost its disk is rebuilt.
+@Tag("extended")
+@Tag("seeded")
 class RebuildStatusTest {
   private static final long SECOND = 1_000_000_000;
   private static final Pattern REPAIR =

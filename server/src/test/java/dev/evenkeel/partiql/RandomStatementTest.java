@@ -1,7 +1,6 @@
 package dev.evenkeel.partiql;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import dev.evenkeel.codec.WireReader;
 import dev.evenkeel.codec.WireWriter;
@@ -11,28 +10,34 @@ import dev.evenkeel.expression.ExpressionEncoder;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.KeySchema;
+import dev.evenkeel.simulation.TestSeed;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Whatever a statement is, it is read, or refused with a ValidationException, in little time.
 /// Repeat with `-Dseed=…`.
+@Tag("seeded")
 class RandomStatementTest {
   private static final int ROUNDS = 5_000;
   private static final int CHARS_MAX = 8192;
 
-  /// Far more than any statement needs, also on a busy machine.
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+  /// Far more CPU time than any statement needs. Unlike elapsed time, it does not depend on load.
   private static final Duration TIME_MAX = Duration.ofSeconds(2);
 
   private static final KeySchema KEYS =
       new KeySchema(new KeySchema.KeyAttribute("a", AttributeValue.Type.S), null);
 
-  private final long seed = Long.getLong("seed", RandomGenerator.getDefault().nextLong());
+  private final long seed = TestSeed.VALUE;
 
   @Test
   void randomCharactersAreReadOrRefused() {
@@ -164,7 +169,11 @@ class RandomStatementTest {
         }) {
       for (String start : new String[] {"", "SELECT * FROM T WHERE ", "UPDATE T SET a = "}) {
         String text = start + part.repeat((CHARS_MAX - start.length()) / part.length());
-        assertTimeout(TIME_MAX, () -> assertReadOrRefused(text, seed), start + part + "…");
+        long before = THREADS.getCurrentThreadCpuTime();
+        assertReadOrRefused(text, seed);
+        assertThat(Duration.ofNanos(THREADS.getCurrentThreadCpuTime() - before))
+            .as("CPU time for %s%s…", start, part)
+            .isLessThan(TIME_MAX);
       }
     }
   }

@@ -17,6 +17,15 @@ import java.util.List;
 public final class Certificates {
   private static final String PASSWORD = "password";
 
+  /// Without these options, keytool spends most of its time on compilation and key derivation.
+  private static final List<String> FAST_START =
+      List.of(
+          "-J-XX:TieredStopAtLevel=1",
+          "-J-XX:+UseSerialGC",
+          "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+          "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+          "-J-Dkeystore.pkcs12.macIterationCount=1");
+
   private final Path folder;
   private final Path store;
 
@@ -62,6 +71,7 @@ public final class Certificates {
   private void keytool(String alias, String... more) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    command.addAll(FAST_START);
     command.addAll(
         List.of("-genkeypair", "-alias", alias, "-dname", "CN=" + alias, "-keyalg", "EC"));
     command.addAll(List.of("-groupname", "secp256r1", "-storetype", "PKCS12"));

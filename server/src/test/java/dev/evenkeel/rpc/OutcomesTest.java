@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whatever goes wrong, each call has one outcome, and the outcome is true.
+@Tag("seeded")
 class OutcomesTest {
   private static final long MILLI = 1_000_000;
   private static final int CALLS = 2_000;

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// Waiting in real time, for what another thread does.
-final class RealTime {
+public final class RealTime {
   private static final long SECONDS_MAX = 60;
 
   private final Semaphore changes = new Semaphore(0);
@@ -15,7 +15,7 @@ final class RealTime {
   }
 
   /// Looks again after each change, and now and then for what nobody announces.
-  void await(BooleanSupplier condition) throws InterruptedException {
+  public void await(BooleanSupplier condition) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {

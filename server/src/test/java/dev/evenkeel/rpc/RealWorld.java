@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.runtime.NetworkOptions;
 import dev.evenkeel.runtime.NetworkOptions.TlsFiles;
 import dev.evenkeel.runtime.RealEnvironment;
+import dev.evenkeel.runtime.ReservedPort;
 import dev.evenkeel.telemetry.Telemetry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,11 +78,7 @@ final class RealWorld implements MessengerWorld {
   }
 
   private static InetSocketAddress freeAddress() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return new InetSocketAddress(InetAddress.getLoopbackAddress(), socket.getLocalPort());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), ReservedPort.next());
   }
 
   @Override

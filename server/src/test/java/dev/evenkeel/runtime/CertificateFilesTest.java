@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Certificates that others would not take are refused with the reason, and new ones are taken up.
+@Tag("extended")
 class CertificateFilesTest {
   @TempDir private static Path folder;
   private static Certificates authority;

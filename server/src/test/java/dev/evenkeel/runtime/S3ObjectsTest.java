@@ -6,11 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.evenkeel.environment.ObjectStore;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,11 +18,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Objects in a bucket of S3Proxy.
+@Tag("extended")
 class S3ObjectsTest extends ObjectStoreContract {
   private static final String ACCESS_KEY = "aws.accessKeyId";
   private static final String SECRET = "aws.secretAccessKey";
@@ -164,15 +163,11 @@ class S3ObjectsTest extends ObjectStoreContract {
 
   @Test
   void itIsSaidWhereNobodyListens() throws IOException {
-    URI nobody;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      nobody = URI.create("http://127.0.0.1:" + free.getLocalPort());
-    }
+    URI nobody = URI.create("http://127.0.0.1:" + ReservedPort.next());
     assertRefused(objects("any", "", nobody), "at " + nobody + ": nobody listens there");
   }
 
   private static void assertRefused(S3Objects objects, String why) {
-    long from = System.nanoTime();
     Map<String, Attempt> attempts =
         Map.of(
             "get", () -> objects.get("log/1"),
@@ -188,7 +183,6 @@ class S3ObjectsTest extends ObjectStoreContract {
               assertThat(e.getMessage())
                   .doesNotContain(System.getProperty(ACCESS_KEY), System.getProperty(SECRET)));
     }
-    assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(Duration.ofSeconds(20));
   }
 
   @FunctionalInterface

@@ -14,10 +14,12 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The first start of a node, which dies at each operation of its disk: the next one begins again,
 /// and from the moment on in which the first could have promised something, none begins anew.
+@Tag("seeded")
 class FirstStartTest {
   private static final long SECOND = 1_000_000_000;
   private static final StorageOptions STORAGE = new StorageOptions(Duration.ofSeconds(1), 3);

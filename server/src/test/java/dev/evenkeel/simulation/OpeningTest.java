@@ -9,9 +9,11 @@ import dev.evenkeel.paxos.Member;
 import dev.evenkeel.storagenode.StorageNode;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Replicas that are opened on a node in trouble.
+@Tag("seeded")
 class OpeningTest {
   private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 77;

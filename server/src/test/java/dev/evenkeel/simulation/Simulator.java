@@ -58,8 +58,9 @@ public final class Simulator {
     }
   }
 
+  /// @param seed is added to [TestSeed], so that `make simulate` varies every scenario
   public Simulator(long seed) {
-    this.seed = seed;
+    this.seed = TestSeed.VALUE + seed;
   }
 
   public long seed() {

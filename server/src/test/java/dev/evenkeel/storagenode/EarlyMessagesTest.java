@@ -13,6 +13,7 @@ import dev.evenkeel.rpc.CallOutcome;
 import dev.evenkeel.rpc.Messenger;
 import dev.evenkeel.rpc.NodeIdentity;
 import dev.evenkeel.rpc.PeerListener;
+import dev.evenkeel.rpc.RealTime;
 import dev.evenkeel.rpc.Receiver;
 import dev.evenkeel.runtime.RealEnvironment;
 import dev.evenkeel.storage.StoreInFolder;
@@ -40,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// and what is accepted after that is not yet.
 class EarlyMessagesTest {
   private static final int GROUPS = 500;
-  private static final int TRIES = 500;
   private static final NodeMessage.Protocol CANDIDATE_SPEAKS =
       new NodeMessage.Protocol(1, new Message.Prepare(new Ballot(7, 2), 1, null));
 
@@ -147,9 +147,7 @@ class EarlyMessagesTest {
     sent.clear();
     StorageNode second = node(receiver -> receiver.message(2, CANDIDATE_SPEAKS));
     assertThat(NodeIdentity.node(second.self())).isEqualTo(1);
-    for (int i = 0; i < TRIES && sent.isEmpty(); i++) {
-      Thread.sleep(10);
-    }
+    new RealTime().await(() -> !sent.isEmpty() || !bugs.isEmpty());
     assertThat(bugs).isEmpty();
     assertThat(sent).as("it answers the candidate").isNotEmpty();
     second.leave();

@@ -14,6 +14,7 @@ import org.opentest4j.TestAbortedException;
 
 /// Each client's program, and the table of what they can do. Those that take more than seconds, as
 /// they are fetched or built first, run by `make clients` only.
+@Tag("extended")
 class ClientsTest {
   private static final Path TABLE = Path.of("target", "clients.txt");
   private static final Matrix MATRIX = new Matrix();

@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The examples for other languages, run in a folder of their own with `evenkeel` on `PATH`, and
 /// the page that shows them.
+@Tag("extended")
 class ExamplesTest {
   private static final Path EXAMPLES = Path.of("src", "test", "applications", "examples");
   private static final Path PROGRAM = Path.of("src", "test", "applications", "bin");

@@ -30,9 +30,11 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.BillingMode;
 import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 import software.amazon.awssdk.services.dynamodb.model.KeyType;
+import org.junit.jupiter.api.Tag;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
 @ExtendWith(EvenkeelExtension.class)
+@Tag("extended")
 class ExtensionTest {
   private static DynamoDbClient client(URI endpoint) {
     return DynamoDbClient.builder()

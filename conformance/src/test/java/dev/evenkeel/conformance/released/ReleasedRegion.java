@@ -7,9 +7,7 @@ import dev.evenkeel.cli.RegionMember;
 import dev.evenkeel.cli.Settings;
 import dev.evenkeel.model.CapacityMode;
 import dev.evenkeel.node.NodeLauncher;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.evenkeel.runtime.ReservedPort;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,17 +67,11 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
     return atOnce(starts);
   }
 
-  private static SortedMap<Integer, RegionMember.Peer> nodes() throws IOException {
+  private static SortedMap<Integer, RegionMember.Peer> nodes() {
     SortedMap<Integer, RegionMember.Peer> nodes = new TreeMap<>();
-    List<ServerSocket> taken = new ArrayList<>();
     for (int number = 1; number <= NODES; number++) {
-      ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-      taken.add(free);
       String zone = Character.toString('a' + number - 1);
-      nodes.put(number, new RegionMember.Peer(zone, "127.0.0.1", free.getLocalPort()));
-    }
-    for (ServerSocket each : taken) {
-      each.close();
+      nodes.put(number, new RegionMember.Peer(zone, "127.0.0.1", ReservedPort.next()));
     }
     return nodes;
   }

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.model.ApiException;
+import dev.evenkeel.simulation.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("seeded")
 class AnswerBytesTest {
-  private static final long SEED = Long.getLong("seed", System.nanoTime());
+  private static final long SEED = TestSeed.VALUE;
   private static final int ARRAY = AnswerRoom.FREE_BYTES;
 
   @Test

@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.model.AttributeValue;
+import dev.evenkeel.simulation.TestSeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.StringJoiner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JsonParser;
 
 /// What is written is what was read, byte for byte where it is in the order of the stored form.
+@Tag("seeded")
 class ItemTextTest {
-  private static final long SEED = Long.getLong("seed", System.nanoTime());
+  private static final long SEED = TestSeed.VALUE;
   private static final int TEXTS = 2_000;
 
   private static BinaryItem read(String json) {

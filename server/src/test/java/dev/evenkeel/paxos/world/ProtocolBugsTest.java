@@ -2,6 +2,7 @@ package dev.evenkeel.paxos.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.TestSeed;
 import dev.evenkeel.simulation.campaign.MutantLoader;
 import dev.evenkeel.simulation.campaign.PlantedBug;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,8 +50,9 @@ class ProtocolBugsTest {
   }
 
   @Test
+  @Tag("seeded")
   void someAreCaught() throws Exception {
-    int first = ThreadLocalRandom.current().nextInt(ProtocolBugs.ALL.size());
+    int first = Math.floorMod(TestSeed.VALUE, ProtocolBugs.ALL.size());
     for (int i = 0; i < ROTATING; i++) {
       PlantedBug bug = ProtocolBugs.ALL.get((first + i) % ProtocolBugs.ALL.size());
       assertThat(hunt(bug, 0)).as("%s", bug).matches(each -> !each.isNothing(), "is caught");

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The protocol under everything that can go wrong, with the same seeds each time.
@@ -19,6 +20,7 @@ class ProtocolTest {
   private static final long MILLI = 1_000_000;
 
   @Test
+  @Tag("extended")
   void holdsWithFixedSeeds() {
     assertThat(Campaign.run(1, FIXED_SEEDS)).containsAll(Campaign.RARE_EVENTS);
   }
@@ -54,6 +56,7 @@ class ProtocolTest {
 
   /// A check that fails once two kinds have struck: neither more kinds nor more time are named.
   @Test
+  @Tag("extended")
   void aFailureIsToldByTheLeastThatItNeeds() {
     Set<FaultKind> needed = EnumSet.of(FaultKind.CRASHES, FaultKind.PAUSES);
     long seed = 1;

@@ -9,11 +9,13 @@ import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.storagenode.Peers;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Whom a router tells what tables use, by what nodes say of themselves.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class AdmissionServersTest {
   private final RegionCalls region = RegionCalls.begin(1, 3, 1, ZonedRegion::addRouter);
 

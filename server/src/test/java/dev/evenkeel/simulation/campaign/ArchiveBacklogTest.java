@@ -14,11 +14,13 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The archive is away while more is written than the log keeps for it.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class ArchiveBacklogTest {
   private static final int SEGMENTS_MAX = 6;
 

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.runtime.MemoryObjects;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What the archive has stays equal to what is stored, and stays as small as it can.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class ArchiveUpkeepTest {
   private static final int KEYS = 50;
   private static final int ROUNDS = 12;

@@ -13,12 +13,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A node is away while a partition is split, and so long that the log of the split is gone. When
 /// it comes back one of the two others has lost its disk.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class AwayFromSplitTest {
   private static final int ITEMS = 900;
   private static final int ITEM_BYTES = 60_000;

@@ -8,12 +8,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Backups while clients write and nodes die, and tables that are made of them.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class BackupUnderLoadTest {
   private static final int CLIENTS = 8;
   private static final Pattern ARN = Pattern.compile("\"BackupArn\":\"([^\"]+)\"");

@@ -7,12 +7,14 @@ import dev.evenkeel.model.CapacityMode;
 import dev.evenkeel.simulation.workload.Session;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A partition that is used beyond what it takes is split by itself, while a region of three nodes
 /// divides the table's throughput among its routers.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class BusyPartitionTest {
   private static final int WRITES_A_SECOND = 1_500;
   private static final int CUSTOMERS = 997;

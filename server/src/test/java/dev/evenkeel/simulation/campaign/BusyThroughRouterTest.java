@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.model.CapacityMode;
 import dev.evenkeel.simulation.ZonedNode;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Whatever the operation, a partition that a router asks for twice what it takes serves half of
 /// that, says why, and is relieved by splits.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class BusyThroughRouterTest {
   private static final int A_SECOND = 250;
   private static final int KEYS = 61;

@@ -8,11 +8,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A node that only follows two tables has room for half of what they write.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class CrowdedFollowerTest {
   private static final int STEPS_A_SECOND = 10;
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The simulation of a region of several nodes can fail: bugs in what is derived from changes, one
 /// at a time, are each caught within a few seeds. See [PlantedBugsTest].
 @ExtendWith(Silence.class)
+@Tag("extended")
 class DerivedDataBugsTest {
   private static final int SEEDS_MAX = 30;
   private static final Set<String> QUICK = Set.of("a record is read twice");

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What a partition leaves behind when it is split outlives every disk on which it was, as long as
 /// they go one after the other.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class EndedPartitionTest {
   private static final int ITEMS = 30;
   private static final String TABLE = "{\"TableName\":\"" + Session.TABLE + "\"";

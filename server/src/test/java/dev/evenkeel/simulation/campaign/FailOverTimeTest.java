@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// How long a group is without a leader, in virtual time: what a busy machine cannot blur.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class FailOverTimeTest {
   private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;

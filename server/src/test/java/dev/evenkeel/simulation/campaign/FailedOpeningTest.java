@@ -1,10 +1,12 @@
 package dev.evenkeel.simulation.campaign;
 
 import dev.evenkeel.simulation.workload.Session;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(Silence.class)
+@Tag("extended")
 class FailedOpeningTest {
   @Test
   void aReplicaThatCouldNotBeOpenedAtFirstIsOpenedLater() {

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A replica whose group does without it holds what was true when it left, until it is told to go.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class FormerMemberTest {
   private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;

@@ -7,11 +7,13 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Disks fill up: who leads gives way where somebody else can lead, and else stays for its reads.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class FullDisksTest {
   private static final long LOOK_NANOS = OneGroup.SECOND / 100;
 

@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A table that grows gets more partitions by itself.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class GrowingTableTest {
   private static final long BYTES_MAX = 50_000;
   private static final int ITEMS = 200;

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.ZonedNode;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Whoever is asked for the keys that are used most knows of the requests to all processes.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class HotKeysOfRegionTest {
   private final RegionCalls calls =
       RegionCalls.begin(

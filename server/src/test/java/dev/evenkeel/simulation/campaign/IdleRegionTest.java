@@ -7,11 +7,13 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.storagenode.StorageOptions;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Nodes without work sleep, and wake up where they have to.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class IdleRegionTest {
   private static final int NODES = 3;
 

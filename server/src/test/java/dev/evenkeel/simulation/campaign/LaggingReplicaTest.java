@@ -11,11 +11,13 @@ import dev.evenkeel.simulation.workload.Session;
 import dev.evenkeel.storagenode.StorageNode;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A replica falls so far behind that its leader's log no longer reaches back to it.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class LaggingReplicaTest {
   private static final long LIMIT = 30 * OneGroup.SECOND;
   private static final int ITEMS = 300;

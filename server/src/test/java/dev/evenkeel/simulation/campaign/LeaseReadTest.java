@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A consistent read takes longer than the lease under which it began.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class LeaseReadTest {
   private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;

@@ -8,12 +8,14 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Law R5: a disk that lost its data has a new identity, and the old one's place in a group is not
 /// its own.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class LostDiskTest {
   private final OneGroup group = new OneGroup(60 * OneGroup.SECOND);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.environment.ObjectStore;
 import dev.evenkeel.runtime.MemoryObjects;
 import dev.evenkeel.simulation.Answer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// All nodes of a region are gone, and its archive is there.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class LostRegionTest {
   private static final int ITEMS = 40;
 

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.telemetry.Telemetry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// crash: what was acknowledged stays, the index comes to be what the table makes of it, and the
 /// stream tells every change once and in order.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class ManySplitsTest {
   private static final int SPLITS = 100;
 

@@ -22,11 +22,13 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The servers that keep the map of all partitions, and a router that asks them.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class MemDsTest {
   private static final long SECOND = 1_000_000_000;
   private static final int PARTITIONS = 5;

@@ -15,11 +15,13 @@ import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A router knows at once of tables that came and went elsewhere, whatever MemDS does.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class NamesAtRouterTest {
   private static final String ORDERS = "{\"TableName\":\"orders\"}";
 

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The code still says what the planted bugs change: whoever changes it plants them anew, and not
 /// only when somebody runs them all.
+@Tag("extended")
 class PlantedBugsFitTest {
   static Stream<PlantedBug> bugs() {
     return Stream.of(

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The simulation can fail: bugs that people have written before, planted one at a time, are each
 /// caught within a few seeds.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class PlantedBugsTest {
   private static final int SEEDS_MAX = 400;
   private static final Set<String> QUICK =

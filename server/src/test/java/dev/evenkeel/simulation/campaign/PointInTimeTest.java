@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation.campaign;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -8,8 +10,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(Silence.class)
 class PointInTimeTest {
   @ParameterizedTest
-  @ValueSource(longs = {1, 31, 41})
+  @ValueSource(longs = {1, 31})
   void aTransactionIsThereWholeOrNotAtAll(long seed) {
     RecoveryScenario.run(seed);
+  }
+
+  @Test
+  @Tag("extended")
+  void aTransactionIsAtomicWithAThirdSeed() {
+    RecoveryScenario.run(41);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.telemetry.Telemetry;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// split: afterwards everything that was acknowledged is there, every group is whole, and index and
 /// stream say what the table does.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class PowerCutsAmidMovesTest {
   private static final int SEEDS = 12;
   private static final int SPLITS = 6;

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A table is deleted and made again while one node stands still, which then knows the former one
 /// still. Where that had a stream its partition is kept for those who read it.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class RecreatedTableTest {
   private static final long LIMIT = 60 * OneGroup.SECOND;
   private static final int LEASES = 20;

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.telemetry.Telemetry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -20,6 +21,7 @@ class RegionSimulationTest {
   private static final int SEEDS_RUN_TWICE = 2;
 
   @Test
+  @Tag("extended")
   void nothingAcknowledgedIsLostAndEveryGroupIsWholeAgain() {
     Telemetry telemetry = new Telemetry();
     for (int seed = 0; seed < FIXED_SEEDS; seed++) {

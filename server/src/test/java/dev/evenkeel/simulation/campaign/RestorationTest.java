@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What is restored is what the table had, or the operator is told why not.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class RestorationTest {
   private static final long SECOND = RegionCalls.SECOND;
 

@@ -19,11 +19,13 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A node that keeps no replicas carries out every operation with those of others.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class RouterAloneTest {
   private static final long SECOND = 1_000_000_000;
 

@@ -6,12 +6,14 @@ import dev.evenkeel.model.CapacityMode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.workload.Session;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A table that scales by itself, in a region of three nodes each of which is asked for a third.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class ScalingTableTest {
   private static final long LIMIT = 300 * OneGroup.SECOND;
   private static final int SECONDS = 200;

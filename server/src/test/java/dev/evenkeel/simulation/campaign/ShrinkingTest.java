@@ -12,10 +12,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(Silence.class)
+@Tag("extended")
 class ShrinkingTest {
   private static final long MILLI = 1_000_000;
   private static final Shrinking.Strikes FAILING =

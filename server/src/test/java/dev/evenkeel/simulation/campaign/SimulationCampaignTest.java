@@ -39,11 +39,19 @@ class SimulationCampaignTest {
         Long.getLong("simulation.strikes.until", Long.MAX_VALUE));
   }
 
-  /// Many seeds are in [TransactionSimulationTest].
   @Test
   void moneyStaysAndTransactionsHaveAnOrder() {
-    assumeThat(TRANSACTION_SEED).isNotNull();
-    RegionCampaign.runTransactions(TRANSACTION_SEED, named(), new Telemetry());
+    assumeThat(SEED == null && REGION_SEED == null && PROTOCOL_SEED == null).isTrue();
+    long first =
+        TRANSACTION_SEED != null
+            ? TRANSACTION_SEED
+            : ThreadLocalRandom.current().nextLong(1L << 40);
+    int runs =
+        TRANSACTION_SEED != null && System.getProperty("simulation.runs") == null ? 1 : REGION_RUNS;
+    for (long seed = first; seed < first + runs; seed++) {
+      RegionCampaign.runTransactions(seed, named(), new Telemetry());
+    }
+    System.out.println("%d runs of transactions from seed %d".formatted(runs, first));
   }
 
   @Test

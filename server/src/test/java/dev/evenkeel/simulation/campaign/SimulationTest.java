@@ -3,23 +3,25 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.telemetry.Telemetry;
-import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The database in one thread, under everything that can go wrong with one node: a few hundred
-/// crashes with the same seeds each time, some with fresh ones. [SimulationCampaignTest] is the
-/// long version.
+/// crashes with the same seeds each time. [SimulationCampaignTest] is the long version, with fresh
+/// ones.
 @ExtendWith(Silence.class)
 class SimulationTest {
   /// Together these meet every event that a campaign has to have seen.
   private static final int FIRST_FIXED_SEED = 10;
 
   private static final int FIXED_SEEDS = 40;
-  private static final int FRESH_SEEDS = 10;
   private static final int SEEDS_RUN_TWICE = 4;
 
   @Test
+  @Tag("extended")
   void nothingAcknowledgedIsLostWithFixedSeeds() {
     Telemetry telemetry = new Telemetry();
     for (int seed = FIRST_FIXED_SEED; seed < FIRST_FIXED_SEED + FIXED_SEEDS; seed++) {
@@ -30,12 +32,10 @@ class SimulationTest {
         .isEmpty();
   }
 
-  @Test
-  void nothingAcknowledgedIsLostWithFreshSeeds() {
-    long first = ThreadLocalRandom.current().nextLong(1L << 40);
-    for (long seed = first; seed < first + FRESH_SEEDS; seed++) {
-      RegionCampaign.runNode(seed, RegionFaults.DRAWN, new Telemetry());
-    }
+  @ParameterizedTest
+  @ValueSource(longs = {5, 6})
+  void nothingAcknowledgedIsLost(long seed) {
+    RegionCampaign.runNode(seed, RegionFaults.DRAWN, new Telemetry());
   }
 
   @Test

@@ -6,12 +6,14 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.storagenode.Peers;
 import dev.evenkeel.storagenode.StorageNode;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A disk that takes long is no dead node: the group gets another leader, and the slow one keeps
 /// its replica.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class SlowLeaderTest {
   private final OneGroup group = new OneGroup(60 * OneGroup.SECOND);
 

@@ -15,11 +15,13 @@ import dev.evenkeel.storagenode.StorageOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The pieces from which a replica is rebuilt, on a node that has lost its disk.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class SnapshotTest {
   private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;

@@ -8,6 +8,7 @@ import dev.evenkeel.simulation.workload.Session;
 import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A partition is split just as its table is changed in another way, a little earlier or later:
 /// both are done, or one is refused, and nothing is left half.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class SplitMeetsChangesTest {
   private static final long MILLISECOND = 1_000_000;
   private static final int ITEMS = 30;

@@ -3,11 +3,13 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.model.CapacityMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Partitions follow throughput that no client asks of them directly.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class SplitsForThroughputTest {
   private final RegionCalls calls =
       RegionCalls.begin(1, 3, 1, region -> region.capacity(CapacityMode.ENFORCE));

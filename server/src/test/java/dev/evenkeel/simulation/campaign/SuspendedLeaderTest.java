@@ -16,11 +16,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The machine of a leader is suspended for longer than a lease, and wakes up with reads that came
 /// meanwhile; its clocks show how long it slept, or stood still.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class SuspendedLeaderTest {
   private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;

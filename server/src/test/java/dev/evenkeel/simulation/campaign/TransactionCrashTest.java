@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// before that. Each time it happens in both groups or in neither, no lock outlives its limit, and
 /// a caller who repeats its token until he has an answer gets one effect.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class TransactionCrashTest {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;

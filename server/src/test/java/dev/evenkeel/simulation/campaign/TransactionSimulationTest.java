@@ -7,6 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Transactions in a simulated region, with the same seeds each time; one of them alone with `make
 /// simulate TRANSACTION_SEED=…`.
@@ -28,6 +30,7 @@ class TransactionSimulationTest {
           "transaction.read-again");
 
   @Test
+  @Tag("extended")
   void moneyStaysAndTransactionsHaveAnOrder() {
     run(0, FIXED_SEEDS - 1);
   }
@@ -46,9 +49,10 @@ class TransactionSimulationTest {
     assertThat(telemetry.probes().missing(COVERAGE)).as("events that never occurred").isEmpty();
   }
 
-  @Test
-  void theSameSeedLeavesTheSameTrace() {
-    TransactionScenario.Result first = TransactionScenario.run(3, new Telemetry());
-    assertThat(TransactionScenario.run(3, new Telemetry())).isEqualTo(first);
+  @ParameterizedTest
+  @ValueSource(longs = {3, 4})
+  void theSameSeedLeavesTheSameTrace(long seed) {
+    TransactionScenario.Result first = TransactionScenario.run(seed, new Telemetry());
+    assertThat(TransactionScenario.run(seed, new Telemetry())).isEqualTo(first);
   }
 }

@@ -9,12 +9,14 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.workload.Session;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What a node asks of the catalogue when clients name tables that do not exist: a word on what has
 /// changed, never all of it.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class UnknownTablesTest {
   private static final int TABLES = 40;
   private static final int REQUESTS = 200;

@@ -12,12 +12,14 @@ import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Four nodes in the zones a, b, c and a. While the one of zone c is away, the second of zone a has
 /// its replicas; they go back to zone c once it has a node again, and then zone a may be lost.
 @ExtendWith(Silence.class)
+@Tag("extended")
 class ZoneLossTest {
   private static final long LIMIT = 60 * OneGroup.SECOND;
   private static final long AWAY = 3 * OneGroup.SECOND;
