@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -25,16 +26,29 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds out what the log and the store hold of each group, and brings the store up to what the log
 /// says is chosen.
+///
+/// A node can leave a group and join it again. The log may then still hold the newest records of
+/// the earlier membership, followed by a [MembershipMarker], which discards them.
 public final class GroupRecovery implements LogReplay {
   private static final System.Logger LOGGER = System.getLogger(GroupRecovery.class.getName());
 
   private final ItemStore store;
   private final NavigableMap<Long, Group> groups = new TreeMap<>();
 
+  /// Whether the record that was replayed last began a membership.
+  private boolean beganMembership;
+
   /// One group, as far as the log has been read.
   private static final class Group {
     private @Nullable ReplicaState state;
     private Ballot promised = Ballot.NONE;
+
+    /// The state in the store. Unlike `state`, it includes nothing that only the log records.
+    private @Nullable ReplicaState stored;
+
+    /// The last slot of a gap between the store and the chosen entries, or 0. A gap is an error
+    /// only if no later membership discards those entries.
+    private long missing;
 
     /// Every slot up to this is known as chosen.
     private long chosen;
@@ -50,6 +64,8 @@ public final class GroupRecovery implements LogReplay {
 
     /// Whether the log has the first record of a child that a split made in this recovery.
     private boolean begun = true;
+
+    private boolean hasRecords;
 
     /// Where the oldest entry in the log lies; 0 while none was seen.
     private long oldest;
@@ -72,6 +88,7 @@ public final class GroupRecovery implements LogReplay {
         Group group = new Group();
         ReplicaState state = ReplicaState.decode(number, cursor.value());
         group.state = state;
+        group.stored = state;
         group.promised = state.promised();
         group.applied = state.promised();
         group.chosen = start(state);
@@ -89,12 +106,14 @@ public final class GroupRecovery implements LogReplay {
   @Override
   public void record(long number, byte kind, long ballot, long slot, ByteBuffer payload)
       throws IOException {
+    beganMembership = false;
     LogRecords.Birth birth = LogRecords.birth(number, kind, payload);
     if (birth != null) {
       begin(number, birth);
       return;
     }
     Group group = groups.computeIfAbsent(number, _ -> new Group());
+    group.hasRecords = true;
     Partition partition = LogRecords.partition(number, kind, payload);
     switch (LogRecords.decode(payload)) {
       case AcceptorRecord.Promised(var promised) -> promise(group, promised);
@@ -102,6 +121,11 @@ public final class GroupRecovery implements LogReplay {
           base(group, partition, base, configuration);
       case AcceptorRecord.Accepted(var entry, var chosen) -> accept(number, group, entry, chosen);
     }
+  }
+
+  @Override
+  public boolean discardedEarlierRecords() {
+    return beganMembership;
   }
 
   /// The child of a split has spoken: so its parent had ended, which the store may not know. Where
@@ -124,6 +148,7 @@ public final class GroupRecovery implements LogReplay {
       groups.put(number, child);
     }
     child.begun = true;
+    child.hasRecords = true;
   }
 
   /// What a split makes begins with what its states say. One that is there already has come
@@ -150,6 +175,9 @@ public final class GroupRecovery implements LogReplay {
   /// @param partition of the replica, where this is its first record
   private void base(Group group, Partition partition, long slot, Configuration configuration)
       throws IOException {
+    if (beginsMembership(group, slot)) {
+      discardEarlierMembership(group);
+    }
     ReplicaState state = group.state;
     if (state == null && slot > 0) {
       dropKeepersOf(partition);
@@ -167,6 +195,31 @@ public final class GroupRecovery implements LogReplay {
     }
     group.chosen = Math.max(slot, start(group.state));
     group.entries.headMap(group.chosen, true).clear();
+  }
+
+  /// Older releases wrote no marker. In their logs, a base also begins a membership if it follows a
+  /// removal or lies below a chosen slot, because a member only ever moves its base forward.
+  private static boolean beginsMembership(Group group, long base) {
+    return base == MembershipMarker.SLOT
+        || base < group.proven
+        || (group.state != null && isRemoved(group.state));
+  }
+
+  /// Resets the group to its state in the store. The promise is kept: no ballot is used twice.
+  private void discardEarlierMembership(Group group) {
+    ReplicaState stored = group.stored;
+    if (stored == null) {
+      return;
+    }
+    beganMembership = true;
+    group.state = stored;
+    group.applied = stored.promised();
+    group.chosen = start(stored);
+    group.proven = 0;
+    group.oldest = 0;
+    group.missing = 0;
+    group.unproven.clear();
+    group.entries.clear();
   }
 
   /// A replica joined its group here only after that of the partition was gone of which it comes,
@@ -204,20 +257,21 @@ public final class GroupRecovery implements LogReplay {
   private void choose(long number, Group group, ReplicaState state, long upTo) throws IOException {
     NavigableMap<Long, Entry> chosen = group.entries.headMap(upTo, true);
     if (!chosen.isEmpty()) {
-      group.state = state.isServing() ? apply(number, state, chosen) : pass(state, chosen);
+      group.state = state.isServing() ? apply(number, group, state, chosen) : pass(state, chosen);
     }
     chosen.clear();
     group.chosen = upTo;
   }
 
-  private ReplicaState apply(long number, ReplicaState before, NavigableMap<Long, Entry> chosen)
+  private ReplicaState apply(
+      long number, Group group, ReplicaState before, NavigableMap<Long, Entry> chosen)
       throws IOException {
     ReplicaState state = before;
     try (Batch batch = store.batch()) {
       for (Entry entry : chosen.values()) {
         if (entry.slot() != state.appliedSlot() + 1) {
-          throw new IOException(
-              "group " + number + " misses slots up to " + (entry.slot() - 1) + " in the log");
+          group.missing = group.missing == 0 ? entry.slot() - 1 : group.missing;
+          break;
         }
         if (ChosenEntry.isAlone(entry)) {
           write(number, state, batch);
@@ -226,6 +280,7 @@ public final class GroupRecovery implements LogReplay {
       }
       write(number, state, batch);
     }
+    group.stored = state;
     return state;
   }
 
@@ -257,6 +312,10 @@ public final class GroupRecovery implements LogReplay {
       Group group = groups.get(number);
       if (group != null && group.state != null && !isRemoved(group.state)) {
         group.state = chooseAlone(number, group, group.state, self);
+        if (group.missing != 0) {
+          throw new IOException(
+              "group " + number + " misses slots up to " + group.missing + " in the log");
+        }
       }
     }
     dropFormerKeepers();
@@ -269,6 +328,15 @@ public final class GroupRecovery implements LogReplay {
       }
     }
     return all;
+  }
+
+  /// The removed groups that still have records in the log. Call it after [#found].
+  public List<Long> removedWithRecords() {
+    return groups.entrySet().stream()
+        .filter(each -> each.getValue().hasRecords)
+        .filter(each -> each.getValue().state != null && isRemoved(each.getValue().state))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /// An entry may be applied before the log has it, and a crash may leave the log with what that
@@ -345,6 +413,7 @@ public final class GroupRecovery implements LogReplay {
             .map(other -> state(other).partition())
             .toList();
     group.state = removed;
+    group.stored = removed;
     try (Batch batch = store.batch()) {
       for (StoredKeys.Range range : PartitionKeys.everythingBut(removed.partition(), later)) {
         batch.deleteRange(range.from(), range.to());

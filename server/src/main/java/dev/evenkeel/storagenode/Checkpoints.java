@@ -119,6 +119,20 @@ final class Checkpoints implements AutoCloseable {
     }
   }
 
+  /// Makes the store durable without releasing any of the log. Blocks; returns false on failure.
+  boolean flushUnlessClosed() {
+    taking.lock();
+    try {
+      return !routine.isClosed() && flush();
+    } finally {
+      taking.unlock();
+    }
+  }
+
+  private boolean flush() {
+    return CompletableFuture.supplyAsync(this::isFlushed, flushes).join();
+  }
+
   /// What was applied before the flush began is durable when it has finished.
   private void checkpoint() {
     record Prepared(StoreProgress progress, CompletableFuture<StoreProgress.Saved> saved) {}
@@ -133,7 +147,7 @@ final class Checkpoints implements AutoCloseable {
       }
     }
     prepared.forEach(each -> each.saved.join());
-    if (!CompletableFuture.supplyAsync(this::isFlushed, flushes).join()) {
+    if (!flush()) {
       return;
     }
     boolean mustShrink = log.liveSegments() > SPARE_FACTOR * options.logSegmentsMax();

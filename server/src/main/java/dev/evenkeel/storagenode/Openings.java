@@ -6,6 +6,7 @@ import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.paxos.Ballot;
 import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.paxos.Recovered;
+import dev.evenkeel.replica.MembershipMarker;
 import dev.evenkeel.replica.NodeParts;
 import dev.evenkeel.replica.ReplicaState;
 import dev.evenkeel.replica.SnapshotPieces;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,9 @@ final class Openings {
 
     /// Wants the store to be durable soon.
     void checkpoint();
+
+    /// Makes the store durable now. Blocks; returns false if that failed.
+    boolean flush();
   }
 
   /// @param ended takes groups that are dropped; they are taken out when the log has let go of them
@@ -119,10 +124,17 @@ final class Openings {
       // What it had voted for there is gone, and may be needed: a leader has it from others.
       throw new IOException("only a leader has a former member join again");
     }
+    if (former != null) {
+      markNewMembership(request);
+    }
     // What may fail comes first: a log that knows the group is not asked for it again.
     try (Batch batch = parts.store().batch()) {
       batch.put(StoredKeys.replicaState(request.group()), state.encode());
       parts.store().write(batch);
+    }
+    // After a crash, a store that still recorded the removal would hide the new replica's votes.
+    if (former != null && !node.flush()) {
+      throw new IOException("the store cannot be flushed");
     }
     if (former == null && !request.joins()) {
       unborn.add(request.group());
@@ -132,6 +144,25 @@ final class Openings {
     replica.begin();
     node.opened(replica);
     replica.start();
+  }
+
+  /// The marker must be durable before the store has the new state. Otherwise recovery could
+  /// combine that state with log records of the earlier membership.
+  private void markNewMembership(NodeMessage.Open request) throws IOException {
+    CompletableFuture<String> marked =
+        MembershipMarker.append(parts, request.group(), request.configuration());
+    try {
+      while (!marked.isDone() && !closed) {
+        parts.environment().tasks().pause(LOOK);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    parts.log().drop(request.group());
+    String problem = marked.getNow("the node is about to stop");
+    if (!problem.isEmpty()) {
+      throw new IOException(problem);
+    }
   }
 
   /// Whether the group has a replica here, or one that is not quite gone.

@@ -252,6 +252,11 @@ public final class StorageNode implements AutoCloseable {
               public void checkpoint() {
                 checkpoints.want();
               }
+
+              @Override
+              public boolean flush() {
+                return checkpoints.flushUnlessClosed();
+              }
             });
     this.copies = new Copies(parts, openings);
     this.departures = new Departures(this, parts);
@@ -315,6 +320,10 @@ public final class StorageNode implements AutoCloseable {
         replica.beginAsChild();
       }
       node.replicas.add(replica);
+    }
+    // No replica releases these records, so they would keep every later segment for ever.
+    if (node.ended.addAll(recovery.removedWithRecords())) {
+      node.checkpoints.want();
     }
     node.start(setup.zones);
     return node;

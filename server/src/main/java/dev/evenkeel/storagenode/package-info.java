@@ -18,6 +18,8 @@
 /// - A removed replica leaves its newest promise in the store, and has ended before others hear
 ///   that it is gone: then a ballot of its node that somebody still holds to is given up. It is
 ///   there until the store knows that it is not; only then may the log forget it.
+/// - A node rejoins a group in three durable steps: a marker in the log that ends the earlier
+///   membership, the new state in the store, and only then the new replica's records.
 /// - The log is released only up to the slot that a finished flush of the store covers; by a
 ///   replica without a store only up to what every storage replica has flushed.
 /// - Change records go when no stream shows them and no index needs them: [ChangeRetention] asks

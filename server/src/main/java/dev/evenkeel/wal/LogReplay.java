@@ -9,4 +9,10 @@ public interface LogReplay {
   ///
   /// @param payload read-only, valid during the call
   void record(long group, byte kind, long ballot, long slot, ByteBuffer payload) throws IOException;
+
+  /// Whether the note that was replayed last makes all earlier records of its group obsolete. The
+  /// log then never reads them back.
+  default boolean discardedEarlierRecords() {
+    return false;
+  }
 }

@@ -64,6 +64,9 @@ final class SegmentReader {
       batch = RecordFormat.batch(window, at);
       if (!RecordFormat.isSeal(window, at)) {
         RecordFormat.replay(window, at, replay);
+        if (replay.discardedEarlierRecords()) {
+          places.drop(RecordFormat.group(window, at), null);
+        }
         keep(at, position, places);
       }
       position += RecordFormat.bytes(RecordFormat.length(window, at));

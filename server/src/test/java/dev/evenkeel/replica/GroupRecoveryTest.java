@@ -1,6 +1,7 @@
 package dev.evenkeel.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.evenkeel.codec.PartitionKeys;
 import dev.evenkeel.codec.StoredKeys;
@@ -15,6 +16,7 @@ import dev.evenkeel.paxos.Ballot;
 import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.paxos.Entry;
 import dev.evenkeel.paxos.Member;
+import dev.evenkeel.paxos.Recovered;
 import dev.evenkeel.paxos.Value;
 import dev.evenkeel.storage.Batch;
 import dev.evenkeel.storage.MemoryItemStore;
@@ -119,11 +121,7 @@ class GroupRecoveryTest {
 
   /// Up to where the log is passed on to nobody, where it holds those records.
   private long truncated(AcceptorRecord... records) throws IOException {
-    GroupRecovery recovery = GroupRecovery.of(store);
-    for (AcceptorRecord record : records) {
-      read(recovery, PARENT, LogRecords.line(record, 0));
-    }
-    return recovery.found(SELF).getFirst().recovered().truncated();
+    return recovered(records).truncated();
   }
 
   private void apply(Entry entry) throws IOException {
@@ -131,6 +129,48 @@ class GroupRecoveryTest {
         new Applier(store, new NewestState(store), ReplicaState.first(PARENT, MEMBERS), _ -> {});
     applier.choose(entry);
     applier.apply();
+  }
+
+  private static AcceptorRecord noop(long slot, long chosen) {
+    return new AcceptorRecord.Accepted(new Entry(slot, BALLOT, new Value.Noop()), chosen);
+  }
+
+  private Recovered recovered(AcceptorRecord... records) throws IOException {
+    GroupRecovery recovery = GroupRecovery.of(store);
+    for (AcceptorRecord record : records) {
+      read(recovery, PARENT, LogRecords.line(record, 0));
+    }
+    return recovery.found(SELF).getFirst().recovered();
+  }
+
+  @Test
+  void aRejoinIsRecognizedInALogWithoutMarkers() throws IOException {
+    ReplicaState joined = ReplicaState.based(PARENT, 360, MEMBERS, BALLOT);
+    for (ReplicaState stored : List.of(joined, ReplicaState.first(PARENT, MEMBERS).removed())) {
+      store(stored);
+      Recovered recovered =
+          recovered(noop(407, 406), noop(408, 407), new AcceptorRecord.Based(360, MEMBERS));
+      assertThat(recovered.applied()).isEqualTo(360);
+      assertThat(recovered.accepted()).isEmpty();
+    }
+  }
+
+  @Test
+  void aMemberThatMovesItsBaseKeepsItsVotesAboveIt() throws IOException {
+    store(ReplicaState.first(PARENT, MEMBERS));
+    assertThat(recovered(noop(1, 0), noop(2, 0), new AcceptorRecord.Based(1, MEMBERS)).accepted())
+        .extracting(Entry::slot)
+        .containsExactly(2L);
+  }
+
+  @Test
+  void aGapInTheLogIsAnErrorUnlessALaterMembershipDiscardsIt() throws IOException {
+    store(ReplicaState.first(PARENT, MEMBERS));
+    assertThatIOException()
+        .isThrownBy(() -> recovered(noop(7, 6), noop(8, 7)))
+        .withMessage("group 7 misses slots up to 6 in the log");
+    AcceptorRecord marker = new AcceptorRecord.Based(MembershipMarker.SLOT, MEMBERS);
+    assertThat(recovered(noop(7, 6), noop(8, 7), marker, noop(1, 0), noop(2, 1)).applied()).isOne();
   }
 
   @Test

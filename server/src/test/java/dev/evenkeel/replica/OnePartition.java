@@ -105,6 +105,13 @@ public final class OnePartition implements AutoCloseable {
             options));
   }
 
+  /// Restarts the node. The log keeps every record, and the store loses what was not flushed.
+  void restartWithoutFlush() throws IOException {
+    node.abandon();
+    store.crash();
+    node = openNode();
+  }
+
   public StorageReplica replica() {
     return replica(TABLE.id());
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.node.ReopeningTest;
 import dev.evenkeel.partition.TrialTest;
 import dev.evenkeel.replica.DroppedReplicaTest;
+import dev.evenkeel.replica.RejoinTest;
 import dev.evenkeel.replica.StoreProgressTest;
 import dev.evenkeel.telemetry.Telemetry;
 import java.util.stream.Stream;
@@ -380,7 +381,21 @@ class ReplicaBugsTest {
                 "replica/CopyPace.java",
                 "    if (ahead > 0) {",
                 "    if (ahead < 0) {"),
-            SnapshotTest.class));
+            SnapshotTest.class),
+        new Met(
+            new PlantedBug(
+                "recovers log entries of an earlier membership",
+                "storagenode/Openings.java",
+                "      markNewMembership(request);\n",
+                ""),
+            RejoinTest.class),
+        new Met(
+            new PlantedBug(
+                "rejoins a group before its store is durable",
+                "storagenode/Openings.java",
+                "former != null && !node.flush()",
+                "former != null && closed"),
+            RejoinTest.class));
   }
 
   @ParameterizedTest

@@ -1,0 +1,50 @@
+package dev.evenkeel.replica;
+
+import dev.evenkeel.paxos.AcceptorRecord;
+import dev.evenkeel.paxos.Configuration;
+import dev.evenkeel.wal.AppendOutcome;
+import dev.evenkeel.wal.LogListener;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+
+/// The log record that separates two memberships of a node in the same group.
+///
+/// The log frees whole segments, so records of a removed replica can stay in it for a long time.
+/// [GroupRecovery] discards every record of the group before the marker. The marker is an ordinary
+/// base record at slot 0, which older releases ignore.
+public final class MembershipMarker {
+  static final long SLOT = 0;
+
+  private MembershipMarker() {}
+
+  /// Appends the marker for a group that has no replica on this node. When the result is complete,
+  /// the caller must drop the group from the log before it opens a replica.
+  ///
+  /// @return completes with an empty string when the marker is durable, or else with the problem;
+  ///   may never complete if the log is closed meanwhile
+  public static CompletableFuture<String> append(
+      NodeParts node, long group, Configuration configuration) {
+    CompletableFuture<String> result = new CompletableFuture<>();
+    LogListener listener =
+        new LogListener() {
+          @Override
+          public void durable(long sequence) {
+            result.complete("");
+          }
+
+          @Override
+          public void failed(IOException cause) {
+            result.complete("the log has failed: " + cause.getMessage());
+          }
+        };
+    AppendOutcome outcome = line(configuration).appendTo(node.log().group(group, listener));
+    if (outcome != AppendOutcome.ACCEPTED) {
+      result.complete("the log rejects writes: " + outcome);
+    }
+    return result;
+  }
+
+  static LogRecords.Line line(Configuration configuration) {
+    return LogRecords.line(new AcceptorRecord.Based(SLOT, configuration), 0);
+  }
+}
