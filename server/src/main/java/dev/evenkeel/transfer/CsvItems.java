@@ -22,6 +22,9 @@ final class CsvItems implements ItemSource {
   /// The line of the first data row that equals the header, or 0.
   private long repeatedHeaderLine;
 
+  /// The line of the first row with fewer cells than the header, or 0. The file may be truncated.
+  private long shortRowLine;
+
   private CsvItems(CsvReader rows, CsvHeader header, List<CsvColumn> columns) {
     this.rows = rows;
     this.header = header;
@@ -137,6 +140,9 @@ final class CsvItems implements ItemSource {
       throw new TextFault(
           "there are " + row.cells().size() + " cells for " + columns.size() + " columns");
     }
+    if (shortRowLine == 0 && row.cells().size() < columns.size()) {
+      shortRowLine = row.line();
+    }
     if (repeatedHeaderLine == 0 && repeatsHeader(row)) {
       repeatedHeaderLine = row.line();
     }
@@ -171,6 +177,9 @@ final class CsvItems implements ItemSource {
       } else if (column.hasValues() && !title.equals(CsvHeader.REASON)) {
         warnings.add("column " + (at + 1) + " has no name, so its values were not imported");
       }
+    }
+    if (shortRowLine > 0) {
+      warnings.add("line " + shortRowLine + " is the first with fewer cells than the header");
     }
     if (repeatedHeaderLine > 0) {
       warnings.add("line " + repeatedHeaderLine + " repeats the header and was read as an item");
