@@ -4,6 +4,8 @@ import dev.evenkeel.model.ApiException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The operations that this server has, and the way of a request to one of them.
@@ -32,6 +34,11 @@ public final class Operations implements Dispatcher {
       }
       byTarget.put(operation.service() + "." + operation.name(), operation.id());
     }
+  }
+
+  /// The `X-Amz-Target` of every operation.
+  public Set<String> targets() {
+    return new TreeSet<>(byTarget.keySet());
   }
 
   @Override

@@ -31,7 +31,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/move", SERVICE + ".MovePartition"),
           Map.entry("/admin/v1/transfer", SERVICE + ".TransferPartition"),
           Map.entry("/admin/v1/forget-routes", SERVICE + ".ForgetRoutes"),
-          Map.entry("/admin/v1/restore tables", SERVICE + ".RestoreRegion"));
+          Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
 
   private AdminOperations() {}
 

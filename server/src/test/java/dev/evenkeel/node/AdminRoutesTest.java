@@ -1,0 +1,58 @@
+package dev.evenkeel.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.api.Operations;
+import dev.evenkeel.api.admin.AdminOperations;
+import dev.evenkeel.runtime.RealEnvironment;
+import dev.evenkeel.storage.MemoryItemStore;
+import dev.evenkeel.storagenode.StorageOptions;
+import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.wal.LogOptions;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Test;
+
+/// Every registered admin operation can be called over HTTP at a path of its own.
+class AdminRoutesTest extends NodeCommands {
+  @Test
+  void everyAdminOperationHasAPath() throws Exception {
+    Database.Options options =
+        new Database.Options(
+            "local",
+            () -> "localhost:8000",
+            new Telemetry(),
+            LogOptions.DEFAULT.inMemory(),
+            StorageOptions.DEFAULT);
+    try (RealEnvironment environment =
+            RealEnvironment.inMemory(
+                256L << 20,
+                bug -> {
+                  throw new AssertionError(bug);
+                });
+        Database database = Database.open(environment, MemoryItemStore.create(), options)) {
+      assertThat(((Operations) database.dispatcher()).targets())
+          .filteredOn(target -> target.startsWith("Evenkeel"))
+          .containsExactlyInAnyOrderElementsOf(AdminOperations.PATHS.values());
+    }
+  }
+
+  /// The body is invalid, so the request reaches the operation's parser and changes nothing.
+  @Test
+  void everyPathReachesItsOperation() throws Exception {
+    try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      for (String path : AdminOperations.PATHS.keySet()) {
+        HttpRequest request =
+            HttpRequest.newBuilder(URI.create(endpoint() + path))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{"))
+                .build();
+        assertThat(client.send(request, HttpResponse.BodyHandlers.ofString()).body())
+            .as(path)
+            .contains("SerializationException");
+      }
+    }
+  }
+}
