@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +31,15 @@ final class CertificateFiles<C extends CertificateFiles.Read> {
   private boolean settled = true;
 
   private @Nullable String said;
+  private final ExpiryWarnings expiry = new ExpiryWarnings();
 
   /// What was made of the files.
   interface Read {
     /// The certificate that this node shows.
     X509Certificate own();
+
+    /// Every certificate in use: the chain of this node, and the trusted CAs.
+    List<X509Certificate> all();
 
     /// What others would find wrong with that by now; null for nothing.
     @Nullable ConnectionFailure complaint();
@@ -53,6 +58,7 @@ final class CertificateFiles<C extends CertificateFiles.Read> {
     this.reader = reader;
     this.current = reader.read();
     this.seen = contents();
+    warnOfExpiry();
   }
 
   /// Those for connections between nodes.
@@ -81,6 +87,13 @@ final class CertificateFiles<C extends CertificateFiles.Read> {
     }
     ConnectionFailure complaint = current.complaint();
     say(complaint == null ? null : complaint.sentence() + "; new connections fail");
+    warnOfExpiry();
+  }
+
+  private void warnOfExpiry() {
+    for (String warning : expiry.due(current.all(), Instant.now())) {
+      LOGGER.log(System.Logger.Level.WARNING, "TLS connections " + users + ": " + warning);
+    }
   }
 
   private void take(boolean isLasting) {

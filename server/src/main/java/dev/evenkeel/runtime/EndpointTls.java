@@ -68,12 +68,14 @@ public final class EndpointTls implements Supplier<SslContext> {
     return isLocal ? "localhost" : names.getFirst();
   }
 
-  private record Shown(X509Certificate own, SslContext context) implements CertificateFiles.Read {
+  private record Shown(X509Certificate own, List<X509Certificate> all, SslContext context)
+      implements CertificateFiles.Read {
     static Shown read(Path certificate, Path key) throws IOException {
       try {
         OwnCertificate own = OwnCertificate.read(certificate, key);
         return new Shown(
             own.certificate(),
+            own.chain(),
             SslContextBuilder.forServer(own.key(), own.shown())
                 .sslProvider(SslProvider.JDK)
                 .protocols(PROTOCOLS)

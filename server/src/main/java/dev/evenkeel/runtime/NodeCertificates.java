@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +28,11 @@ import org.jspecify.annotations.Nullable;
 /// Names of hosts are not compared: a certificate names a node, which may move.
 ///
 /// @param own what this node shows
+/// @param all its chain and the trusted CAs
 /// @param client for connections that this node makes
 /// @param server for those that it takes
-record NodeCertificates(X509Certificate own, SslContext client, SslContext server)
+record NodeCertificates(
+    X509Certificate own, List<X509Certificate> all, SslContext client, SslContext server)
     implements CertificateFiles.Read {
   private static final String PROTOCOL = "TLSv1.3";
   private static final int DNS_NAME = 2;
@@ -41,11 +44,13 @@ record NodeCertificates(X509Certificate own, SslContext client, SslContext serve
     try {
       OwnCertificate shown = OwnCertificate.read(files.certificate(), files.key());
       X509Certificate own = shown.certificate();
-      PeerTrust trust = PeerTrust.in(PemCertificates.read(files.authority()));
+      List<X509Certificate> authorities = PemCertificates.read(files.authority());
+      PeerTrust trust = PeerTrust.in(authorities);
       require(own, node);
       trust.checkServerTrusted(shown.shown(), "UNKNOWN");
       return new NodeCertificates(
           own,
+          Stream.concat(shown.chain().stream(), authorities.stream()).toList(),
           SslContextBuilder.forClient()
               .sslProvider(SslProvider.JDK)
               .protocols(PROTOCOL)

@@ -3,12 +3,19 @@ package dev.evenkeel.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.evenkeel.pem.PemCertificates;
 import dev.evenkeel.rpc.Certificates;
 import dev.evenkeel.runtime.NetworkOptions.TlsFiles;
+import dev.evenkeel.telemetry.CapturedWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,6 +107,34 @@ class CertificateFilesTest {
     certificates.look();
     assertThat(NodeCertificates.names(certificates.current().own()))
         .containsExactly("node-1.example");
+  }
+
+  @Test
+  void expiringCertificatesAreReportedAtStartup() throws Exception {
+    try (CapturedWarnings warnings = CapturedWarnings.ofPackage(CertificateFiles.class)) {
+      CertificateFiles.open(good, 1).look();
+      EndpointTls.open(good.certificate(), good.key());
+      assertThat(warnings.messages())
+          .map(message -> message.replaceFirst(" expires within .*", ""))
+          .containsExactly(
+              "TLS connections between nodes: the certificate of node-1",
+              "TLS connections between nodes: the certificate of CN=authority",
+              "TLS connections of clients: the certificate of node-1");
+    }
+  }
+
+  @Test
+  void runningProcessWarnsDailyDuringTheLast30Days() throws Exception {
+    List<X509Certificate> own = PemCertificates.read(good.certificate());
+    Instant expiry = own.getFirst().getNotAfter().toInstant();
+    ExpiryWarnings warnings = new ExpiryWarnings();
+    List<String> logged = new ArrayList<>();
+    for (int hours = -40 * 24; hours < 3 * 24; hours++) {
+      logged.addAll(warnings.due(own, expiry.plus(Duration.ofHours(hours))));
+    }
+    assertThat(logged).hasSize(31);
+    assertThat(logged.getFirst()).contains("expires within 30 days, on " + expiry);
+    assertThat(logged.getLast()).contains("expired on " + expiry);
   }
 
   private static void copy(TlsFiles from, TlsFiles to) throws IOException {

@@ -15,9 +15,12 @@ final class EncryptionRules {
   private static final String INVALID = "One or more parameter values were invalid: ";
   private static final String ALIAS = "alias/aws/dynamodb";
 
+  private static final System.Logger LOGGER = System.getLogger(EncryptionRules.class.getName());
+
   private EncryptionRules() {}
 
-  /// Whether the key service's key is asked for.
+  /// Whether the key service's key is asked for. If so, logs a warning, because the table will
+  /// report encryption that Evenkeel does not perform.
   static boolean keyed(Members request, Member<Members> parameter, Arns arns) {
     if (!request.has(parameter)) {
       return false;
@@ -43,6 +46,14 @@ final class EncryptionRules {
     }
     if (key != null && !key.equals(ALIAS) && !key.equals(arns.tableKey())) {
       throw ApiException.notSupported("KMSMasterKeyId in SSESpecification");
+    }
+    if (enabled) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "a request enables "
+              + parameter.name()
+              + ", but Evenkeel does not encrypt data at rest: the table reports ENABLED while its"
+              + " items, logs and backups are stored unencrypted; use an encrypted volume");
     }
     return enabled;
   }
