@@ -24,12 +24,15 @@ import org.jspecify.annotations.Nullable;
 ///   are told of
 /// @param tls for connections between nodes; null: plain
 /// @param roles what this one does
+/// @param listen the unresolved address that the node port binds to; null to bind to this node's
+///   address in `nodes`
 public record RegionMember(
     int number,
     SortedMap<Integer, Peer> nodes,
     List<InetSocketAddress> joins,
     @Nullable Tls tls,
-    Roles roles) {
+    Roles roles,
+    @Nullable InetSocketAddress listen) {
   /// Numbers are part of identities.
   private static final int NUMBER_MAX = 65_535;
 
@@ -46,6 +49,9 @@ public record RegionMember(
 
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:@\\s]+):([0-9]{1,5})");
+
+  /// Every spelling of `0.0.0.0` and `::`.
+  private static final Pattern WILDCARD = Pattern.compile("[0.:]+");
 
   /// What a node does for the region.
   public enum Roles {
@@ -94,6 +100,13 @@ public record RegionMember(
   /// @param zone that it is in
   /// @param host where it listens for other nodes
   public record Peer(String zone, String host, int port) {
+    /// Rejects a wildcard address, with which every node would connect to its own machine.
+    void requireConnectable(String place, String fix) throws Refusal {
+      if (WILDCARD.matcher(host).matches()) {
+        throw Refusal.misuse(place + ": cannot publish the wildcard address " + this + "; " + fix);
+      }
+    }
+
     @Override
     public String toString() {
       return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
@@ -111,7 +124,7 @@ public record RegionMember(
       SortedMap<Integer, Peer> nodes,
       List<InetSocketAddress> joins,
       @Nullable Tls tls) {
-    this(number, nodes, joins, tls, Roles.ALL);
+    this(number, nodes, joins, tls, Roles.ALL, null);
   }
 
   public RegionMember {
@@ -134,12 +147,22 @@ public record RegionMember(
   }
 
   /// Whether other processes have a part in the region.
-  boolean isShared() {
+  public boolean isShared() {
     return nodes.size() > 1 || !joins.isEmpty();
   }
 
   public Peer self() {
     return peer(number);
+  }
+
+  /// The resolved address that the node port binds to; null for a router, which has no node port.
+  public @Nullable InetSocketAddress bindAddress() {
+    if (onlyRoutes()) {
+      return null;
+    }
+    return listen == null
+        ? new InetSocketAddress(self().host(), self().port())
+        : new InetSocketAddress(listen.getHostString(), listen.getPort());
   }
 
   public Peer peer(int node) {
@@ -158,7 +181,7 @@ public record RegionMember(
       int number, Setting zone, List<InetSocketAddress> joins, @Nullable Tls tls) throws Refusal {
     int own = number == 0 ? new SecureRandom().nextInt(DRAWN_FROM, NUMBER_MAX + 1) : number;
     Peer self = new Peer(zone.matching(ZONE, "a zone's name (small letters and digits)"), "", 0);
-    return new RegionMember(own, new TreeMap<>(Map.of(own, self)), joins, tls, Roles.ROUTER);
+    return new RegionMember(own, new TreeMap<>(Map.of(own, self)), joins, tls, Roles.ROUTER, null);
   }
 
   /// @param text addresses that are separated by commas
@@ -167,14 +190,19 @@ public record RegionMember(
   static List<InetSocketAddress> addresses(String text, String place) throws Refusal {
     List<InetSocketAddress> addresses = new ArrayList<>();
     for (String each : text.split(",", -1)) {
-      Matcher matcher = ADDRESS.matcher(each.strip());
-      if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > PORT_MAX) {
-        throw Refusal.misuse(place + ": '" + each.strip() + "' is not an address (host:port)");
-      }
-      String host = matcher.group(1).replace("[", "").replace("]", "");
-      addresses.add(InetSocketAddress.createUnresolved(host, Integer.parseInt(matcher.group(2))));
+      addresses.add(address(each, place));
     }
     return addresses;
+  }
+
+  /// Parses `host:port` without resolving the host.
+  static InetSocketAddress address(String text, String place) throws Refusal {
+    Matcher matcher = ADDRESS.matcher(text.strip());
+    if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > PORT_MAX) {
+      throw Refusal.misuse(place + ": '" + text.strip() + "' is not an address (host:port)");
+    }
+    String host = matcher.group(1).replace("[", "").replace("]", "");
+    return InetSocketAddress.createUnresolved(host, Integer.parseInt(matcher.group(2)));
   }
 
   /// @param text nodes that are separated by commas

@@ -3,6 +3,7 @@ package dev.evenkeel.cli;
 import dev.evenkeel.model.CapacityMode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// What a node is told at start.
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tls for clients; null: plain HTTP
 /// @param member what a process is told that is one node of a region; null for a region that lives
 ///   in this process alone
+/// @param corsOrigins origins besides loopback that may use a server without access keys, or `*`
 public record Settings(
     String bind,
     int port,
@@ -40,7 +42,8 @@ public record Settings(
     ArchivePlace archive,
     ArchiveLimits archiveLimits,
     @Nullable ServerTls tls,
-    @Nullable RegionMember member) {
+    @Nullable RegionMember member,
+    Set<String> corsOrigins) {
   /// How long a read of a global index waits in a region that lives in one process, if nothing else
   /// is said.
   public static final Duration INDEX_WAIT = Duration.ofMillis(100);
@@ -55,6 +58,42 @@ public record Settings(
 
   /// Where backups are within the data directory of a region that lives in one process.
   private static final String ARCHIVE = "archive";
+
+  /// Allows no origins besides loopback.
+  public Settings(
+      String bind,
+      int port,
+      Path dataDirectory,
+      boolean inMemory,
+      String region,
+      int zones,
+      Duration indexWait,
+      int partitions,
+      long partitionBytesMax,
+      long copiedPerSecond,
+      CapacityMode capacity,
+      ArchivePlace archive,
+      ArchiveLimits archiveLimits,
+      @Nullable ServerTls tls,
+      @Nullable RegionMember member) {
+    this(
+        bind,
+        port,
+        dataDirectory,
+        inMemory,
+        region,
+        zones,
+        indexWait,
+        partitions,
+        partitionBytesMax,
+        copiedPerSecond,
+        capacity,
+        archive,
+        archiveLimits,
+        tls,
+        member,
+        Set.of());
+  }
 
   /// A region that lives in one process.
   public Settings(

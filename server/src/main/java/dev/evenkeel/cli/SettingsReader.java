@@ -35,12 +35,14 @@ final class SettingsReader {
 
   static final String CERT = "cert";
   static final String KEY = "key";
+  static final String CORS_ORIGIN = "cors-origin";
 
   static final String NODE = "node";
   static final String NODES = "nodes";
   static final String JOIN = "join";
   static final String ZONE = "zone";
   static final String LISTEN = "listen";
+  static final String ADVERTISE = "advertise";
   static final String ROLES = "roles";
   static final String NODE_CERT = "node-cert";
   static final String NODE_KEY = "node-key";
@@ -70,11 +72,13 @@ final class SettingsReader {
           ARCHIVE_COMPARED,
           CERT,
           KEY,
+          CORS_ORIGIN,
           NODE,
           NODES,
           JOIN,
           ZONE,
           LISTEN,
+          ADVERTISE,
           ROLES,
           NODE_CERT,
           NODE_KEY,
@@ -151,7 +155,8 @@ final class SettingsReader {
             find(ARCHIVE_FULL, "", file),
             find(ARCHIVE_COMPARED, "", file)),
         serverTls(file),
-        member);
+        member,
+        CorsSetting.read(find(CORS_ORIGIN, "", file)));
   }
 
   /// @throws Refusal naming the place of the value that cannot be used
@@ -257,9 +262,10 @@ final class SettingsReader {
     refuseAny(
         file,
         " is for a node that joins others; name some with --join",
-        List.of(ZONE, LISTEN, ROLES));
+        List.of(ZONE, ADVERTISE, ROLES));
     if (node.value().isEmpty() && nodes.value().isEmpty()) {
       refuseAny(file, " is for a node among others; name them with --node and --nodes", TLS);
+      refuseAny(file, " requires --nodes or --join; the client address is --bind", List.of(LISTEN));
       return null;
     }
     if (node.value().isEmpty() || nodes.value().isEmpty()) {
@@ -275,7 +281,19 @@ final class SettingsReader {
       throw Refusal.misuse(
           node.place() + ": node " + number + " is not one of --nodes " + all.keySet());
     }
-    return new RegionMember(number, all, List.of(), tls(file));
+    for (RegionMember.Peer peer : all.values()) {
+      peer.requireConnectable(
+          nodes.place(),
+          "list the address that other nodes connect to, and pass the wildcard to --listen");
+    }
+    Setting listen = find(LISTEN, "", file);
+    return new RegionMember(
+        number,
+        all,
+        List.of(),
+        tls(file),
+        RegionMember.Roles.ALL,
+        listen.value().isEmpty() ? null : RegionMember.address(listen.value(), listen.place()));
   }
 
   private RegionMember joining(Setting join, Map<String, Setting> file) throws Refusal {
@@ -296,18 +314,33 @@ final class SettingsReader {
       }
     }
     int number = find(NODE, "", file).integer(NODE_MAX);
-    String self =
-        number + "=" + find(ZONE, "", file).value() + "@" + find(LISTEN, "", file).value();
-    return new RegionMember(
-        number,
-        RegionMember.parse(self, "--node, --zone and --listen"),
-        RegionMember.addresses(join.value(), join.place()),
-        tls(file),
-        roles);
+    Setting listen = find(LISTEN, "", file);
+    Setting advertise = find(ADVERTISE, "", file);
+    boolean isAdvertised = !advertise.value().isEmpty();
+    Setting published = isAdvertised ? advertise : listen;
+    RegionMember.address(published.value(), published.place());
+    String self = number + "=" + find(ZONE, "", file).value() + "@" + published.value().strip();
+    RegionMember member =
+        new RegionMember(
+            number,
+            RegionMember.parse(self, "--node, --zone and --listen"),
+            RegionMember.addresses(join.value(), join.place()),
+            tls(file),
+            roles,
+            isAdvertised ? RegionMember.address(listen.value(), listen.place()) : null);
+    member
+        .self()
+        .requireConnectable(
+            published.place(),
+            "pass --advertise HOST:PORT with the address that other nodes connect to");
+    return member;
   }
 
   private RegionMember router(Setting join, Map<String, Setting> file) throws Refusal {
-    refuseAny(file, " is not for a node that only routes: nobody connects to it", List.of(LISTEN));
+    refuseAny(
+        file,
+        " is not for a node that only routes: nobody connects to it",
+        List.of(LISTEN, ADVERTISE));
     Setting zone = find(ZONE, "", file);
     if (zone.value().isEmpty()) {
       throw Refusal.misuse("--roles router needs --zone: it reads from the nodes there first");

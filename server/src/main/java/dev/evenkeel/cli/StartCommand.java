@@ -1,6 +1,7 @@
 package dev.evenkeel.cli;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -147,6 +148,14 @@ class StartCommand implements Callable<Integer> {
   private @Nullable String key;
 
   @Option(
+      names = "--cors-origin",
+      paramLabel = "ORIGIN",
+      description =
+          "Allow web pages from these origins (comma-separated, or * for all) to use a server"
+              + " without access keys (default: loopback origins only).")
+  private @Nullable List<String> corsOrigins;
+
+  @Option(
       names = "--node",
       paramLabel = "N",
       description = "This process is node N of a region; its directory is that node's alone.")
@@ -174,8 +183,15 @@ class StartCommand implements Callable<Integer> {
   @Option(
       names = "--listen",
       paramLabel = "ADDRESS",
-      description = "With --join: host:port where other nodes reach this one.")
+      description =
+          "Listen for other nodes on this host:port. Required with --join (default: this node's entry in --nodes).")
   private @Nullable String listen;
+
+  @Option(
+      names = "--advertise",
+      paramLabel = "ADDRESS",
+      description = "With --join: the host:port that other nodes connect to (default: --listen).")
+  private @Nullable String advertise;
 
   @Option(
       names = "--roles",
@@ -329,11 +345,16 @@ class StartCommand implements Callable<Integer> {
     put(flags, SettingsReader.ARCHIVE_COMPARED, archiveCompared);
     put(flags, SettingsReader.CERT, certificate);
     put(flags, SettingsReader.KEY, key);
+    put(
+        flags,
+        SettingsReader.CORS_ORIGIN,
+        corsOrigins == null ? null : String.join(",", corsOrigins));
     put(flags, SettingsReader.NODE, node);
     put(flags, SettingsReader.NODES, nodes);
     put(flags, SettingsReader.JOIN, join);
     put(flags, SettingsReader.ZONE, zone);
     put(flags, SettingsReader.LISTEN, listen);
+    put(flags, SettingsReader.ADVERTISE, advertise);
     put(flags, SettingsReader.ROLES, roles);
     put(flags, SettingsReader.NODE_CERT, nodeCert);
     put(flags, SettingsReader.NODE_KEY, nodeKey);

@@ -96,7 +96,7 @@ final class AnswerWriter {
       append(ENCODING);
       append(exchange.coding().wireName());
     }
-    if (exchange.origin() != null) {
+    if (exchange.isCorsAllowed()) {
       crossOrigin(exchange.preflight());
     }
     if (exchange.headers() != null) {

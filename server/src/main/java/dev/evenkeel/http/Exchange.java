@@ -39,7 +39,10 @@ final class Exchange implements Caller, AnswerRoom {
   private final Connection connection;
   private final boolean bodyless;
   private final @Nullable String acceptEncoding;
-  private final @Nullable String origin;
+
+  /// Whether the response carries CORS headers.
+  private boolean corsAllowed;
+
   private boolean keepAlive;
 
   /// The client waits for `100 Continue` before it sends the body.
@@ -75,7 +78,7 @@ final class Exchange implements Caller, AnswerRoom {
     HttpHeaders headers = request.headers();
     bodyless = request.method().equals(HttpMethod.HEAD);
     acceptEncoding = headers.get(HttpHeaderNames.ACCEPT_ENCODING);
-    origin = headers.get(HttpHeaderNames.ORIGIN);
+    corsAllowed = headers.contains(HttpHeaderNames.ORIGIN);
     mediaType = MediaTypes.ofAnswer(headers.get(HttpHeaderNames.CONTENT_TYPE));
     keepAlive = HttpUtil.isKeepAlive(request);
   }
@@ -267,8 +270,12 @@ final class Exchange implements Caller, AnswerRoom {
     return headers;
   }
 
-  @Nullable String origin() {
-    return origin;
+  boolean isCorsAllowed() {
+    return corsAllowed;
+  }
+
+  void denyCors() {
+    corsAllowed = false;
   }
 
   @Nullable Preflight preflight() {

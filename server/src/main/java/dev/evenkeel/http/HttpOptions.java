@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param eventLoops threads that serve connections
 /// @param nativeTransport use epoll where the machine has it, else Java's NIO
 /// @param tls asked for each connection; null: plain HTTP
+/// @param origins the web pages that may send requests while there are no access keys
 public record HttpOptions(
     InetSocketAddress bind,
     String region,
@@ -19,30 +20,46 @@ public record HttpOptions(
     boolean nativeTransport,
     HttpLimits limits,
     HttpTimeouts timeouts,
-    @Nullable Supplier<SslContext> tls) {
+    @Nullable Supplier<SslContext> tls,
+    AllowedOrigins origins) {
   public static HttpOptions of(InetSocketAddress bind, String region) {
     int loops = Runtime.getRuntime().availableProcessors();
     return new HttpOptions(
-        bind, region, loops, true, HttpLimits.defaults(), HttpTimeouts.defaults(), null);
+        bind,
+        region,
+        loops,
+        true,
+        HttpLimits.defaults(),
+        HttpTimeouts.defaults(),
+        null,
+        AllowedOrigins.LOOPBACK_ONLY);
   }
 
   public HttpOptions withEventLoops(int loops) {
-    return new HttpOptions(bind, region, loops, nativeTransport, limits, timeouts, tls);
+    return new HttpOptions(bind, region, loops, nativeTransport, limits, timeouts, tls, origins);
   }
 
   public HttpOptions withNativeTransport(boolean enabled) {
-    return new HttpOptions(bind, region, eventLoops, enabled, limits, timeouts, tls);
+    return new HttpOptions(bind, region, eventLoops, enabled, limits, timeouts, tls, origins);
   }
 
   public HttpOptions withLimits(HttpLimits changed) {
-    return new HttpOptions(bind, region, eventLoops, nativeTransport, changed, timeouts, tls);
+    return new HttpOptions(
+        bind, region, eventLoops, nativeTransport, changed, timeouts, tls, origins);
   }
 
   public HttpOptions withTimeouts(HttpTimeouts changed) {
-    return new HttpOptions(bind, region, eventLoops, nativeTransport, limits, changed, tls);
+    return new HttpOptions(
+        bind, region, eventLoops, nativeTransport, limits, changed, tls, origins);
   }
 
   public HttpOptions withTls(@Nullable Supplier<SslContext> contexts) {
-    return new HttpOptions(bind, region, eventLoops, nativeTransport, limits, timeouts, contexts);
+    return new HttpOptions(
+        bind, region, eventLoops, nativeTransport, limits, timeouts, contexts, origins);
+  }
+
+  public HttpOptions withOrigins(AllowedOrigins allowed) {
+    return new HttpOptions(
+        bind, region, eventLoops, nativeTransport, limits, timeouts, tls, allowed);
   }
 }

@@ -17,6 +17,11 @@ final class Routes {
   private static final AsciiString TARGET = AsciiString.cached("x-amz-target");
   private static final byte[] UNKNOWN =
       "<UnknownOperationException/>\n".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] FORBIDDEN_ORIGIN =
+      ("{\"__type\":\"com.amazon.coral.service#AccessDeniedException\",\"message\":\"This server has"
+              + " no access keys and rejects requests from this Origin. Allow it with --cors-origin.\"}\n")
+          .getBytes(StandardCharsets.US_ASCII);
+  private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
 
   /// From this size on a body is read aside: it takes milliseconds, for which all other clients of
@@ -42,7 +47,12 @@ final class Routes {
   void serve(Exchange exchange, HttpRequest request, byte[] body) {
     HttpMethod method = request.method();
     ParsedHead head = new ParsedHead(request);
-    if (method.equals(HttpMethod.POST) && isOfApi(head.path()) && isOperation(request, body)) {
+    if (isFromForbiddenOrigin(request.headers())) {
+      exchange.denyCors();
+      exchange.answer(FORBIDDEN, MediaTypes.JSON, FORBIDDEN_ORIGIN);
+    } else if (method.equals(HttpMethod.POST)
+        && isOfApi(head.path())
+        && isOperation(request, body)) {
       operation(exchange, request.headers(), head, body, backend.authenticator());
     } else if (method.equals(HttpMethod.POST) && head.path().equals(ConsolePages.API)) {
       operation(exchange, request.headers(), head, body, backend.sessions());
@@ -51,6 +61,13 @@ final class Routes {
     } else if (!isPage(exchange, method, head, body)) {
       exchange.answer(NOT_FOUND, MediaTypes.XML, UNKNOWN);
     }
+  }
+
+  /// With access keys, a page needs a signature or a session, so every origin is allowed.
+  private boolean isFromForbiddenOrigin(HttpHeaders headers) {
+    return headers.contains(HttpHeaderNames.ORIGIN)
+        && !backend.sessions().areNeeded()
+        && !loop.service().options().origins().allow(headers.getAll(HttpHeaderNames.ORIGIN));
   }
 
   private boolean isPage(Exchange exchange, HttpMethod method, ParsedHead head, byte[] body) {

@@ -32,8 +32,9 @@
 /// path names; `GET /` the health line as DynamoDB has it; `GET /health` the node's readiness and
 /// `GET /status` its part in the region, both as JSON; `GET /metrics` Prometheus; `/console` the
 /// data browser ([ConsolePages]); `OPTIONS` a CORS preflight. Everything else is 404 with
-/// `<UnknownOperationException/>`, as DynamoDB answers. Order of checks: framing and size → path,
-/// method, media type → target → signature → decompression → the operation's own.
+/// `<UnknownOperationException/>`, as DynamoDB answers. Order of checks: framing and size → origin
+/// ([AllowedOrigins]) → path, method, media type → target → signature → decompression → the
+/// operation's own.
 ///
 /// Threads: one takes connections in and gives each to a loop. [HttpEndpoint] from any; everything
 /// else belongs to its event loop, except [Exchange#accept]. What takes too long for a loop

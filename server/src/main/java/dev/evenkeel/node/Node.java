@@ -13,6 +13,7 @@ import dev.evenkeel.cli.ServerTls;
 import dev.evenkeel.cli.Settings;
 import dev.evenkeel.environment.ObjectStore;
 import dev.evenkeel.environment.Routine;
+import dev.evenkeel.http.AllowedOrigins;
 import dev.evenkeel.http.Backend;
 import dev.evenkeel.http.Health;
 import dev.evenkeel.http.HttpEndpoint;
@@ -49,6 +50,7 @@ final class Node implements Launcher.Running {
   /// How long a node that joins waits for the region's keys.
   private static final int KEYS_LOOKS_MAX = 100;
 
+  private static final int KEYS_LOOKS_PER_REQUEST = 20;
   private static final Duration KEYS_LOOK = Duration.ofMillis(50);
   private static final String STOPPED_EARLY = "the node was stopped before it was open";
 
@@ -121,9 +123,16 @@ final class Node implements Launcher.Running {
   private void openParts(InetSocketAddress bind) throws IOException, Refusal {
     Path directory = directory();
     RegionMember member = settings.member();
-    boolean joins = member != null && !member.joins().isEmpty();
-    if (!joins && !bind.getAddress().isLoopbackAddress()) {
-      requireKeys(AccessKeys.areIn(directory.resolve(DataDirectory.KEYS)));
+    boolean lacksKeys =
+        !bind.getAddress().isLoopbackAddress()
+            && !AccessKeys.areIn(directory.resolve(DataDirectory.KEYS));
+    if (lacksKeys) {
+      // A founding node that replaces a lost one gets its keys from the cluster, like one that
+      // joins.
+      requireKeys(member != null && member.isShared());
+      LOGGER.log(
+          System.Logger.Level.INFO,
+          "no access keys in the data directory; the endpoint stays closed until they arrive from the cluster");
     }
     @Nullable ServerTls files = settings.tls();
     tls = files == null ? null : EndpointTls.open(files.certificate(), files.key());
@@ -141,8 +150,8 @@ final class Node implements Launcher.Running {
         AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
     keys = accessKeys;
     region.share(accessKeys, environment.tasks());
-    if (joins && !bind.getAddress().isLoopbackAddress()) {
-      requireKeys(areHeard(accessKeys, environment));
+    if (lacksKeys) {
+      requireKeys(areHeard(region, accessKeys, environment));
     }
     region.ready();
     RegionStatus status = new RegionStatus(settings.region(), region.zones(), database);
@@ -242,10 +251,15 @@ final class Node implements Launcher.Running {
   }
 
   /// Whether the region that this node joins has any keys: its other nodes tell them at once.
-  private static boolean areHeard(AccessKeys keys, RealEnvironment environment) throws IOException {
+  private static boolean areHeard(Region region, AccessKeys keys, RealEnvironment environment)
+      throws IOException {
     try {
       for (int looks = 0; looks < KEYS_LOOKS_MAX && keys.isEmpty(); looks++) {
         environment.tasks().pause(KEYS_LOOK);
+        if (looks % KEYS_LOOKS_PER_REQUEST == 0) {
+          // A peer responds to an incomplete key list with its own. The request may have been lost.
+          region.keysChanged();
+        }
       }
       return !keys.isEmpty();
     } catch (InterruptedException e) {
@@ -293,6 +307,7 @@ final class Node implements Launcher.Running {
     HttpOptions options = HttpOptions.of(bind, settings.region());
     return options
         .withTls(tls)
+        .withOrigins(new AllowedOrigins(settings.corsOrigins()))
         .withLimits(OpenFiles.fitting(options.limits()))
         .withTimeouts(options.timeouts().withDrain(DRAIN));
   }

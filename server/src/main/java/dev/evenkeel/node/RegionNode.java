@@ -215,13 +215,22 @@ final class RegionNode implements Region {
   }
 
   private NetworkOptions network() {
-    RegionMember.Peer self = member.self();
+    InetSocketAddress bind = member.bindAddress();
+    if (member.tls() == null
+        && bind != null
+        && !bind.isUnresolved()
+        && !bind.getAddress().isLoopbackAddress()) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "the node port "
+              + bind.getHostString()
+              + ":"
+              + bind.getPort()
+              + " is reachable beyond loopback without TLS: anyone who can connect to it can read and"
+              + " change all data and access keys; set --node-cert, --node-key and --node-ca");
+    }
     return new NetworkOptions(
-        member.number(),
-        member.onlyRoutes() ? null : new InetSocketAddress(self.host(), self.port()),
-        this::socketAddress,
-        tls(),
-        NetworkOptions.QUEUE_BYTES_MAX);
+        member.number(), bind, this::socketAddress, tls(), NetworkOptions.QUEUE_BYTES_MAX);
   }
 
   private NetworkOptions.@Nullable TlsFiles tls() {

@@ -40,7 +40,9 @@
 /// [RegionNode] with its [Neighbours]. [RegionFleet] is what operators see and do of all nodes,
 /// [RegionHealth] what is wrong.
 ///
-/// **Reach.** A node without access keys accepts any credentials, so it listens on loopback only.
+/// **Reach.** A node without access keys accepts any credentials, so it listens on loopback only. A
+/// cluster member that binds beyond loopback opens its endpoint only after it has a key, from its
+/// directory or from its peers.
 @NullMarked
 package dev.evenkeel.node;
 

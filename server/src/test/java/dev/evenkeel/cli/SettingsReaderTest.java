@@ -303,4 +303,34 @@ class SettingsReaderTest {
           .hasMessageStartingWith("--data-dir: cannot expand '" + path + "'");
     }
   }
+
+  @Test
+  void corsOriginsAreNormalized() throws Refusal {
+    Map<String, String> variables =
+        Map.of("EVENKEEL_CORS_ORIGIN", "HTTPS://App.test:443/, http://a.test:81");
+    assertThat(read(Map.of(), variables).corsOrigins())
+        .containsOnly("https://app.test", "http://a.test:81");
+    assertThat(read(Map.of("cors-origin", "*"), variables).corsOrigins()).containsOnly("*");
+    for (String origin : List.of("app.test", "null", "https://*.test", "https://app.test/page")) {
+      assertRefused(Map.of("cors-origin", origin), Map.of(), "invalid origin '" + origin + "'");
+    }
+  }
+
+  @Test
+  void wildcardAddressIsBoundButNeverPublished() throws Exception {
+    InetSocketAddress wildcard = new InetSocketAddress("0.0.0.0", 9000);
+    Map<String, String> joins =
+        Map.of("node", "4", "zone", "a", "listen", "0.0.0.0:9000", "join", "h:1");
+    RegionMember joining = member(joins, Map.of("EVENKEEL_ADVERTISE", "db-4:9004"));
+    assertThat(joining.self()).isEqualTo(new RegionMember.Peer("a", "db-4", 9004));
+    assertThat(joining.bindAddress()).isEqualTo(wildcard);
+    RegionMember founding =
+        member(Map.of("node", "1", "nodes", "1=a@db-1:9001", "listen", "0.0.0.0:9000"), Map.of());
+    assertThat(founding.self()).isEqualTo(new RegionMember.Peer("a", "db-1", 9001));
+    assertThat(founding.bindAddress()).isEqualTo(wildcard);
+
+    assertRefused(joins, Map.of(), "wildcard address 0.0.0.0:9000; pass --advertise");
+    assertRefused(joins, Map.of("EVENKEEL_ADVERTISE", "[::]:1"), "wildcard address [::]:1");
+    assertRefused(Map.of("node", "1", "nodes", "1=a@0.0.0.0:1"), Map.of(), "wildcard address");
+  }
 }

@@ -283,7 +283,7 @@ class ConnectionTest {
         """
         OPTIONS / HTTP/1.1\r
         Host: h\r
-        Origin: http://a\r
+        Origin: http://localhost:3000\r
         Access-Control-Request-Headers: x-amz-target\r
         Access-Control-Request-Method: POST\r
         \r
@@ -295,7 +295,7 @@ class ConnectionTest {
         .containsEntry("access-control-allow-headers", "x-amz-target")
         .containsEntry("access-control-allow-methods", "POST")
         .containsEntry("access-control-max-age", "172800");
-    desk.send(Desk.post("Echo", "1", "Origin: http://a"));
+    desk.send(Desk.post("Echo", "1", "Origin: http://localhost:3000"));
     assertThat(desk.takeOne().headers())
         .containsEntry("access-control-allow-origin", "*")
         .containsKey("access-control-expose-headers");

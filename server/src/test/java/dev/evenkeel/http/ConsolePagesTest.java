@@ -35,6 +35,7 @@ class ConsolePagesTest {
   @Test
   void withoutKeysItsOperationsNeedNoSession() {
     assertThat(call("").text()).isEqualTo("body");
+    assertThat(call("Origin: http://localhost:3000\r\n").text()).contains("other sites");
     assertThat(get("/console/session").text()).contains("\"keys\":false,\"user\":\"\"");
   }
 
@@ -64,7 +65,8 @@ class ConsolePagesTest {
 
   @Test
   void otherSitesAreRefused() {
-    assertThat(call("Origin: http://h\r\n").text()).isEqualTo("body");
+    desk.keys.put("AKIA1", new AccessKey("AKIA1", SECRET, Instant.EPOCH));
+    assertThat(session("POST", SIGN_IN, "Origin: http://h\r\n").status()).isEqualTo(200);
     for (String origin : new String[] {"http://h:3000", "https://elsewhere", "null"}) {
       assertThat(call("Origin: " + origin + "\r\n").text()).contains("AccessDenied");
       assertThat(session("POST", SIGN_IN, "Origin: " + origin + "\r\n").status()).isEqualTo(403);

@@ -41,9 +41,14 @@ final class Desk implements Clock {
   }
 
   Desk(HttpLimits limits, Authenticator authenticator) {
+    this(limits, authenticator, AllowedOrigins.LOOPBACK_ONLY);
+  }
+
+  Desk(HttpLimits limits, Authenticator authenticator, AllowedOrigins origins) {
     HttpOptions options =
         HttpOptions.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "local")
-            .withLimits(limits);
+            .withLimits(limits)
+            .withOrigins(origins);
     Sessions sessions = new Sessions(keys::get, () -> !keys.isEmpty(), this);
     Backend backend =
         new Backend(dispatcher, authenticator, sessions, telemetry, new State(), this, _ -> {});

@@ -1,0 +1,119 @@
+package dev.evenkeel.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.evenkeel.auth.AccessKey;
+import dev.evenkeel.cli.ArchiveLimits;
+import dev.evenkeel.cli.ArchivePlace;
+import dev.evenkeel.cli.Launcher;
+import dev.evenkeel.cli.RegionMember;
+import dev.evenkeel.cli.Settings;
+import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.telemetry.CapturedWarnings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A founding node that binds beyond loopback gets its access keys from the cluster.
+@Tag("extended")
+class NodeReplacementTest {
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final String WILDCARD = "0.0.0.0";
+
+  @TempDir private Path directory;
+  private final SortedMap<Integer, RegionMember.Peer> peers = new TreeMap<>();
+  private final List<Launcher.Running> running = new ArrayList<>();
+
+  @BeforeEach
+  void choosePorts() throws IOException {
+    try (ServerSocket a = new ServerSocket(0);
+        ServerSocket b = new ServerSocket(0);
+        ServerSocket c = new ServerSocket(0)) {
+      peers.put(1, new RegionMember.Peer("a", LOOPBACK, a.getLocalPort()));
+      peers.put(2, new RegionMember.Peer("b", LOOPBACK, b.getLocalPort()));
+      peers.put(3, new RegionMember.Peer("c", LOOPBACK, c.getLocalPort()));
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    running.forEach(Launcher.Running::close);
+  }
+
+  @Test
+  void replacementRequiresTheClustersKeyFromItsFirstRequest() throws Exception {
+    AccessKey key = new NodeLauncher().accessKeys(settings(1, "node-1", LOOPBACK, null)).add();
+    try (CapturedWarnings warnings = CapturedWarnings.ofPackage(Node.class)) {
+      bootstrapAndLoseNode3();
+      assertThat(warnings.messages()).noneMatch(message -> message.contains("without TLS"));
+      InetSocketAddress listen =
+          new InetSocketAddress(WILDCARD, peers.lastEntry().getValue().port());
+      running.add(new NodeLauncher().start(settings(3, "empty", WILDCARD, listen), _ -> {}));
+      assertThat(warnings.messages()).anyMatch(message -> message.contains("without TLS"));
+    }
+    String endpoint = "http://127.0.0.1:" + running.getLast().address().getPort();
+    Shell shell = new Shell();
+    assertThat(shell.run("tables", "--endpoint", endpoint)).isEqualTo(1);
+    shell.variables.put("AWS_ACCESS_KEY_ID", key.id());
+    shell.variables.put("AWS_SECRET_ACCESS_KEY", key.secret());
+    assertThat(shell.run("tables", "--endpoint", endpoint)).as(shell.err()).isZero();
+  }
+
+  @Test
+  void replacementDoesNotStartIfTheClusterHasNoKeys() throws Exception {
+    bootstrapAndLoseNode3();
+    assertThatThrownBy(
+            () -> new NodeLauncher().start(settings(3, "empty", WILDCARD, null), _ -> {}))
+        .hasMessageContaining("add a key first");
+  }
+
+  private void bootstrapAndLoseNode3() throws Exception {
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      List<Future<Launcher.Running>> starts = new ArrayList<>();
+      for (int node : peers.keySet()) {
+        Settings settings = settings(node, "node-" + node, LOOPBACK, null);
+        starts.add(threads.submit(() -> new NodeLauncher().start(settings, _ -> {})));
+      }
+      for (Future<Launcher.Running> start : starts) {
+        running.add(start.get());
+      }
+    }
+    running.removeLast().close();
+  }
+
+  private Settings settings(
+      int node, String name, String bind, @Nullable InetSocketAddress listen) {
+    return new Settings(
+        bind,
+        0,
+        directory.resolve(name),
+        false,
+        "local",
+        1,
+        Duration.ZERO,
+        1,
+        0,
+        Settings.COPIED_PER_SECOND,
+        CapacityMode.AS_FOUNDED,
+        new ArchivePlace.Nowhere(),
+        ArchiveLimits.DEFAULT,
+        null,
+        new RegionMember(node, peers, List.of(), null, RegionMember.Roles.ALL, listen));
+  }
+}
