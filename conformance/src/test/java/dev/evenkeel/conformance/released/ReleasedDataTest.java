@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +46,7 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /// What released versions wrote is there, whole, and goes on.
 @Timeout(60)
-@Tag("extended")
+@org.junit.jupiter.api.Tag("extended")
 final class ReleasedDataTest {
   private static final String KINDS = "kinds";
   private static final String ORDERS = "orders";
