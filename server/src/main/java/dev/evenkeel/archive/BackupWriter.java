@@ -64,7 +64,11 @@ public final class BackupWriter implements AutoCloseable {
             && backup.state() == Backup.State.CREATING
             && !routine.isClosed()) {
           isDone = false;
-          attempt(backup);
+          if (isOrphaned(backup)) {
+            backups.change(backup.id(), BackupWriter::abandoned);
+          } else {
+            attempt(backup);
+          }
         }
       }
     } catch (ApiException _) {
@@ -74,6 +78,19 @@ public final class BackupWriter implements AutoCloseable {
     if (!isDone && !routine.isClosed()) {
       routine.wakeAfter(AGAIN_AFTER);
     }
+  }
+
+  /// Whether the backup's table is gone, so that it can never finish. That happens when a process
+  /// with a stale view adds a backup after the deletion has stopped waiting for backups.
+  private boolean isOrphaned(Backup backup) {
+    if (parts.catalogue().owner(backup.table().id()) == null) {
+      parts.catalogue().refresh();
+    }
+    return parts.catalogue().owner(backup.table().id()) == null;
+  }
+
+  private static Backup abandoned(Backup backup) {
+    return backup.state() == Backup.State.CREATING ? backup.with(Backup.State.DELETED) : backup;
   }
 
   /// What it waits for is said in the log, and in its entry.
@@ -127,7 +144,8 @@ public final class BackupWriter implements AutoCloseable {
     }
     StoredKeys.Range items = PartitionKeys.items(replica.partition());
     Cursor cursor = node.store().scanOnce(items.from(), items.to());
-    if (replica.serves()) {
+    // The partition of a deleted table keeps its stream, but no longer has the items.
+    if (replica.serves() && !replica.schema().isRetired()) {
       snapshots.add(new Snapshot(replica, cursor));
     } else {
       cursor.close();

@@ -371,7 +371,8 @@ public final class Catalogue {
     return result;
   }
 
-  private static ApiException notFound(String nameOrArn) {
+  /// The ResourceNotFoundException that names a table.
+  public static ApiException notFound(String nameOrArn) {
     String name = nameOrArn.substring(nameOrArn.lastIndexOf('/') + 1);
     return ApiException.of(ApiException.Kind.RESOURCE_NOT_FOUND, NOT_FOUND + name + " not found");
   }

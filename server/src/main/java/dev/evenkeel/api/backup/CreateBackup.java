@@ -67,6 +67,14 @@ final class CreateBackup implements Operation.Blocking {
     String id = ids.backup(now);
     Backup backup = Backup.begun(id, request.need(NAME), table, now, Backup.Type.USER);
     backups.add(backup);
+    // A deletion marks the table and then waits for its backups. Checking in the opposite order
+    // ensures that one of the two notices the other.
+    tables.catalogue().refresh();
+    @Nullable Table current = tables.catalogue().owner(table.id());
+    if (current == null || !current.servesItems()) {
+      backups.change(id, added -> added.with(Backup.State.DELETED));
+      throw PointInTimeRecovery.notFound(table.name());
+    }
     await(backups, id, until);
     JsonOut out = JsonOut.start();
     // As AWS answers, however soon it is available.

@@ -16,8 +16,12 @@ final class PointInTimeRecovery {
   /// @throws ApiException a TableNotFoundException
   static void checkExists(Tables tables, String table) {
     if (tables.find(table) == null) {
-      throw ApiException.of(ApiException.Kind.TABLE_NOT_FOUND, "Table not found: " + table);
+      throw notFound(table);
     }
+  }
+
+  static ApiException notFound(String table) {
+    return ApiException.of(ApiException.Kind.TABLE_NOT_FOUND, "Table not found: " + table);
   }
 
   static Response of(Table table, BackupRules rules) {

@@ -9,6 +9,7 @@ import dev.evenkeel.api.wire.Shape;
 import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.TableSettings;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Turns recovery to a point in time on and off. The answer comes when the first snapshots of a
@@ -57,17 +58,20 @@ final class UpdateContinuousBackups implements Operation.Blocking {
       // What was written in this millisecond is before it, too.
       long now = rules.archived().time().wallMillis() + 1;
       int days = wanted.get(DAYS, TableSettings.Recovery.DAYS);
-      return PointInTimeRecovery.of(
-          tables.change(
-              request.need(TABLE_NAME),
-              table -> table.withSettings(settings -> turnedOn(settings, days, now))),
-          rules);
+      return change(request.need(TABLE_NAME), settings -> turnedOn(settings, days, now));
     }
-    return PointInTimeRecovery.of(
-        tables.change(
-            request.need(TABLE_NAME),
-            table -> table.withSettings(settings -> settings.withRecovery(null))),
-        rules);
+    return change(request.need(TABLE_NAME), settings -> settings.withRecovery(null));
+  }
+
+  private Response change(String name, UnaryOperator<TableSettings> change) {
+    try {
+      return PointInTimeRecovery.of(
+          tables.change(name, table -> table.withSettings(change)), rules);
+    } catch (ApiException e) {
+      throw e.kind() == ApiException.Kind.RESOURCE_NOT_FOUND
+          ? PointInTimeRecovery.notFound(name)
+          : e;
+    }
   }
 
   /// What was on stays on; more days do not bring back what is gone.

@@ -31,8 +31,17 @@ public record Tables(Catalogue catalogue, Arns arns) {
     }
   }
 
-  /// See [Catalogue#change].
+  /// See [Catalogue#change]. A table that is being deleted counts as not found, because its
+  /// deletion has already decided from its settings what to keep.
   public Table change(String nameOrArn, UnaryOperator<Table> change) {
-    return catalogue.change(arns.tableName(nameOrArn), change);
+    return catalogue.change(
+        arns.tableName(nameOrArn),
+        table -> {
+          Table next = change.apply(table);
+          if (table.status() == Table.Status.DELETING) {
+            throw Catalogue.notFound(table.name());
+          }
+          return next;
+        });
   }
 }
