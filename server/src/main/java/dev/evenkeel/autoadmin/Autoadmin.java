@@ -25,6 +25,7 @@ public final class Autoadmin implements AutoCloseable {
   private final RegionPartitions partitions;
   private final Splits splits;
   private final Jobs jobs;
+  private final Surveyor surveyor;
 
   /// What ends the loops that were started.
   private final List<Runnable> ends = new ArrayList<>();
@@ -70,6 +71,7 @@ public final class Autoadmin implements AutoCloseable {
             setup.dropped,
             setup.problems);
     this.jobs = new Jobs(setup.items, setup.environment.clock());
+    this.surveyor = new Surveyor(setup.region, deleted, setup.dropped, setup.ledger);
   }
 
   /// Whether a backup of a table is being made that is to be deleted. One that can be restored to a
@@ -109,6 +111,10 @@ public final class Autoadmin implements AutoCloseable {
 
   public Splits splits() {
     return splits;
+  }
+
+  public Surveyor surveyor() {
+    return surveyor;
   }
 
   public Jobs jobs() {
@@ -169,7 +175,7 @@ public final class Autoadmin implements AutoCloseable {
         new FormerPartitions(region.here(), splits, unneeded, environment.tasks());
     ends.add(former::close);
     former.start();
-    Upkeep upkeep = new Upkeep(environment, region, jobs, setup.router, setup.evens);
+    Upkeep upkeep = new Upkeep(setup, jobs, surveyor);
     ends.add(upkeep::close);
     upkeep.start();
   }

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Takes jobs a step further, by how the region is at one moment. A step only ever asks a group's
@@ -22,9 +21,11 @@ final class JobSteps {
 
   private final RegionView region;
   private final SortedMap<Long, Route> routes;
+  private final Surveyor surveyor;
   private final Set<Long> there;
 
-  JobSteps(RegionView region, SortedMap<Long, Route> routes) {
+  JobSteps(RegionView region, SortedMap<Long, Route> routes, Surveyor surveyor) {
+    this.surveyor = surveyor;
     this.region = region;
     this.routes = routes;
     this.there = region.there();
@@ -97,7 +98,7 @@ final class JobSteps {
     if (!region.zones().said().leaving().contains(node)) {
       return job.ended(State.FAILED, "the node is to keep what it has");
     }
-    Job next = emptied(job, member -> NodeIdentity.node(member) == node);
+    Job next = emptied(job, region.counting(surveyor.survey(), node));
     // Nobody tells the members of a group that has had no leader yet.
     return next.state() == State.DONE
             && region.catalogue().tables().stream().anyMatch(Table::isLoading)
@@ -107,11 +108,15 @@ final class JobSteps {
 
   private Job repair(Job job) {
     int node = job.subject().from();
-    return emptied(job, member -> NodeIdentity.node(member) == node && !there.contains(member));
+    return emptied(
+        job,
+        region.counting(
+            routes.values(),
+            node,
+            member -> NodeIdentity.node(member) == node && !there.contains(member)));
   }
 
-  private Job emptied(Job job, LongPredicate leaving) {
-    RegionView.Counting left = region.counting(routes.values(), job.subject().from(), leaving);
+  private Job emptied(Job job, RegionView.Counting left) {
     if (left.groups() == 0) {
       return job.ended(State.DONE, job.reason());
     }

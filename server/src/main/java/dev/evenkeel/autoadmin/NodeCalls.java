@@ -2,12 +2,14 @@ package dev.evenkeel.autoadmin;
 
 import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.rpc.CallOutcome;
+import dev.evenkeel.storagenode.Inventories;
 import dev.evenkeel.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,11 @@ record NodeCalls(List<StorageNode> here) {
     return answers;
   }
 
+  /// Sends a request to a single node.
+  CompletableFuture<NodeMessage> ask(long node, NodeMessage request) {
+    return Objects.requireNonNull(ask(List.of(node), request).get(node));
+  }
+
   /// Empty where it was done, or goes on; else why not.
   static String problem(NodeMessage answer) {
     return switch (answer) {
@@ -58,6 +65,7 @@ record NodeCalls(List<StorageNode> here) {
       case NodeMessage.Open open -> new NodeMessage.Done(local.open(open));
       case NodeMessage.Drop(var group) -> new NodeMessage.Done(local.drop(group));
       case NodeMessage.Preloads(var group) -> local.preloading().answer(group);
+      case NodeMessage.GetInventory() -> new NodeMessage.InventoryReport(Inventories.of(local));
       default -> throw new IllegalArgumentException("not asked here: " + request);
     };
   }

@@ -126,7 +126,7 @@ public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogu
   public record Counting(int groups, int stuck) {}
 
   /// @param leaving the members that are to go
-  public Counting counting(Collection<Route> routes, int node, LongPredicate leaving) {
+  Counting counting(Collection<Route> routes, int node, LongPredicate leaving) {
     List<Configuration> groups =
         routes.stream()
             .map(Route::configuration)
@@ -134,6 +134,22 @@ public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogu
             .toList();
     long stuck = groups.stream().filter(each -> !hasRoom(each, node)).count();
     return new Counting(groups.size(), (int) stuck);
+  }
+
+  /// The groups that a drain of the node has to wait for.
+  public Counting counting(Survey survey, int node) {
+    List<Survey.Group> groups = survey.needing(node, zones);
+    return new Counting(
+        groups.size(), (int) groups.stream().filter(each -> isStuck(each, node)).count());
+  }
+
+  private boolean isStuck(Survey.Group group, int node) {
+    if (group.isSplitParent()) {
+      return peers().steady().keySet().stream()
+          .allMatch(each -> zones.of(each).isEmpty() || zones.isLeaving(each));
+    }
+    @Nullable Configuration configuration = group.configuration();
+    return configuration != null && group.hasMember(node) && !hasRoom(configuration, node);
   }
 
   /// Has the leader of a group take the next step, if the configuration is still the one that is

@@ -5,7 +5,6 @@ import dev.evenkeel.autoadmin.Job.State;
 import dev.evenkeel.autoadmin.Job.Subject;
 import dev.evenkeel.catalogue.ReservedGroups;
 import dev.evenkeel.environment.Clock;
-import dev.evenkeel.environment.Environment;
 import dev.evenkeel.environment.Routine;
 import dev.evenkeel.message.Route;
 import dev.evenkeel.model.ApiException;
@@ -48,6 +47,7 @@ public final class Upkeep implements AutoCloseable {
 
   private final RegionView region;
   private final Jobs jobs;
+  private final Surveyor surveyor;
   private final RequestRouter router;
   private final boolean evens;
   private final Clock clock;
@@ -67,15 +67,14 @@ public final class Upkeep implements AutoCloseable {
   /// @param changes of the routes
   private record Seen(long changes, Set<Long> steady) {}
 
-  /// @param evens see [Autoadmin.Setup]
-  Upkeep(
-      Environment environment, RegionView region, Jobs jobs, RequestRouter router, boolean evens) {
-    this.evens = evens;
-    this.region = region;
+  Upkeep(Autoadmin.Setup setup, Jobs jobs, Surveyor surveyor) {
+    this.evens = setup.evens();
+    this.region = setup.region();
     this.jobs = jobs;
-    this.router = router;
-    this.clock = environment.clock();
-    this.routine = new Routine(environment.tasks(), "upkeep", LOOK, this::look);
+    this.surveyor = surveyor;
+    this.router = setup.router();
+    this.clock = setup.environment().clock();
+    this.routine = new Routine(setup.environment().tasks(), "upkeep", LOOK, this::look);
   }
 
   void start() {
@@ -119,7 +118,7 @@ public final class Upkeep implements AutoCloseable {
 
   private void lookAtAll() {
     SortedMap<Long, Route> routes = region.routes();
-    jobs.step(new JobSteps(region, routes)::step);
+    jobs.step(new JobSteps(region, routes, surveyor)::step);
     announceRepairs(routes);
     boolean isBusy =
         jobs.latest().stream()

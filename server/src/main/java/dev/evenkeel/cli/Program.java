@@ -83,6 +83,7 @@ public final class Program implements Runnable {
     commands.put("transfer", () -> new TransferCommand(surroundings));
     commands.put("forget-routes", () -> new ForgetRoutesCommand(surroundings));
     commands.put("restore", () -> RestoreCommand.line(launcher, surroundings));
+    commands.put("safe-to-stop", () -> new SafeToStopCommand(surroundings));
     commands.put("drain", () -> new DrainCommand(surroundings));
     commands.put("decommission", () -> new DecommissionCommand(surroundings));
     commands.put("keys", () -> KeysCommand.line(launcher, surroundings));

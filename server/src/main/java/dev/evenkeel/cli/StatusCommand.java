@@ -1,12 +1,15 @@
 package dev.evenkeel.cli;
 
+import dev.evenkeel.client.Answers;
 import dev.evenkeel.client.JsonText;
 import dev.evenkeel.client.TextFault;
+import dev.evenkeel.model.AttributeValue;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -21,9 +24,14 @@ import picocli.CommandLine.Option;
       "",
       "Where the output goes to a program or a file it is JSON, unless --text asks for the screen:",
       "  watch evenkeel status --text",
+      "",
+      "With --wait, the exit status is 0 only if the region is sound.",
     })
 final class StatusCommand implements Callable<Integer> {
+  static final String HEALTHY = "sound";
+
   private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration POLL = Duration.ofMillis(500);
 
   /// The sentences at the end of the JSON; none has a quotation mark before a comma.
   private static final Pattern PROBLEMS = Pattern.compile("\"problems\":\\[\"(.+)\"]}\\s*$");
@@ -42,15 +50,28 @@ final class StatusCommand implements Callable<Integer> {
   @Option(names = "--text", description = "The screen for people, also for a program or a file.")
   private boolean text;
 
+  @Option(names = "--wait", description = "Wait until the region is sound, then show its status.")
+  private boolean waits;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "With --wait: exit with status 1 after this time (default: no limit).")
+  private @Nullable Integer timeout;
+
   StatusCommand(Surroundings surroundings) {
     this.surroundings = surroundings;
   }
 
   @Override
-  public Integer call() throws Refusal {
-    String status = RunningNode.at(endpoint, surroundings.variables()).get("/status", PATIENCE);
+  public Integer call() throws Refusal, InterruptedException {
+    if (timeout != null && (!waits || timeout < 0)) {
+      throw Refusal.misuse("--timeout needs --wait and a number of seconds that is not negative");
+    }
+    RunningNode node = RunningNode.at(endpoint, surroundings.variables());
+    String status = waits ? awaitHealthy(node) : node.get("/status", PATIENCE);
     if (text || (surroundings.isRead() && !json)) {
-      screen(status).forEach(surroundings.out()::println);
+      StatusScreen.lines(parse(status)).forEach(surroundings.out()::println);
       surroundings.out().flush();
       return ExitCodes.DONE;
     }
@@ -65,9 +86,45 @@ final class StatusCommand implements Callable<Integer> {
     return ExitCodes.DONE;
   }
 
-  private static List<String> screen(String status) throws Refusal {
+  /// Polls until the region is healthy. A node that does not respond yet is retried, so that a
+  /// script can call this right after starting it.
+  private String awaitHealthy(RunningNode node) throws Refusal, InterruptedException {
+    long begun = System.nanoTime();
+    String reported = "";
+    while (true) {
+      String obstacle;
+      try {
+        String status = node.get("/status", PATIENCE);
+        Map<String, AttributeValue> members = Answers.members(parse(status));
+        String state = Answers.text(members.get("state"));
+        if (state.equals(HEALTHY)) {
+          return status;
+        }
+        obstacle =
+            Answers.elements(members.get("problems")).stream()
+                .map(Answers::text)
+                .findFirst()
+                .orElse("the region is " + state);
+      } catch (Refusal refusal) {
+        if (refusal.exitCode() == ExitCodes.MISUSE) {
+          throw refusal;
+        }
+        obstacle = String.valueOf(refusal.getMessage());
+      }
+      if (timeout != null && Duration.ofNanos(System.nanoTime() - begun).toSeconds() >= timeout) {
+        throw Refusal.because("the region is not sound after " + timeout + " s: " + obstacle);
+      }
+      if (!obstacle.equals(reported)) {
+        surroundings.err().println("evenkeel: waiting: " + obstacle);
+        reported = obstacle;
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  private static AttributeValue parse(String status) throws Refusal {
     try {
-      return StatusScreen.lines(JsonText.parse(status));
+      return JsonText.parse(status);
     } catch (TextFault fault) {
       throw Refusal.because("the node answers with something else: " + fault.reason());
     }

@@ -44,6 +44,7 @@ final class StatusScreen {
         .limit(PROBLEMS_MAX)
         .forEach(problem -> lines.add("  - " + Answers.text(problem)));
     more(problems.size() - PROBLEMS_MAX, "--json shows all");
+    layout();
     archive();
     lines.add("");
     List<AttributeValue> nodes = list("fleet");
@@ -53,6 +54,18 @@ final class StatusScreen {
       lines.add("");
       lines.addAll(JobLines.table(jobs.stream().limit(JOBS_MAX).toList()).lines());
       more(jobs.size() - JOBS_MAX, "'evenkeel jobs' shows all");
+    }
+  }
+
+  /// Says what "sound" does not cover in a region with fewer than two zones.
+  private void layout() {
+    if (!Answers.text(status.get("state")).equals(StatusCommand.HEALTHY)) {
+      return;
+    }
+    switch (Answers.text(status.get("tolerates"))) {
+      case "node" -> lines.add("  one zone: it survives the loss of a node, but not of the zone");
+      case "nothing" -> lines.add("  one node: there is no second replica");
+      default -> {}
     }
   }
 

@@ -6,10 +6,10 @@ import dev.evenkeel.model.ApiException;
 /// it does not say otherwise.
 @FunctionalInterface
 public interface NodeState {
-  /// For `GET /health`.
+  /// For `GET /health`. Not asked on an event loop: blocks until the first check has ended.
   Health health();
 
-  /// For `GET /status`: a JSON object.
+  /// For `GET /status`: a JSON object. Not asked on an event loop: blocks for a fresh verdict.
   default String status() {
     return "{}";
   }

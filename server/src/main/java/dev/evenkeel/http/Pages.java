@@ -36,8 +36,8 @@ final class Pages {
   boolean serve(Exchange exchange, String path) {
     switch (path) {
       case "/" -> exchange.answer(OK, MediaTypes.TEXT, healthLine);
-      case "/health" -> health(exchange);
-      case "/status" -> exchange.answer(OK, MediaTypes.JSON, utf8(backend.state().status() + "\n"));
+      case "/health" -> aside.execute(() -> health(exchange));
+      case "/status" -> aside.execute(() -> status(exchange));
       case "/metrics" -> metrics(exchange);
       default -> {
         return false;
@@ -70,6 +70,10 @@ final class Pages {
       LOG.log(System.Logger.Level.ERROR, "a sweep failed", bug);
       exchange.answer(FAILED, MediaTypes.TEXT, utf8("Internal server error\n"));
     }
+  }
+
+  private void status(Exchange exchange) {
+    exchange.answer(OK, MediaTypes.JSON, utf8(backend.state().status() + "\n"));
   }
 
   private void health(Exchange exchange) {

@@ -168,6 +168,21 @@ public sealed interface NodeMessage {
   /// Answers [WhichKeys].
   record UsedKeys(List<KeyUse> keys) implements NodeMessage {}
 
+  /// Requests an [InventoryReport]. Since version 4.
+  record GetInventory() implements NodeMessage {}
+
+  /// The response to [GetInventory].
+  record InventoryReport(Inventory inventory) implements NodeMessage {}
+
+  /// Requests a [VerdictReport]. Since version 4.
+  ///
+  /// @param isFresh whether the verdict must be computed after the request arrives
+  /// @param hopsLeft how often the request may still be passed on towards the system leader
+  record GetVerdict(boolean isFresh, int hopsLeft) implements NodeMessage {}
+
+  /// The response to [GetVerdict].
+  record VerdictReport(HealthVerdict verdict) implements NodeMessage {}
+
   /// Answers [Open], [Drop], [Has] and [Spares].
   ///
   /// @param problem empty when it is done

@@ -59,6 +59,10 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
   static final int PRELOADED = 40;
   static final int WHICH_KEYS = 41;
   static final int USED_KEYS = 42;
+  static final int GET_INVENTORY = 43;
+  static final int INVENTORY_REPORT = 44;
+  static final int GET_VERDICT = 45;
+  static final int VERDICT_REPORT = 46;
 
   // Numbers of fields.
   private static final int KIND = 1;
@@ -170,6 +174,16 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
         out.flag(FLAG, ofRegion);
       }
       case NodeMessage.UsedKeys(var keys) -> kind(USED_KEYS, CapacityCodec.keys(keys), out);
+      case NodeMessage.GetInventory() -> out.varint(KIND, GET_INVENTORY);
+      case NodeMessage.InventoryReport(var inventory) ->
+          kind(INVENTORY_REPORT, HealthCodec.encode(inventory), out);
+      case NodeMessage.GetVerdict(boolean isFresh, int hopsLeft) -> {
+        out.varint(KIND, GET_VERDICT);
+        out.flag(FLAG, isFresh);
+        out.varint(NUMBER, hopsLeft);
+      }
+      case NodeMessage.VerdictReport(var verdict) ->
+          kind(VERDICT_REPORT, HealthCodec.encode(verdict), out);
       case NodeMessage.HowSpread() -> out.varint(KIND, HOW_SPREAD);
       case NodeMessage.Spreads(var spread) -> {
         out.varint(KIND, SPREADS);
@@ -473,6 +487,10 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
         case GRANTS -> new NodeMessage.Grants(CapacityCodec.grants(body));
         case WHICH_KEYS -> new NodeMessage.WhichKeys(group, flag);
         case USED_KEYS -> new NodeMessage.UsedKeys(CapacityCodec.keys(body));
+        case GET_INVENTORY -> new NodeMessage.GetInventory();
+        case INVENTORY_REPORT -> new NodeMessage.InventoryReport(HealthCodec.inventory(body));
+        case GET_VERDICT -> new NodeMessage.GetVerdict(flag, (int) number);
+        case VERDICT_REPORT -> new NodeMessage.VerdictReport(HealthCodec.verdict(body));
         case HOW_SPREAD -> new NodeMessage.HowSpread();
         case SPREADS -> new NodeMessage.Spreads(spread());
         case DONE -> new NodeMessage.Done(text);

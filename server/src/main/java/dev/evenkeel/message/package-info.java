@@ -60,6 +60,8 @@
 /// 37 uses       body: uses              38 grants  body: grants
 /// 39 preloads   group                   40 preloaded  number: bytes, flag: durable, text: problem
 /// 41 which keys  group: table, flag     42 used keys  body: keys
+/// 43 get inventory                      44 inventory report  body: inventory
+/// 45 get verdict  flag: fresh, number: hops left      46 verdict report  body: verdict
 ///
 /// route         group, configuration, node: leader, number: generation,
 ///               table, from, to but for all of a table with the group's number
@@ -74,6 +76,17 @@
 /// uses   = version ‖ count (varint) ‖ (meter ‖ rate ‖ ceiling ‖ used ‖ wanted ‖ debt ‖ age)*  8 bytes each
 /// grants = version ‖ count (varint) ‖ (meter ‖ a second ‖ lasting ‖ at once)*             8 bytes each
 /// keys   = version ‖ count (varint) ‖ (key (text) ‖ requests (8) ‖ throttled (8))*
+/// ```
+///
+/// So are inventories and health verdicts ([HealthCodec]). A member list follows its number only
+/// the first time that the number is used:
+///
+/// ```
+/// inventory = full ‖ stalled ‖ slow ‖ count ‖ peer (8)* ‖ count
+///             ‖ (group (8) ‖ state (1) ‖ applied (8) ‖ generation (8) ‖ list (varint) ‖ members?)*
+/// members   = count ‖ (node (8) ‖ is storage (bool))*
+/// verdict   = state (1) ‖ tolerates (1) ‖ count ‖ (subject ‖ kind ‖ sentence ‖ over)*
+///             ‖ count ‖ (node (varint) ‖ reason)*
 /// ```
 ///
 /// Not here: what becomes of a request (`partition`), and whom to ask (`router`).

@@ -235,6 +235,11 @@ public final class Database implements AutoCloseable {
     return fleet;
   }
 
+  /// The source of the region's health verdict.
+  public VerdictService verdicts() {
+    return fleet.verdicts();
+  }
+
   /// Global indexes that follow tables' partitions led here.
   public List<Propagator.Following> indexes() {
     return propagator.following();

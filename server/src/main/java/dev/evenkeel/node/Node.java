@@ -157,10 +157,19 @@ final class Node implements Launcher.Running {
     RegionStatus status = new RegionStatus(settings.region(), region.zones(), database);
     RegionWatch watch =
         new RegionWatch(
-            status.health()::report,
+            () -> status.health().report(database.verdicts().recent()),
             worse -> LOGGER.log(System.Logger.Level.WARNING, worse),
             better -> LOGGER.log(System.Logger.Level.INFO, better));
-    repeat(new Routine(environment.tasks(), "region-watch", RegionWatch.LOOK, watch::look));
+    Routine watching =
+        parts.add(new Routine(environment.tasks(), "region-watch", RegionWatch.LOOK, watch::look));
+    environment
+        .tasks()
+        .fork(
+            "first-health-check",
+            () -> {
+              watch.look();
+              watching.start();
+            });
     SpareMemory memory =
         SpareMemory.ofProcess(() -> database.nodes().forEach(StorageNode::writeOut));
     repeat(new Routine(environment.tasks(), "spare-memory", SpareMemory.LOOK, memory::look));
@@ -330,6 +339,10 @@ final class Node implements Launcher.Running {
       this.watch = watch;
       this.database = database;
       region.meter(telemetry);
+      telemetry.gauge(
+          "region.sound",
+          "1 if the region's health verdict is sound, else 0.",
+          () -> watch.isHealthy() ? 1 : 0);
     }
 
     @Override
@@ -339,7 +352,7 @@ final class Node implements Launcher.Running {
 
     @Override
     public String status() {
-      return region.json();
+      return region.json(database.verdicts().fresh());
     }
 
     @Override

@@ -8,8 +8,11 @@ import dev.evenkeel.autoadmin.Job.Kind;
 import dev.evenkeel.autoadmin.Job.Subject;
 import dev.evenkeel.autoadmin.Jobs;
 import dev.evenkeel.autoadmin.RegionView;
+import dev.evenkeel.autoadmin.Survey;
+import dev.evenkeel.autoadmin.Surveyor;
 import dev.evenkeel.catalogue.Backups;
 import dev.evenkeel.environment.Environment;
+import dev.evenkeel.message.HealthVerdict;
 import dev.evenkeel.message.Roster;
 import dev.evenkeel.message.Route;
 import dev.evenkeel.message.Spread;
@@ -35,7 +38,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes of the region and what becomes of them, as this process hears of it.
@@ -50,6 +56,8 @@ final class RegionFleet implements Fleet {
   private final Enrolment enrolment;
   private final Jobs jobs;
   private final Backups backups;
+  private final Surveyor surveyor;
+  private final VerdictService verdicts;
   private final @Nullable RegionRestoration restoration;
 
   /// @param restoration null where there is no archive
@@ -57,6 +65,7 @@ final class RegionFleet implements Fleet {
       Environment environment,
       RegionView region,
       RequestRouter router,
+      RegionReplicas replicas,
       Enrolment enrolment,
       Autoadmin autoadmin,
       @Nullable RegionRestoration restoration) {
@@ -67,6 +76,23 @@ final class RegionFleet implements Fleet {
     this.enrolment = enrolment;
     this.jobs = autoadmin.jobs();
     this.backups = autoadmin.backups();
+    this.surveyor = autoadmin.surveyor();
+    this.verdicts = new VerdictService(environment, region, replicas, surveyor);
+  }
+
+  VerdictService verdicts() {
+    return verdicts;
+  }
+
+  @Override
+  public @Nullable String whyIndispensable(int node) {
+    if (region.there().stream().noneMatch(each -> NodeIdentity.node(each) == node)) {
+      requireKnown(node);
+    }
+    HealthVerdict verdict = verdicts.fresh();
+    return verdict.state() == HealthVerdict.State.UNKNOWN
+        ? verdict.problems().getFirst().sentence()
+        : verdict.indispensable().get(node);
   }
 
   /// Whether this process keeps no replicas.
@@ -133,10 +159,6 @@ final class RegionFleet implements Fleet {
     }
     Peers.Standing standing = region.peers().standing(identity);
     return standing.disks().full() ? "full" : standing.disks().slow() ? "slow" : "here";
-  }
-
-  private static boolean has(Route route, int number) {
-    return RegionView.member(route.configuration(), number) != 0;
   }
 
   /// With the splits that are under way, which the catalogue keeps with their tables, and backups.
@@ -249,9 +271,7 @@ final class RegionFleet implements Fleet {
   @Override
   public Plan drain(int node, boolean isDry) {
     requireKnown(node);
-    RegionView.Counting counting =
-        region.counting(
-            region.routes().values(), node, member -> NodeIdentity.node(member) == node);
+    RegionView.Counting counting = region.counting(surveyor.survey(), node);
     int left = counting.groups();
     String sentence =
         count(left, "replica")
@@ -287,11 +307,14 @@ final class RegionFleet implements Fleet {
   @Override
   public Plan remove(int node, boolean isLost, boolean isDry) {
     requireKnown(node);
-    if (region.there().stream().anyMatch(each -> NodeIdentity.node(each) == node)) {
+    Survey survey = surveyor.survey();
+    Set<Long> running = region.there();
+    survey.nodes().values().forEach(inventory -> running.addAll(inventory.peers()));
+    if (running.stream().anyMatch(each -> NodeIdentity.node(each) == node)) {
       throw ApiException.validation("Node " + node + " is running: stop it first");
     }
-    List<Route> counting =
-        region.routes().values().stream().filter(route -> has(route, node)).toList();
+    List<Survey.Group> counting =
+        survey.groups().stream().filter(group -> group.hasMember(node)).toList();
     if (!counting.isEmpty() && !isLost) {
       throw ApiException.validation(
           count(counting.size(), "group")
@@ -301,15 +324,17 @@ final class RegionFleet implements Fleet {
               + ": wait until other nodes have taken its place, or add one. If its disk is lost for"
               + " good, say so with --lost");
     }
-    Set<Long> there = region.there();
-    long stopped =
-        counting.stream()
-            .map(Route::configuration)
-            .filter(configuration -> !configuration.isQuorum(there::contains))
-            .count();
-    if (stopped > 0) {
+    // A group of which no replica is found may have its only one on this node.
+    SortedSet<Long> stopped =
+        survey.groups().stream()
+            .filter(group -> group.isInUse() && survey.lacksQuorum(group))
+            .filter(group ->
+                group.hasMember(node) || group.isSplitParent() || group.replicas().isEmpty())
+            .map(Survey.Group::number)
+            .collect(Collectors.toCollection(TreeSet::new));
+    if (!stopped.isEmpty()) {
       throw ApiException.validation(
-          count((int) stopped, "group")
+          HealthProblems.text(stopped)
               + " would have lost most members: bring nodes back first, with their directories");
     }
     if (!isDry) {

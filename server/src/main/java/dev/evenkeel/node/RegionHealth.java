@@ -1,70 +1,36 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.catalogue.ReservedGroups;
-import dev.evenkeel.catalogue.SystemPartition;
 import dev.evenkeel.message.About;
+import dev.evenkeel.message.HealthVerdict;
+import dev.evenkeel.message.HealthVerdict.Problem;
+import dev.evenkeel.message.HealthVerdict.State;
 import dev.evenkeel.message.Roster;
 import dev.evenkeel.routing.Zones;
 import dev.evenkeel.rpc.Absence;
 import dev.evenkeel.rpc.NodeIdentity;
-import dev.evenkeel.storagenode.Outlook;
 import dev.evenkeel.storagenode.Peers;
 import dev.evenkeel.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What is wrong in the region, as the storage nodes of this process see it, and what to do.
+/// The health report of this process: the region's verdict, followed by the problems that only this
+/// process can see, such as its own broken connections.
 final class RegionHealth {
-  private static final int GROUPS_NAMED = 10;
-
   /// Clocks may differ by so much.
   private static final Duration CLOCKS_APART = Duration.ofSeconds(10);
 
   private final Zones zones;
   private final List<StorageNode> nodes;
   private final RegionFleet fleet;
-
-  /// How the region is, in a word.
-  enum State {
-    /// Every group goes on, and would without any one zone.
-    SOUND("sound"),
-    /// Every group goes on; some would not without a certain zone.
-    AT_RISK("at risk"),
-    /// Some groups stand still.
-    FAILING("failing");
-
-    private final String text;
-
-    State(String text) {
-      this.text = text;
-    }
-
-    @Override
-    public String toString() {
-      return text;
-    }
-  }
-
-  /// Something that is wrong.
-  ///
-  /// @param subject what it is about; there is one problem of a subject at a time
-  /// @param kind what it is; the same for as long as nothing changes that is worth a line in the
-  ///   log
-  /// @param sentence for people
-  /// @param over for people, once there is no problem of that subject any more
-  record Problem(String subject, String kind, String sentence, String over) {}
 
   /// How the region was at a moment.
   ///
@@ -94,16 +60,27 @@ final class RegionHealth {
     this.nodes = nodes;
   }
 
-  /// Looks at every group of every node in this process; where that has none, at whether it reaches
-  /// those who lead.
-  Report report() {
-    return fleet.onlyRoutes() ? ofRoutes() : ofReplicas();
+  Report report(HealthVerdict verdict) {
+    List<Problem> problems = new ArrayList<>(verdict.problems());
+    // Unreachable nodes are the usual cause of the rest, so they come before what is only at risk.
+    int place = verdict.state() == State.AT_RISK ? 0 : Math.min(1, problems.size());
+    problems.addAll(place, problemsOfNodes());
+    if (verdict.state() == State.UNKNOWN) {
+      // Without a verdict, report at least the groups of which this process reaches no quorum.
+      SortedSet<Long> stopped = new TreeSet<>();
+      nodes.forEach(node -> stopped.addAll(node.outlook(zones).stopped()));
+      if (!stopped.isEmpty()) {
+        problems.add(HealthProblems.unavailable(stopped));
+      }
+    }
+    boolean serves = !fleet.onlyRoutes() || reachesMostLeaders(problems);
+    return new Report(verdict.state(), problems, serves);
   }
 
-  private Report ofRoutes() {
+  /// @param problems gets one more if this router does not reach every leader
+  private boolean reachesMostLeaders(List<Problem> problems) {
     SortedMap<Integer, Integer> unreached = fleet.unreached();
     int groups = unreached.values().stream().mapToInt(Integer::intValue).sum();
-    List<Problem> problems = new ArrayList<>();
     if (groups > 0) {
       problems.add(
           new Problem(
@@ -119,35 +96,17 @@ final class RegionHealth {
                   + ": look at the network between it and the nodes that are away",
               "this router reaches the leaders of all groups"));
     }
-    nodes.forEach(node -> node.messenger().absences().forEach(each -> problems.add(away(each))));
-    boolean serves = groups == 0 || 2 * groups < fleet.groups();
-    State calm = problems.isEmpty() ? State.SOUND : State.AT_RISK;
-    return new Report(groups == 0 ? calm : State.FAILING, problems, serves);
+    return groups == 0 || 2 * groups < fleet.groups();
   }
 
-  private Report ofReplicas() {
-    SortedSet<Long> stopped = new TreeSet<>();
-    SortedMap<String, SortedSet<Long>> endangered = new TreeMap<>();
-    for (StorageNode node : nodes) {
-      Outlook outlook = node.outlook(zones);
-      stopped.addAll(outlook.stopped());
-      outlook
-          .endangered()
-          .forEach((zone, groups) ->
-              endangered.computeIfAbsent(zone, _ -> new TreeSet<>()).addAll(groups));
-    }
+  private List<Problem> problemsOfNodes() {
     List<Problem> problems = new ArrayList<>();
-    if (!stopped.isEmpty()) {
-      problems.add(stopped(stopped));
-    }
     nodes.forEach(node -> node.messenger().absences().forEach(each -> problems.add(away(each))));
     SortedMap<Long, Peers.Standing> steady = nodes.getFirst().peers().steady();
     steady.forEach((node, standing) -> ailing(node, standing, problems));
     problems.addAll(withoutArchive(steady));
     problems.addAll(otherwiseTold());
-    endangered.forEach((zone, groups) -> problems.add(endangered(zone, groups)));
-    State calm = endangered.isEmpty() ? State.SOUND : State.AT_RISK;
-    return new Report(stopped.isEmpty() ? calm : State.FAILING, problems);
+    return problems;
   }
 
   /// What is wrong with a node that is there.
@@ -161,6 +120,13 @@ final class RegionHealth {
               "full",
               node + " has no room on its disk, and takes no writes: free space there",
               "node " + number + " has room on its disk again"));
+    } else if (standing.disks().stalled()) {
+      problems.add(
+          new Problem(
+              "disk of node " + number,
+              "stalled",
+              node + " cannot write to its store: check its disk and its free space",
+              "node " + number + " writes to its store again"));
     } else if (standing.disks().slow()) {
       problems.add(
           new Problem(
@@ -238,28 +204,6 @@ final class RegionHealth {
     return problems;
   }
 
-  private static Problem stopped(SortedSet<Long> groups) {
-    return new Problem(
-        "groups",
-        "stand still",
-        text(groups)
-            + " can be neither written nor read consistently: most of the members are away:"
-            + " bring those nodes back, with their data directories",
-        "every group has most of its members again");
-  }
-
-  private static Problem endangered(String zone, SortedSet<Long> groups) {
-    return new Problem(
-        "zone " + zone,
-        "must not be lost",
-        "the loss of zone "
-            + zone
-            + " would stop "
-            + text(groups)
-            + ": bring back the nodes that are away, or add one in another zone",
-        "the region would survive the loss of zone " + zone);
-  }
-
   private Problem away(Absence absence) {
     String node = "node " + absence.node();
     return new Problem(
@@ -274,23 +218,5 @@ final class RegionHealth {
             absence.why().kind(),
             absence.why().sentence()),
         node + " is connected");
-  }
-
-  /// Says which groups: those that every region has by what they hold, the others by number, as in
-  /// `GET /status`.
-  private static String text(SortedSet<Long> groups) {
-    SequencedSet<String> names = new LinkedHashSet<>();
-    if (groups.contains(SystemPartition.ID)) {
-      names.add("the catalogue");
-    }
-    if (groups.last() >= ReservedGroups.LEDGER) {
-      names.add("transactions");
-    }
-    List<Long> others = groups.stream().filter(group -> !ReservedGroups.has(group)).toList();
-    others.stream().limit(GROUPS_NAMED).forEach(group -> names.add(String.valueOf(group)));
-    return groups.size()
-        + (groups.size() == 1 ? " group (" : " groups (")
-        + String.join(", ", names)
-        + (others.size() > GROUPS_NAMED ? ", …)" : ")");
   }
 }

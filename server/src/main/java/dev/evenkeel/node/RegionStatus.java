@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.api.admin.Fleet;
 import dev.evenkeel.index.Propagator;
+import dev.evenkeel.message.HealthVerdict;
 import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.paxos.Member;
 import dev.evenkeel.replica.StorageReplica;
@@ -35,12 +36,13 @@ import java.util.stream.Stream;
 ///           "done":2,"total":9,"since":"2026-05-01T12:00:00Z","reason":"asked for"}],
 ///  "indexes":[{"group":12,"table":7,"filled":0.43,"backlog":12}],
 ///  "archive":{"behindSeconds":3,"rehearsed":"2026-05-01T12:00:00Z","compared":9,"problem":""},
-///  "state":"failing","problems":["node 4 (zone a) is away since …"]}
+///  "tolerates":"zone","state":"failing","problems":["node 4 (zone a) is away since …"]}
 /// ```
 ///
-/// `state` is that of [RegionHealth], `problems` say in sentences what is wrong and what to do.
-/// `away` are nodes that are not connected. `stopped` are groups of which this node has a replica
-/// and hears no quorum; `endangered`, by zone, are those that would stand still without it.
+/// `state` and `tolerates` are those of the [HealthVerdict], `problems` say in sentences what is
+/// wrong and what to do. `away` are nodes that are not connected. `stopped` are groups of which
+/// this node has a replica and hears no quorum; `endangered`, by zone, are those that would stand
+/// still without it.
 ///
 /// `lacking` counts groups that this node leads and that lack a storage replica: a member has been
 /// silent for long, and perhaps there is no node to take its place, or a log replica holds it.
@@ -129,8 +131,8 @@ final class RegionStatus {
     return node.replicas().stream().filter(replica -> !replica.state().isServing());
   }
 
-  String json() {
-    RegionHealth.Report report = health.report();
+  String json(HealthVerdict verdict) {
+    RegionHealth.Report report = health.report(verdict);
     return "{\"region\":\""
         + region
         + "\",\"nodes\":"
@@ -143,6 +145,8 @@ final class RegionStatus {
         + list(indexes.get().stream().map(RegionStatus::index))
         + ",\"archive\":"
         + archive.json()
+        + ",\"tolerates\":"
+        + text(verdict.tolerates().name().toLowerCase(Locale.ROOT))
         + ",\"state\":"
         + text(report.state().toString())
         + ",\"problems\":"

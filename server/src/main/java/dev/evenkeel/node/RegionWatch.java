@@ -1,10 +1,12 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.node.RegionHealth.Problem;
+import dev.evenkeel.message.HealthVerdict;
+import dev.evenkeel.message.HealthVerdict.Problem;
 import dev.evenkeel.node.RegionHealth.Report;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -21,26 +23,37 @@ final class RegionWatch {
   private Map<String, Problem> seen = Map.of();
 
   private final Map<String, Problem> said = new LinkedHashMap<>();
-  private volatile Report latest;
+
+  /// Incomplete until the first check has ended.
+  private volatile CompletableFuture<Report> latest = new CompletableFuture<>();
 
   /// @param worse told what is wrong now
   /// @param better told what is wrong no more
   RegionWatch(Supplier<Report> reports, Consumer<String> worse, Consumer<String> better) {
     this.reports = reports;
-    this.latest = reports.get();
     this.worse = worse;
     this.better = better;
   }
 
-  /// How the region was at the last look: whoever asks often costs nothing.
+  /// How the region was at the last look: whoever asks often costs nothing. Blocks until the first
+  /// one has ended.
   Report latest() {
-    return latest;
+    return latest.join();
+  }
+
+  /// Whether the last check found the region healthy. Never blocks.
+  boolean isHealthy() {
+    CompletableFuture<Report> report = latest;
+    return report.isDone() && report.join().state() == HealthVerdict.State.HEALTHY;
   }
 
   void look() {
     Map<String, Problem> now = new LinkedHashMap<>();
-    latest = reports.get();
-    latest.problems().forEach(problem -> now.put(problem.subject(), problem));
+    Report report = reports.get();
+    if (!latest.complete(report)) {
+      latest = CompletableFuture.completedFuture(report);
+    }
+    report.problems().forEach(problem -> now.put(problem.subject(), problem));
     now.forEach((subject, problem) -> {
       if (isOf(problem, seen) && !isOf(problem, said)) {
         said.put(subject, problem);

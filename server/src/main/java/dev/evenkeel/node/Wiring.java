@@ -159,9 +159,11 @@ final class Wiring {
             environment,
             region,
             router,
+            replicas,
             enrolment,
             autoadmin,
             archiving == null ? null : archiving.restoration(autoadmin, arns));
+    nodes.getFirst().peers().serveVerdicts(fleet.verdicts()::respond);
     ItemService items =
         new ItemService(
             catalogue,

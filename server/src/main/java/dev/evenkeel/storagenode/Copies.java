@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Keeps what is left of a partition that a split has ended, for those who still read its changes,
 /// though the disks go on which it was.
 ///
-/// Nothing of it changes any more, so nobody has to agree on it. For each member that has failed
-/// another node makes a copy: a replica that votes for nothing, and tells of the changes as soon as
-/// no member is there.
+/// Nothing of it changes any more, so nobody has to agree on it. For each member that is missing,
+/// has failed or is being drained, another node makes a copy: a replica that votes for nothing, and
+/// tells of the changes as soon as no member is there.
 final class Copies {
   private static final System.Logger LOGGER = System.getLogger(Copies.class.getName());
   private static final int PIECE_BYTES = 512 << 10;

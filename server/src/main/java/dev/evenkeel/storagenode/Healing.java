@@ -260,25 +260,21 @@ public final class Healing implements AutoCloseable {
     looking = false;
   }
 
-  /// A group that has ended keeps its members. In the place of those that have failed others have
-  /// copies.
+  /// A split parent keeps its members, so copies stand in for those that are missing, have failed
+  /// or are being drained. Every holder offers them, because any other holder may be gone.
   private void copy(StorageReplica ended, long now) {
     Configuration configuration = ended.configuration();
-    configuration.members().forEach(member -> presence.expect(member.node(), now));
-    if (!ended.lineage().tellsChanges()) {
-      return;
-    }
     Set<Long> nodes = new TreeSet<>(node.messenger().connected());
+    nodes.removeIf(peer -> !node.support().disks().takeWrites(peer, now));
+    nodes.add(node.self());
     for (Member member : configuration.members()) {
-      if (presence.hasFailed(member.node(), now)) {
-        placement
-            .spare(ended.group(), configuration, member.node(), nodes, 0)
-            .ifPresent(to -> {
-              nodes.remove(to);
-              nearby.copy(ended, to);
-            });
+      if (!presence.hasFailed(member.node(), now)) {
+        nodes.add(member.node());
       }
     }
+    placement.copies(ended.group(), configuration, nodes).stream()
+        .filter(to -> to != node.self())
+        .forEach(to -> nearby.copy(ended, to));
   }
 
   private boolean isUnderWay(long group) {

@@ -143,7 +143,7 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
       case NodeMessage.Open open ->
           blocking(() -> answer.accept(new NodeMessage.Done(node.open(open))));
       case NodeMessage.Drop(var group) ->
-          dropping(group, () -> answer.accept(new NodeMessage.Done(node.drop(group))));
+          fork("remove-" + group, () -> answer.accept(new NodeMessage.Done(node.drop(group))));
       case NodeMessage.Has(var group) ->
           answer.accept(new NodeMessage.Done(mayBeFounded(group) ? "no such replica" : ""));
       case NodeMessage.Spares(var group) -> node.departures().answer(from, group, answer);
@@ -156,20 +156,20 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
       case NodeMessage.Uses(var uses) ->
           answer.accept(new NodeMessage.Grants(node.admission(from, uses)));
       case NodeMessage.WhichKeys question ->
-          parts
-              .environment()
-              .tasks()
-              .fork("key-poll", () -> answer.accept(node.peers().keyPoll().answer(question)));
+          fork("key-poll", () -> answer.accept(node.peers().keyPoll().answer(question)));
+      case NodeMessage.GetInventory _ ->
+          fork(
+              "inventory",
+              () -> answer.accept(new NodeMessage.InventoryReport(Inventories.of(node))));
+      case NodeMessage.GetVerdict question ->
+          fork("verdict", () -> answer.accept(node.peers().verdict(question)));
       case NodeMessage.Where(var questions) ->
           answer.accept(node.whereabouts().memds().answer(questions));
       case NodeMessage.Claims _,
           NodeMessage.Compare _,
           NodeMessage.HowSpread _,
           NodeMessage.CatalogueAt _ ->
-          parts
-              .environment()
-              .tasks()
-              .fork("whereabouts", () -> answer.accept(node.whereabouts().answer(request)));
+          fork("whereabouts", () -> answer.accept(node.whereabouts().answer(request)));
       default -> throw new IllegalArgumentException("not a request: " + request);
     }
   }
@@ -200,8 +200,8 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
     }
   }
 
-  private void dropping(long group, Runnable work) {
-    parts.environment().tasks().fork("remove-" + group, work);
+  private void fork(String name, Runnable work) {
+    parts.environment().tasks().fork(name, work);
   }
 
   private void blocking(Runnable work) {

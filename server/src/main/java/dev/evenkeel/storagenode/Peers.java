@@ -3,6 +3,7 @@ package dev.evenkeel.storagenode;
 import dev.evenkeel.environment.Clock;
 import dev.evenkeel.message.About;
 import dev.evenkeel.message.Archiving;
+import dev.evenkeel.message.HealthVerdict;
 import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.paxos.Disks;
 import dev.evenkeel.replica.NodeParts;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,6 +28,9 @@ public final class Peers {
   /// Null where access keys are not exchanged.
   private volatile @Nullable KeyExchange keys;
 
+  private volatile Function<NodeMessage.GetVerdict, HealthVerdict> verdicts =
+      _ -> HealthVerdict.unknown("the node that computes it is still starting");
+
   /// How often one was told; one thread's.
   private int reminded;
 
@@ -39,6 +44,17 @@ public final class Peers {
   /// Which keys clients ask the region's processes for most.
   public KeyPoll keyPoll() {
     return keyPoll;
+  }
+
+  /// Sets where the health verdict comes from when another process requests it.
+  ///
+  /// @param source may block
+  public void serveVerdicts(Function<NodeMessage.GetVerdict, HealthVerdict> source) {
+    verdicts = source;
+  }
+
+  NodeMessage verdict(NodeMessage.GetVerdict request) {
+    return new NodeMessage.VerdictReport(verdicts.apply(request));
   }
 
   /// How a node is, as it says.

@@ -3,7 +3,9 @@ package dev.evenkeel.storagenode;
 import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.paxos.Member;
 import dev.evenkeel.routing.Zones;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -57,6 +59,37 @@ public record ZonePlacement(Zones zones) {
       }
     }
     return least == Integer.MAX_VALUE ? Optional.empty() : Optional.of(best);
+  }
+
+  /// The nodes that need a copy of a split parent, whose members never change. Together with the
+  /// members that stay, they are three nodes in three zones, as far as the region has them.
+  ///
+  /// @param nodes the members that have not failed, and the nodes that could take a copy
+  public List<Long> copies(long group, Configuration configuration, Collection<Long> nodes) {
+    List<String> covered = new ArrayList<>();
+    List<Long> candidates = new ArrayList<>();
+    for (long node : nodes) {
+      if (!configuration.contains(node)) {
+        candidates.add(node);
+      } else if (!zones.isLeaving(node)) {
+        covered.add(zones.of(node));
+      }
+    }
+    candidates.removeIf(node -> zones.of(node).isEmpty());
+    Comparator<Long> bestFirst =
+        Comparator.<Long, Boolean>comparing(zones::isLeaving)
+            .thenComparing(node -> covered.contains(zones.of(node)))
+            .thenComparingLong(node -> lot(group, node));
+    List<Long> copies = new ArrayList<>();
+    while (!candidates.isEmpty() && new HashSet<>(covered).size() < MEMBERS) {
+      Long best = Collections.min(candidates, bestFirst);
+      candidates.remove(best);
+      if (covered.size() < MEMBERS || !covered.contains(zones.of(best))) {
+        copies.add(best);
+        covered.add(zones.of(best));
+      }
+    }
+    return copies;
   }
 
   /// A number by chance, always the same for the same group and node.

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -138,6 +139,24 @@ class NodeMessageCodecTest {
     all.add(new NodeMessage.Grants(List.of(new Grant(-1, 0.05, 1e9, 7))));
     all.add(new NodeMessage.WhichKeys(-7, true));
     all.add(new NodeMessage.UsedKeys(List.of(new KeyUse("Zoë", 1L << 40, 3))));
+    all.add(new NodeMessage.GetInventory());
+    all.add(
+        new NodeMessage.InventoryReport(
+            new Inventory(
+                new Disks.State(true, false, true),
+                new TreeSet<>(List.of(-1L, 5L)),
+                new TreeMap<>(
+                    Map.of(
+                        7L, new Inventory.Replica(Inventory.State.LEADER, 1L << 40, THREE),
+                        9L, new Inventory.Replica(Inventory.State.SPLIT_PARENT, 3, THREE))))));
+    all.add(new NodeMessage.GetVerdict(true, 1));
+    all.add(
+        new NodeMessage.VerdictReport(
+            new HealthVerdict(
+                HealthVerdict.State.AT_RISK,
+                HealthVerdict.FailureDomain.NODE,
+                List.of(new HealthVerdict.Problem("subject", "kind", "sentence", "over")),
+                new TreeMap<>(Map.of(300, "reason")))));
     all.add(new NodeMessage.HowSpread());
     all.add(
         new NodeMessage.Spreads(new Spread(30, new TreeMap<>(Map.of(4, new Spread.Share(12, 0))))));

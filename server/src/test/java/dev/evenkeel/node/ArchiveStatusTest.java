@@ -3,12 +3,14 @@ package dev.evenkeel.node;
 import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.message.HealthVerdict;
 import dev.evenkeel.runtime.MemoryObjects;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.campaign.RegionCalls;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +18,13 @@ import org.junit.jupiter.api.Test;
 /// Every node and router tells how the whole region's archive is.
 @Tag("seeded")
 class ArchiveStatusTest {
+  private static final HealthVerdict HEALTHY =
+      new HealthVerdict(
+          HealthVerdict.State.HEALTHY,
+          HealthVerdict.FailureDomain.ZONE,
+          List.of(),
+          new TreeMap<>());
+
   private final MemoryObjects archive = new MemoryObjects();
   private final RegionCalls calls =
       RegionCalls.begin(
@@ -40,7 +49,7 @@ class ArchiveStatusTest {
 
   private String status(ZonedNode node) {
     Database database = Objects.requireNonNull(node.machine().service());
-    String json = new RegionStatus("local", calls.region().zones(), database).json();
+    String json = new RegionStatus("local", calls.region().zones(), database).json(HEALTHY);
     return json.substring(json.indexOf("\"archive\":"));
   }
 

@@ -135,15 +135,16 @@ class DatabaseTest {
   void theStatusTellsOfGroupsAndOfIndexes() throws Exception {
     RegionStatus status = new RegionStatus("local", new Zones(Map.of(1, "a")), database);
     createMusic();
-    assertThat(status.json())
+    assertThat(status.json(database.verdicts().fresh()))
         .startsWith("{\"region\":\"local\",\"nodes\":[{\"node\":1,")
         .contains("\"zone\":\"a\",\"peers\":[],\"groups\":", "\"repairs\":[],\"restores\":[]}")
-        .endsWith("\"indexes\":[],\"archive\":{},\"state\":\"sound\",\"problems\":[]}");
+        .endsWith(
+            "\"indexes\":[],\"archive\":{},\"tolerates\":\"nothing\",\"state\":\"sound\",\"problems\":[]}");
     call(
         "UpdateTable",
         "{'TableName':'Music','AttributeDefinitions':[{'AttributeName':'Song','AttributeType':'S'}],'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'by-song','KeySchema':[{'AttributeName':'Song','KeyType':'HASH'}],'Projection':{'ProjectionType':'KEYS_ONLY'}}}]}");
     awaitDescribed("'IndexStatus':'ACTIVE'");
-    assertThat(status.json())
+    assertThat(status.json(database.verdicts().fresh()))
         .containsPattern(
             "\"indexes\":\\[\\{\"group\":\\d+,\"table\":\\d+,\"filled\":1.000,\"backlog\":0}],\"archive\"");
   }

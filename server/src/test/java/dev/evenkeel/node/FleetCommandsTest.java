@@ -65,6 +65,6 @@ class FleetCommandsTest extends NodeCommands {
   @Test
   void peopleSeeTheRegionOnOneScreen() {
     assertThat(done("status", "--text", "--endpoint", endpoint()))
-        .matches("(?s)region local is sound\n  archive \\d+ s behind\n\nNODE .*");
+        .matches("(?s)region local is sound\n  one node: .*\n  archive \\d+ s behind\n\nNODE .*");
   }
 }

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.message.HealthVerdict;
 import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
@@ -38,8 +39,21 @@ class RebuildStatusTest {
   }
 
   private String status(ZonedNode node) {
+    return status(node, HealthVerdict.unknown("not requested"));
+  }
+
+  private String statusWithVerdict(ZonedNode node) {
+    HealthVerdict[] verdict = new HealthVerdict[1];
+    node.verdict(received -> verdict[0] = received);
+    await(() -> verdict[0] != null);
+    return status(node, verdict[0]);
+  }
+
+  private String status(ZonedNode node, HealthVerdict verdict) {
     Database database = node.machine().service();
-    return database == null ? "" : new RegionStatus("local", region.zones(), database).json();
+    return database == null
+        ? ""
+        : new RegionStatus("local", region.zones(), database).json(verdict);
   }
 
   private static Set<String> groups(Pattern pattern, String status) {
@@ -80,18 +94,22 @@ class RebuildStatusTest {
     region.start();
     await(() -> region.serves() && agreement.isAtRest());
     ZonedNode left = region.nodes().iterator().next();
-    assertThat(status(left)).endsWith("\"state\":\"sound\",\"problems\":[]}");
+    assertThat(statusWithVerdict(left)).endsWith("\"state\":\"sound\",\"problems\":[]}");
     region.nodes().stream()
         .filter(node -> node != left)
         .forEach(node -> node.losePower(CrashLoss.NOTHING, 15 * SECOND));
-    await(() -> status(left).contains("\"state\":\"failing\""));
-    assertThat(status(left))
-        .contains("\"stopped\":[1", "can be neither written nor read consistently");
+    await(() -> status(left).contains("\"stopped\":[1"));
+    assertThat(statusWithVerdict(left))
+        .contains(
+            "\"state\":\"unknown\"",
+            "\"stopped\":[1",
+            "can be neither written nor read consistently");
     await(() ->
         status(left)
             .matches(
                 ".*\"away\":\\[\\{\"node\":2,\"zone\":\"b\",\"since\":.*\"node\":3,\"zone\":\"c\".*"));
-    await(() -> status(left).contains("\"state\":\"sound\""));
+    await(() -> region.serves() && agreement.isAtRest());
+    assertThat(statusWithVerdict(left)).contains("\"state\":\"sound\"");
   }
 
   @Test

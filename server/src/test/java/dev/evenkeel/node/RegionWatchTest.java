@@ -2,9 +2,9 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.node.RegionHealth.Problem;
+import dev.evenkeel.message.HealthVerdict.Problem;
+import dev.evenkeel.message.HealthVerdict.State;
 import dev.evenkeel.node.RegionHealth.Report;
-import dev.evenkeel.node.RegionHealth.State;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,11 @@ import dev.evenkeel.api.Response;
 import dev.evenkeel.api.table.TableOperations;
 import dev.evenkeel.archive.Scratch;
 import dev.evenkeel.environment.Environment;
+import dev.evenkeel.message.HealthVerdict;
 import dev.evenkeel.message.NodeMessage;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.node.Database;
+import dev.evenkeel.routing.Zones;
 import dev.evenkeel.rpc.Hello;
 import dev.evenkeel.rpc.NetworkMessenger;
 import dev.evenkeel.rpc.RpcLimits;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -42,6 +45,9 @@ public final class ZonedNode {
   private boolean stopping;
 
   private boolean stopped;
+
+  /// Null unless the region is [ZonedRegion#growing].
+  private @Nullable Membership membership;
 
   /// Until when there is no power.
   private long offUntilNanos;
@@ -89,6 +95,16 @@ public final class ZonedNode {
     return number;
   }
 
+  /// Empty for a router.
+  public String zone() {
+    return membership == null ? region.zones().zones().getOrDefault(number, "") : membership.zone();
+  }
+
+  /// @param told the zones of the nodes that this process is configured with, by number
+  void learnsNodes(Map<Integer, String> told, String zone) {
+    membership = new Membership(number, zone, told);
+  }
+
   /// Disk, store, clock and power.
   public SimulatedNode<Database> machine() {
     return machine;
@@ -119,6 +135,7 @@ public final class ZonedNode {
             new ReceivedMessages(message -> received.apply(region.received(message))),
             RpcLimits.DEFAULT,
             hello);
+    Zones zones = membership == null ? region.zones() : membership.open();
     StorageNode opened =
         StorageNode.open(
             new StorageNode.Setup(
@@ -127,18 +144,23 @@ public final class ZonedNode {
                 store,
                 messenger,
                 file,
-                region.zones(),
+                zones,
                 region.log(),
                 region.storage().serving(keepsMap(), keepsMap())));
     storage = opened;
-    region.zones().zones().keySet().stream()
-        .filter(other -> other != number)
-        .forEach(messenger::connect);
+    if (membership == null) {
+      zones.zones().keySet().stream().filter(other -> other != number).forEach(messenger::connect);
+    } else {
+      if (!region.zones().zones().containsKey(number)) {
+        opened.foundsNothing();
+      }
+      membership.connect(zones, messenger, region.nodes());
+    }
     try {
       return Database.over(
           environment,
           List.of(opened),
-          region.zones(),
+          zones,
           new Database.Options(
                   ZonedRegion.NAME,
                   new TableOperations.Endpoint(() -> "localhost", () -> false),
@@ -162,7 +184,7 @@ public final class ZonedNode {
 
   /// One that has no replicas asks the others.
   private boolean keepsMap() {
-    return region.zones().zones().containsKey(number);
+    return !zone().isEmpty();
   }
 
   void call(String operation, String body, Consumer<Answer> reply) {
@@ -177,6 +199,18 @@ public final class ZonedNode {
         region.random().nextLong(ROUND_TRIP_NANOS_MAX),
         operation,
         () -> database.dispatcher().dispatch(operation, body.getBytes(UTF_8), request::respond));
+  }
+
+  /// Requests a fresh health verdict, as `GET /status` does.
+  ///
+  /// @param reply not called if the process ends first
+  public void verdict(Consumer<HealthVerdict> reply) {
+    Database database = machine.service();
+    if (database == null) {
+      reply.accept(HealthVerdict.unknown("the process is not running"));
+    } else {
+      machine.fork("verdict", () -> reply.accept(database.verdicts().fresh()));
+    }
   }
 
   /// Hands leadership over, takes no request any more, waits for those in flight, closes the
@@ -242,11 +276,25 @@ public final class ZonedNode {
 
   /// The machine loses power and gets an empty disk.
   public void loseDisk() {
+    stop();
+    resume(true);
+  }
+
+  /// The machine loses power and stays off until [#resume].
+  public void stop() {
     stopped = true;
     if (machine.isUp()) {
       machine.crash();
     }
-    machine.wipe();
+  }
+
+  public void resume(boolean withEmptyDisk) {
+    if (withEmptyDisk) {
+      machine.wipe();
+      if (membership != null) {
+        membership.forget();
+      }
+    }
     stopped = false;
     region.restart(this);
   }
@@ -276,7 +324,7 @@ public final class ZonedNode {
     long off = offUntilNanos - region.simulator().nowNanos();
     if (off > 0) {
       region.simulator().after(off, "power is back", this::start);
-    } else if (!machine.isUp()) {
+    } else if (!machine.isUp() && !stopped) {
       region.starting(machine);
       machine.start();
     }

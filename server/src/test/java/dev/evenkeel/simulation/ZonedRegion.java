@@ -104,6 +104,7 @@ public final class ZonedRegion implements Site {
   private final List<Consumer<SimulatedNode<Database>>> beforeStart = new ArrayList<>();
   private StorageOptions storage = STORAGE;
   private int partitions = 1;
+  private int joined;
   private long partitionBytesMax;
   private CapacityMode capacity = CapacityMode.COUNT;
   private UnaryOperator<NodeMessage> received = UnaryOperator.identity();
@@ -135,6 +136,33 @@ public final class ZonedRegion implements Site {
     }
     this.zones = new Zones(byNumber);
     byNumber.keySet().forEach(number -> nodes.put(number, new ZonedNode(this, network, number)));
+  }
+
+  /// A region that nodes can join and leave. As in production, each process learns the list of
+  /// nodes from the others, so [#zones] holds only the founders.
+  public static ZonedRegion growing(Simulator simulator, int founders, LogOptions log) {
+    ZonedRegion region = new ZonedRegion(simulator, founders, log, new Telemetry());
+    region.nodes.values().forEach(node -> node.learnsNodes(region.zones.zones(), node.zone()));
+    return region;
+  }
+
+  /// Starts another process in a [#growing] region.
+  ///
+  /// @param zone empty for a router
+  public ZonedNode join(String zone) {
+    int number = zones.zones().size() + ++joined;
+    network.place(number, zone.isEmpty() ? "a" : zone);
+    ZonedNode node = new ZonedNode(this, network, number);
+    node.learnsNodes(zone.isEmpty() ? Map.of() : Map.of(number, zone), zone);
+    nodes.put(number, node);
+    node.start();
+    return node;
+  }
+
+  /// Stops a process for good.
+  public void remove(ZonedNode node) {
+    node.stop();
+    nodes.remove(node.number());
   }
 
   /// Adds a node that keeps no replicas, before the region starts.

@@ -11,6 +11,9 @@ public interface Fleet {
   /// What is under way, and what has ended lately.
   List<Work> jobs();
 
+  /// Why the node must not be stopped now; null if it is safe to stop.
+  @Nullable String whyIndispensable(int node);
+
   /// Has a node give its replicas to others.
   ///
   /// @param isDry only says what would be done

@@ -16,7 +16,7 @@ import java.util.function.Function;
 /// @param step does it with what the request names; blocks
 record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan> step)
     implements Operation.Blocking {
-  private static final int NODE_MAX = 65_535;
+  static final int NODE_MAX = 65_535;
 
   private static final Structure.Builder OF_NODE = Structure.of("NodeInput");
   private static final Member<Integer> NODE = OF_NODE.required("Node", Shape.integer(1, NODE_MAX));

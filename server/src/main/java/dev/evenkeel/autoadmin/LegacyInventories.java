@@ -1,0 +1,114 @@
+package dev.evenkeel.autoadmin;
+
+import dev.evenkeel.message.DescriptionOutcome;
+import dev.evenkeel.message.Inventory;
+import dev.evenkeel.message.NodeMessage;
+import dev.evenkeel.message.Request;
+import dev.evenkeel.message.Route;
+import dev.evenkeel.model.Partitioning;
+import dev.evenkeel.paxos.Configuration;
+import dev.evenkeel.paxos.Member;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/// Assembles the inventories of nodes whose release cannot report one, so that the region has a
+/// health verdict during a rolling upgrade. It probes each replica with requests that such a node
+/// understands. These show whether a replica is complete and whether it leads, but not how far it
+/// lags or which peers its node reaches.
+final class LegacyInventories {
+  private final RegionView region;
+  private final NodeCalls calls;
+  private final List<Partitioning> tables;
+  private final Map<Long, Route> routes = new HashMap<>();
+
+  LegacyInventories(RegionView region, List<Partitioning> tables) {
+    this.region = region;
+    this.calls = new NodeCalls(region.here());
+    this.tables = tables;
+    region.here().getFirst().whereabouts().all().forEach(route -> routes.put(route.group(), route));
+  }
+
+  /// The pending responses of one node about one group.
+  private record Probe(
+      long group,
+      CompletableFuture<NodeMessage> description,
+      CompletableFuture<NodeMessage> claim) {}
+
+  /// Blocks.
+  Map<Long, Inventory> of(List<Long> nodes) {
+    Map<Long, Inventory> inventories = new TreeMap<>();
+    for (long node : nodes) {
+      inventories.put(
+          node,
+          new Inventory(
+              region.peers().standing(node).disks(),
+              new TreeSet<>(region.there()),
+              replicas(node)));
+    }
+    return inventories;
+  }
+
+  private Map<Long, Inventory.Replica> replicas(long node) {
+    Set<Long> parents = new TreeSet<>();
+    tables.forEach(table -> table.kept().forEach(parent -> parents.add(parent.group())));
+    Map<Long, Inventory.Replica> replicas = new LinkedHashMap<>();
+    tables.stream()
+        .flatMap(table -> table.allGroups().stream())
+        .filter(group -> parents.contains(group) || isMember(node, group))
+        .gather(Gatherers.windowFixed(NodeCalls.AT_ONCE))
+        .flatMap(groups -> groups.stream().map(group -> probe(node, group)).toList().stream())
+        .forEach(probe -> {
+          Inventory.@Nullable Replica replica =
+              parents.contains(probe.group) ? parent(node, probe) : member(probe);
+          if (replica != null) {
+            replicas.put(probe.group, replica);
+          }
+        });
+    return replicas;
+  }
+
+  private boolean isMember(long node, long group) {
+    @Nullable Route route = routes.get(group);
+    return route != null && route.configuration().contains(node);
+  }
+
+  private Probe probe(long node, long group) {
+    return new Probe(
+        group,
+        calls.ask(node, new NodeMessage.Ask(new Request.Describe(group, false))),
+        calls.ask(node, new NodeMessage.Claims(group)));
+  }
+
+  private static Inventory.@Nullable Replica parent(long node, Probe probe) {
+    // Who the members were does not matter for a split parent.
+    Configuration alone = Configuration.first(List.of(new Member(node, Member.Kind.STORAGE)));
+    return isComplete(probe) ? replica(Inventory.State.SPLIT_PARENT, alone) : null;
+  }
+
+  private Inventory.Replica member(Probe probe) {
+    if (probe.claim.join() instanceof NodeMessage.Routes(var claimed) && !claimed.isEmpty()) {
+      return replica(Inventory.State.LEADER, claimed.getFirst().configuration());
+    }
+    return replica(
+        isComplete(probe) ? Inventory.State.FOLLOWER : Inventory.State.INCOMPLETE,
+        Objects.requireNonNull(routes.get(probe.group)).configuration());
+  }
+
+  private static boolean isComplete(Probe probe) {
+    return probe.description.join() instanceof NodeMessage.Answer(var outcome)
+        && outcome instanceof DescriptionOutcome.Described;
+  }
+
+  private static Inventory.Replica replica(Inventory.State state, Configuration configuration) {
+    return new Inventory.Replica(state, Inventory.SLOT_UNKNOWN, configuration);
+  }
+}

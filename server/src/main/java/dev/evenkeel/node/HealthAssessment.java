@@ -1,0 +1,183 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.autoadmin.Survey;
+import dev.evenkeel.message.HealthVerdict;
+import dev.evenkeel.message.HealthVerdict.FailureDomain;
+import dev.evenkeel.message.HealthVerdict.Problem;
+import dev.evenkeel.message.HealthVerdict.State;
+import dev.evenkeel.message.Inventory;
+import dev.evenkeel.paxos.Configuration;
+import dev.evenkeel.paxos.Member;
+import dev.evenkeel.routing.Zones;
+import dev.evenkeel.rpc.NodeIdentity;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// Computes the region's [HealthVerdict] from one [Survey]. Pure.
+///
+/// A replica counts only if it is a storage member of its group, holds the whole partition, has
+/// caught up with its leader, and is on a node that can take writes. A group survives a loss if the
+/// counted replicas that remain form a quorum and reach each other. A split parent never changes,
+/// so it survives as long as one copy remains.
+final class HealthAssessment {
+  private final Survey survey;
+  private final Zones zones;
+  private final Map<Long, Long> targetSlots;
+
+  private final SortedSet<Long> unavailable = new TreeSet<>();
+
+  /// Available groups by their replicas. Most groups share them, so each is evaluated once.
+  private final Map<Redundancy, SortedSet<Long>> available = new LinkedHashMap<>();
+
+  /// Groups by the number of a node whose replica is being rebuilt or lags.
+  private final SortedMap<Integer, SortedSet<Long>> incomplete = new TreeMap<>();
+
+  private boolean isTransient;
+
+  /// @param voters the nodes that keep the group available now, complete or not
+  /// @param counted the nodes whose replicas count
+  /// @param quorum how many of them the group needs
+  private record Redundancy(List<Long> voters, List<Long> counted, int quorum) {}
+
+  /// @param targetSlots by group, the slot that a replica must have applied to count. Groups that
+  ///   are missing get their leader's applied slot, so that a later survey can show that the
+  ///   followers have reached it
+  HealthAssessment(Survey survey, Zones zones, Map<Long, Long> targetSlots) {
+    this.survey = survey;
+    this.zones = zones;
+    this.targetSlots = targetSlots;
+    for (Survey.Group group : survey.groups()) {
+      if (group.isInUse()) {
+        @Nullable Redundancy found = group.isSplitParent() ? ofParent(group) : ofGroup(group);
+        if (found == null) {
+          unavailable.add(group.number());
+        } else {
+          available.computeIfAbsent(found, _ -> new TreeSet<>()).add(group.number());
+        }
+      }
+    }
+  }
+
+  /// Whether a finding may disappear within moments: an election, or a follower that lags.
+  boolean isTransient() {
+    return isTransient;
+  }
+
+  private static @Nullable Redundancy ofParent(Survey.Group parent) {
+    List<Long> copies = parent.nodesWith(Inventory.State.SPLIT_PARENT);
+    return copies.isEmpty() ? null : new Redundancy(copies, copies, 1);
+  }
+
+  /// @return null if the group cannot take writes
+  private @Nullable Redundancy ofGroup(Survey.Group group) {
+    @Nullable Configuration configuration = group.configuration();
+    List<Long> leaders = group.nodesWith(Inventory.State.LEADER);
+    if (configuration == null || leaders.isEmpty()) {
+      // Before the first election, a new region's ledger has no replicas either.
+      isTransient |= configuration == null || !survey.lacksQuorum(group);
+      return null;
+    }
+    long leader = leaders.getFirst();
+    List<Long> voters = new ArrayList<>(group.replicas().keySet());
+    voters.removeIf(node -> !configuration.contains(node) || !inventory(node).acceptsEntries());
+    if (!inventory(leader).isWritable() || voters.size() < configuration.quorum()) {
+      return null;
+    }
+    long leaderSlot = Objects.requireNonNull(group.replicas().get(leader)).appliedSlot();
+    long target = targetSlots.computeIfAbsent(group.number(), _ -> leaderSlot);
+    List<Long> counted = new ArrayList<>(configuration.members().size());
+    for (Member member : configuration.members()) {
+      long node = member.node();
+      if (!survey.nodes().containsKey(node) || !inventory(node).isWritable()) {
+        continue;
+      }
+      if (isComplete(member, group.replicas().get(node), target)) {
+        counted.add(node);
+      } else {
+        incomplete
+            .computeIfAbsent(NodeIdentity.node(node), _ -> new TreeSet<>())
+            .add(group.number());
+      }
+    }
+    return new Redundancy(voters, counted, configuration.quorum());
+  }
+
+  private boolean isComplete(Member member, Inventory.@Nullable Replica replica, long target) {
+    if (member.kind() != Member.Kind.STORAGE
+        || replica == null
+        || replica.state() == Inventory.State.INCOMPLETE) {
+      return false;
+    }
+    boolean lags =
+        replica.appliedSlot() != Inventory.SLOT_UNKNOWN && replica.appliedSlot() < target;
+    isTransient |= lags;
+    return !lags;
+  }
+
+  private Inventory inventory(long node) {
+    return Objects.requireNonNull(survey.nodes().get(node));
+  }
+
+  HealthVerdict verdict() {
+    SortedSet<String> allZones = new TreeSet<>(zones.zones().values());
+    FailureDomain domain =
+        allZones.size() > 1
+            ? FailureDomain.ZONE
+            : zones.zones().size() > 1 ? FailureDomain.NODE : FailureDomain.NOTHING;
+    List<Problem> problems = new ArrayList<>();
+    SortedMap<Integer, String> indispensable = new TreeMap<>();
+    for (int number : zones.zones().keySet()) {
+      SortedSet<Long> groups = stoppedWithout(node -> NodeIdentity.node(node) == number);
+      if (domain == FailureDomain.NODE && !groups.isEmpty()) {
+        problems.add(HealthProblems.atRisk("node " + number, groups));
+      }
+      if (!unavailable.isEmpty()) {
+        indispensable.put(number, HealthProblems.unavailable(unavailable).sentence());
+      } else if (!groups.isEmpty()) {
+        indispensable.put(number, HealthProblems.dependOnNode(groups));
+      }
+    }
+    for (String zone : domain == FailureDomain.ZONE ? allZones : List.<String>of()) {
+      SortedSet<Long> groups = stoppedWithout(node -> zones.of(node).equals(zone));
+      if (!groups.isEmpty()) {
+        problems.add(HealthProblems.atRisk("zone " + zone, groups));
+      }
+    }
+    State state = problems.isEmpty() ? State.HEALTHY : State.AT_RISK;
+    incomplete.forEach((node, groups) -> problems.add(HealthProblems.incomplete(node, groups)));
+    if (!unavailable.isEmpty()) {
+      problems.addFirst(HealthProblems.unavailable(unavailable));
+      state = State.FAILING;
+    }
+    return new HealthVerdict(state, domain, problems, indispensable);
+  }
+
+  /// The groups that depend on the given nodes.
+  private SortedSet<Long> stoppedWithout(LongPredicate lost) {
+    SortedSet<Long> stopped = new TreeSet<>();
+    available.forEach((redundancy, groups) -> {
+      List<Long> left = redundancy.counted.stream().filter(node -> !lost.test(node)).toList();
+      boolean isAffected = redundancy.voters.stream().anyMatch(lost::test);
+      if (isAffected && left.stream().noneMatch(node -> reach(node, left) >= redundancy.quorum)) {
+        stopped.addAll(groups);
+      }
+    });
+    return stopped;
+  }
+
+  /// How many of the nodes exchange heartbeats with `from`, which is one of them.
+  private long reach(long from, List<Long> nodes) {
+    return nodes.stream()
+        .filter(to -> inventory(from).peers().contains(to) && inventory(to).peers().contains(from))
+        .count();
+  }
+}

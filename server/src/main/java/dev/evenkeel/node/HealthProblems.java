@@ -1,0 +1,69 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.catalogue.ReservedGroups;
+import dev.evenkeel.catalogue.SystemPartition;
+import dev.evenkeel.message.HealthVerdict.Problem;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.SortedSet;
+
+/// The messages of a [HealthAssessment].
+final class HealthProblems {
+  private static final int GROUPS_NAMED = 10;
+
+  private HealthProblems() {}
+
+  static Problem unavailable(SortedSet<Long> groups) {
+    return new Problem(
+        "groups",
+        "unavailable",
+        text(groups)
+            + " can be neither written nor read consistently: bring back the nodes that are"
+            + " unreachable, with their data directories, and free space on full disks",
+        "every group is available again");
+  }
+
+  /// @param domain such as `zone a` or `node 1`
+  static Problem atRisk(String domain, SortedSet<Long> groups) {
+    return new Problem(
+        "loss of " + domain,
+        "must not be lost",
+        "the loss of "
+            + domain
+            + " would stop "
+            + text(groups)
+            + ": wait for replicas that are being rebuilt, bring back unreachable nodes, or add a"
+            + " node",
+        "the region would survive the loss of " + domain);
+  }
+
+  static Problem incomplete(int node, SortedSet<Long> groups) {
+    return new Problem(
+        "replicas of node " + node,
+        "incomplete",
+        "node " + node + " is still rebuilding or catching up " + text(groups),
+        "the replicas of node " + node + " are complete");
+  }
+
+  static String dependOnNode(SortedSet<Long> groups) {
+    return "too few complete replicas would remain for " + text(groups);
+  }
+
+  /// Names the system groups by what they hold, and the others by number, as in `GET /status`.
+  static String text(SortedSet<Long> groups) {
+    SequencedSet<String> names = new LinkedHashSet<>();
+    if (groups.contains(SystemPartition.ID)) {
+      names.add("the catalogue");
+    }
+    if (groups.last() >= ReservedGroups.LEDGER) {
+      names.add("transactions");
+    }
+    List<Long> others = groups.stream().filter(group -> !ReservedGroups.has(group)).toList();
+    others.stream().limit(GROUPS_NAMED).forEach(group -> names.add(String.valueOf(group)));
+    return groups.size()
+        + (groups.size() == 1 ? " group (" : " groups (")
+        + String.join(", ", names)
+        + (others.size() > GROUPS_NAMED ? ", …)" : ")");
+  }
+}

@@ -1,0 +1,196 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.autoadmin.RegionView;
+import dev.evenkeel.autoadmin.Survey;
+import dev.evenkeel.autoadmin.Surveyor;
+import dev.evenkeel.catalogue.SystemPartition;
+import dev.evenkeel.environment.Clock;
+import dev.evenkeel.environment.Environment;
+import dev.evenkeel.environment.Tasks;
+import dev.evenkeel.message.HealthVerdict;
+import dev.evenkeel.message.NodeMessage;
+import dev.evenkeel.model.ApiException;
+import dev.evenkeel.rpc.CallOutcome;
+import dev.evenkeel.storagenode.StorageNode;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Obtains the region's health verdict. The leader of the system partition computes it, and every
+/// other process requests it from there, through a peer if necessary. While that leader runs a
+/// release without verdicts, the process that needs one computes it in the same way.
+///
+/// Any thread; all methods block.
+public final class VerdictService {
+  /// Below the time that the CLI waits for `/status`.
+  private static final Duration DEADLINE = Duration.ofSeconds(4);
+
+  /// A request passes at most one peer on its way to the leader.
+  private static final int HOPS_MAX = 2;
+
+  /// The delays between surveys while a finding may be transient, and between requests while the
+  /// system partition changes its leader.
+  private static final List<Duration> RETRY_DELAYS =
+      Stream.of(20, 100, 250, 500).map(Duration::ofMillis).toList();
+
+  /// Periodic checks reuse a verdict for this long, plus [#REUSE_PER_GROUP] for each group, which
+  /// bounds their CPU use in a large region.
+  private static final Duration REUSE = Duration.ofMillis(900);
+
+  private static final Duration REUSE_PER_GROUP = Duration.ofNanos(500_000);
+
+  private final Tasks tasks;
+  private final Clock clock;
+  private final RegionView region;
+  private final RegionReplicas replicas;
+  private final Surveyor surveyor;
+
+  /// Held while a verdict is computed; callers that wait for it share the next result.
+  private final ReentrantLock computing = new ReentrantLock();
+
+  /// Guarded by `computing`.
+  private @Nullable Computed latest;
+
+  /// @param begunNanos when its first survey began, on the monotonic clock
+  private record Computed(HealthVerdict verdict, long begunNanos, int groups) {}
+
+  VerdictService(
+      Environment environment, RegionView region, RegionReplicas replicas, Surveyor surveyor) {
+    this.tasks = environment.tasks();
+    this.clock = environment.clock();
+    this.region = region;
+    this.replicas = replicas;
+    this.surveyor = surveyor;
+  }
+
+  /// A verdict from surveys that began after this call.
+  public HealthVerdict fresh() {
+    return withinDeadline(true);
+  }
+
+  /// A verdict that may be a few seconds old, for periodic checks.
+  HealthVerdict recent() {
+    return withinDeadline(false);
+  }
+
+  /// Serves another process.
+  HealthVerdict respond(NodeMessage.GetVerdict request) {
+    return obtain(request.isFresh(), request.hopsLeft());
+  }
+
+  private HealthVerdict withinDeadline(boolean isFresh) {
+    CompletableFuture<HealthVerdict> result = new CompletableFuture<>();
+    Tasks.Timer timer = tasks.after(DEADLINE, () -> result.complete(noLeader()));
+    tasks.fork(
+        "health-verdict",
+        () -> {
+          Iterator<Duration> delays = RETRY_DELAYS.iterator();
+          HealthVerdict verdict;
+          do {
+            verdict = obtain(isFresh, HOPS_MAX);
+          } while (verdict.state() == HealthVerdict.State.UNKNOWN
+              && !result.isDone()
+              && pause(delays));
+          result.complete(verdict);
+          timer.cancel();
+        });
+    try {
+      return result.get();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return HealthVerdict.unknown("the node is shutting down");
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("nothing completes this future with a failure", e);
+    }
+  }
+
+  private HealthVerdict obtain(boolean isFresh, int hopsLeft) {
+    if (region.isSeat()) {
+      return computed(isFresh);
+    }
+    StorageNode self = region.here().getFirst();
+    Optional<Long> likelyLeader =
+        replicas.nodes(SystemPartition.ID, true).stream()
+            .filter(node -> node != self.self() && self.hears(node))
+            .filter(node -> !region.zones().of(node).isEmpty())
+            .findFirst();
+    if (likelyLeader.isEmpty() || hopsLeft == 0) {
+      return noLeader();
+    }
+    long node = likelyLeader.get();
+    if (!region.peers().standing(node).about().isCurrent()) {
+      return computed(isFresh);
+    }
+    CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();
+    self.messenger()
+        .call(node, new NodeMessage.GetVerdict(isFresh, hopsLeft - 1), DEADLINE, outcome::complete);
+    return outcome.join() instanceof CallOutcome.Answered<NodeMessage>(var response)
+            && response instanceof NodeMessage.VerdictReport(var verdict)
+        ? verdict
+        : noLeader();
+  }
+
+  private static HealthVerdict noLeader() {
+    return HealthVerdict.unknown(
+        "the catalogue has no reachable leader: check the network, and bring back the nodes that"
+            + " are unreachable");
+  }
+
+  private HealthVerdict computed(boolean isFresh) {
+    long asked = clock.monotonicNanos();
+    computing.lock();
+    try {
+      if (latest == null || asked - latest.begunNanos >= reuseNanos(latest, isFresh)) {
+        latest = compute();
+      }
+      return latest.verdict;
+    } finally {
+      computing.unlock();
+    }
+  }
+
+  private static long reuseNanos(Computed computed, boolean isFresh) {
+    return isFresh ? 0 : REUSE.plus(REUSE_PER_GROUP.multipliedBy(computed.groups)).toNanos();
+  }
+
+  private Computed compute() {
+    long begun = clock.monotonicNanos();
+    Map<Long, Long> targetSlots = new HashMap<>();
+    Iterator<Duration> delays = RETRY_DELAYS.iterator();
+    try {
+      while (true) {
+        Survey survey = surveyor.survey();
+        HealthAssessment assessment = new HealthAssessment(survey, region.zones(), targetSlots);
+        if (!assessment.isTransient() || !pause(delays)) {
+          return new Computed(assessment.verdict(), begun, survey.groups().size());
+        }
+      }
+    } catch (ApiException e) {
+      return new Computed(HealthVerdict.unknown(String.valueOf(e.getMessage())), begun, 0);
+    }
+  }
+
+  /// Waits for the next delay.
+  ///
+  /// @return false if there is none left, or the node is shutting down
+  private boolean pause(Iterator<Duration> delays) {
+    if (!delays.hasNext()) {
+      return false;
+    }
+    try {
+      tasks.pause(delays.next());
+      return true;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package dev.evenkeel.storagenode;
+
+import dev.evenkeel.message.Inventory;
+import dev.evenkeel.replica.StorageReplica;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeSet;
+
+/// Takes the [Inventory] of a node. Any thread.
+
+public final class Inventories {
+  private Inventories() {}
+
+  /// The time grows with the number of replicas, so do not call this on an event loop.
+  public static Inventory of(StorageNode node) {
+    Map<Long, Inventory.Replica> replicas = new LinkedHashMap<>();
+    for (StorageReplica replica : node.replicas()) {
+      if (!replica.hasFailed()) {
+        replicas.put(
+            replica.group(),
+            new Inventory.Replica(
+                state(replica, node.self()),
+                replica.state().appliedSlot(),
+                replica.configuration()));
+      }
+    }
+    return new Inventory(
+        node.peers().standing(node.self()).disks(), new TreeSet<>(Outlook.heard(node)), replicas);
+  }
+
+  private static Inventory.State state(StorageReplica replica, long self) {
+    if (replica.state().hasEnded()) {
+      // A member can replay its log after a crash. A copy has no log, so its store must be flushed.
+      boolean isDurable = replica.configuration().contains(self) || replica.lineage().isEndStored();
+      return isDurable ? Inventory.State.SPLIT_PARENT : Inventory.State.INCOMPLETE;
+    }
+    if (!replica.state().isServing()) {
+      return Inventory.State.INCOMPLETE;
+    }
+    return replica.serves() ? Inventory.State.LEADER : Inventory.State.FOLLOWER;
+  }
+}

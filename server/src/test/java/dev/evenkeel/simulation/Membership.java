@@ -1,0 +1,65 @@
+package dev.evenkeel.simulation;
+
+import dev.evenkeel.message.NodeMessage;
+import dev.evenkeel.message.Roster;
+import dev.evenkeel.routing.Zones;
+import dev.evenkeel.rpc.NetworkMessenger;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// What a process of a growing region knows of the other nodes. It stands in for the roster file
+/// and the peer discovery of a real process.
+
+final class Membership {
+  private final int number;
+  private final String zone;
+  private final Roster told;
+  private Roster saved = Roster.NONE;
+
+  Membership(int number, String zone, Map<Integer, String> zones) {
+    this.number = number;
+    this.zone = zone;
+    SortedMap<Integer, Roster.Place> places = new TreeMap<>();
+    zones.forEach((node, each) -> places.put(node, new Roster.Place(each, "node-" + node, 9000)));
+    this.told = new Roster(0, places);
+  }
+
+  String zone() {
+    return zone;
+  }
+
+  /// The node list with which the process starts.
+  Zones open() {
+    Zones zones = Zones.of(told, zone);
+    zones.learn(saved);
+    return zones;
+  }
+
+  /// The disk was replaced.
+  void forget() {
+    saved = Roster.NONE;
+  }
+
+  /// Keeps a connection to every known node, and passes the node list on when it changes.
+  ///
+  /// @param seeds the processes of `--join`
+  void connect(Zones zones, NetworkMessenger<NodeMessage> messenger, Collection<ZonedNode> seeds) {
+    Set<Integer> wanted = new TreeSet<>(Set.of(number));
+    seeds.stream()
+        .filter(seed -> !seed.zone().isEmpty() && wanted.add(seed.number()))
+        .forEach(seed -> messenger.connect(seed.number()));
+    Runnable follow =
+        () -> {
+          saved = zones.said();
+          zones.places().keySet().stream().filter(wanted::add).forEach(messenger::connect);
+          saved.gone().stream().filter(wanted::remove).forEach(messenger::forget);
+          messenger.connected().forEach(peer -> messenger.send(peer, new NodeMessage.Nodes(saved)));
+        };
+    zones.onChange(follow);
+    follow.run();
+  }
+}
