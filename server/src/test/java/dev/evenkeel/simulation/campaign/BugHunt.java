@@ -29,11 +29,18 @@ public final class BugHunt {
   /// @param more what `verdict` takes besides the seed
   static void requireCaught(PlantedBug bug, Class<?> test, int first, int last, String... more)
       throws Exception {
+    requireCaught(List.of(bug), test, first, last, more);
+  }
+
+  /// Injects several bugs together; the first one names them in the report.
+  static void requireCaught(
+      List<PlantedBug> bugs, Class<?> test, int first, int last, String... more) throws Exception {
+    PlantedBug bug = bugs.getFirst();
     Class<?>[] types = new Class<?>[1 + more.length];
     Arrays.fill(types, String.class);
     types[0] = long.class;
     Method verdict =
-        MutantLoader.plant(bug).loadClass(test.getName()).getDeclaredMethod("verdict", types);
+        MutantLoader.plant(bugs).loadClass(test.getName()).getDeclaredMethod("verdict", types);
     verdict.setAccessible(true);
     Object[] arguments = new Object[types.length];
     System.arraycopy(more, 0, arguments, 1, more.length);

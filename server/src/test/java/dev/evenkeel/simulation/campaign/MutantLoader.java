@@ -34,8 +34,17 @@ public final class MutantLoader extends ClassLoader {
 
   /// Fails when the file does not say what is right exactly once, or the bug does not compile.
   public static MutantLoader plant(PlantedBug bug) throws IOException {
-    String source = bug.plant(Files.readString(SOURCES.resolve(bug.file())));
-    return new MutantLoader(compile(bug.className(), source));
+    return plant(List.of(bug));
+  }
+
+  /// Injects several bugs together, each into another file.
+  static MutantLoader plant(List<PlantedBug> bugs) throws IOException {
+    Map<String, byte[]> changed = new TreeMap<>();
+    for (PlantedBug bug : bugs) {
+      String source = bug.plant(Files.readString(SOURCES.resolve(bug.file())));
+      changed.putAll(compile(bug.className(), source));
+    }
+    return new MutantLoader(changed);
   }
 
   @Override

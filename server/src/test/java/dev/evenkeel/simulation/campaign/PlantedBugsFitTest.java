@@ -20,6 +20,7 @@ class PlantedBugsFitTest {
             PlantedBugsTest.bugsOfChecksums(),
             DerivedDataBugsTest.bugs(),
             ArchiveBugsTest.bugs(),
+            ControlPlaneBugsTest.faults().flatMap(fault -> fault.bugs().stream()).distinct(),
             IndexBugsTest.bugs(),
             TransactionBugsTest.bugs(),
             ReplicaBugsTest.bugs().map(ReplicaBugsTest.Hunted::bug),

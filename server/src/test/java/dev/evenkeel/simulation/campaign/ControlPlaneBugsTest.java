@@ -1,0 +1,139 @@
+package dev.evenkeel.simulation.campaign;
+
+import dev.evenkeel.simulation.control.ControlPlaneScenario;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The control-plane scenario finds each fault that the control plane once had, when its fix is
+/// reverted.
+@Tag("slow")
+@Tag("mutants")
+@ExtendWith(Silence.class)
+class ControlPlaneBugsTest {
+  private static final int SEEDS_MAX = 40;
+
+  private static final PlantedBug FATAL_MESSAGE =
+      new PlantedBug(
+          "throws on an oversized message",
+          "rpc/Link.java",
+          "return body.size() > Network.FRAME_BYTES_MAX;",
+          "if (body.size() > Network.FRAME_BYTES_MAX) { throw new IllegalArgumentException(\"a message does not fit into a frame\"); } return false;");
+
+  private static final PlantedBug STALE_VIEW =
+      new PlantedBug(
+          "changes tables by a stale view",
+          "api/SecondLook.java",
+          "catalogue, !isReadOnly)",
+          "catalogue, false)");
+
+  /// @param bugs injected together; the first one names the fault
+  record Fault(long firstSeed, List<PlantedBug> bugs) {
+    Fault(long firstSeed, PlantedBug... bugs) {
+      this(firstSeed, List.of(bugs));
+    }
+
+    @Override
+    public String toString() {
+      return bugs.getFirst().name();
+    }
+  }
+
+  static Stream<Fault> faults() {
+    return Stream.of(
+        new Fault(
+            ControlPlaneScenario.LARGE_TRANSACTIONS_SEED,
+            new PlantedBug(
+                "returns all items of a read transaction",
+                "replica/GroupReads.java",
+                "bytes += BinaryItem.sizeOf(items.getLast());\n      if (bytes > Limits",
+                "if (bytes > Limits"),
+            FATAL_MESSAGE),
+        new Fault(
+            ControlPlaneScenario.LARGE_TRANSACTIONS_SEED,
+            new PlantedBug(
+                "returns all items of a cancelled transaction",
+                "partition/Transactions.java",
+                "bytes = new WriteOutcome.Canceled(reasons).itemBytes();",
+                ""),
+            FATAL_MESSAGE),
+        new Fault(
+            ControlPlaneScenario.LARGE_CATALOGUE_SEED,
+            new PlantedBug(
+                "reads the catalogue in one message",
+                "catalogue/SystemPartition.java",
+                "Limits.PAGE_BYTES_MAX",
+                "Long.MAX_VALUE"),
+            FATAL_MESSAGE),
+        new Fault(
+            ControlPlaneScenario.LARGE_CATALOGUE_SEED,
+            new PlantedBug(
+                "reads the catalogue's changes in one message",
+                "replica/GroupReads.java",
+                "bytes >= TogetherOutcome.News.PAGE_BYTES",
+                "bytes < 0"),
+            FATAL_MESSAGE),
+        new Fault(
+            1,
+            new PlantedBug(
+                "compares only the version of a system record",
+                "catalogue/SystemPartition.java",
+                "expected.toMap().forEach((name, value) -> terms.add(isEqual(name, value)));",
+                "List.of(KEY, VERSION).forEach(name -> terms.add(isEqual(name, expected.get(name))));"),
+            STALE_VIEW),
+        new Fault(1, STALE_VIEW),
+        new Fault(
+            2,
+            new PlantedBug(
+                "overlooks the parents of splits",
+                "autoadmin/Surveyor.java",
+                "partitioning.kept()",
+                "List.<Partition>of()"),
+            new PlantedBug(
+                "copies a split parent only for members that have failed",
+                "storagenode/Healing.java",
+                ".filter(to -> to != node.self())",
+                ".limit(configuration.members().stream().filter(each -> presence.hasFailed(each.node(), now)).count())")),
+        new Fault(
+            1,
+            new PlantedBug(
+                "a router reports healthy whenever it reaches a node",
+                "node/VerdictService.java",
+                "long node = likelyLeader.get();",
+                "long node = likelyLeader.get(); if (region.zones().of(self.self()).isEmpty()) { return new HealthVerdict(HealthVerdict.State.HEALTHY, HealthVerdict.FailureDomain.ZONE, List.of(), new java.util.TreeMap<>()); }")),
+        new Fault(
+            1,
+            new PlantedBug(
+                "counts replicas on a full disk",
+                "message/Inventory.java",
+                "return acceptsEntries() && !disks.stalled();",
+                "return true;"),
+            new PlantedBug(
+                "counts replicas that lag",
+                "node/HealthAssessment.java",
+                "return !lags;",
+                "return true;")));
+  }
+
+  /// Called in the mutant's own classes.
+  ///
+  /// @return what was found, or empty
+  static String verdict(long seed) {
+    try {
+      ControlPlaneScenario.run(seed);
+      return "";
+    } catch (AssertionError e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  void isFoundWithinSomeSeeds(Fault fault) throws Exception {
+    int first = Math.toIntExact(fault.firstSeed);
+    BugHunt.requireCaught(fault.bugs, ControlPlaneBugsTest.class, first, first + SEEDS_MAX);
+  }
+}

@@ -1,0 +1,68 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dev.evenkeel.api.Dispatcher;
+import dev.evenkeel.api.Operation;
+import dev.evenkeel.api.admin.AdminOperations;
+import dev.evenkeel.api.wire.ServiceModel;
+import dev.evenkeel.simulation.control.ControlPlaneScenario;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The control-plane scenario with fixed seeds.
+@ExtendWith(Silence.class)
+class ControlPlaneTest {
+  private static final int SEEDS = 12;
+
+  @ParameterizedTest
+  @ValueSource(longs = {7, 8})
+  void tablesMatchTheModelAndAHealthyRegionSurvivesAZoneLoss(long seed) {
+    assertThat(ControlPlaneScenario.run(seed).operations()).contains("CreateTable", "DeleteTable");
+  }
+
+  @Test
+  @Tag("extended")
+  void everyControlPlaneOperationIsCalled() {
+    Set<String> called = new TreeSet<>();
+    for (long seed = 1; seed <= SEEDS; seed++) {
+      called.addAll(ControlPlaneScenario.run(seed).operations());
+    }
+    Dispatcher dispatcher =
+        Objects.requireNonNull(
+                RegionCalls.begin(1, 1, 1).region().nodes().iterator().next().machine().service())
+            .dispatcher();
+    List<String> registered =
+        Stream.concat(
+                ServiceModel.load().operations().stream()
+                    .filter(name -> !name.matches(".*(Items?|Statement|Transaction|Query|Scan)"))
+                    .map(name -> Operation.DYNAMODB + "." + name),
+                AdminOperations.PATHS.values().stream())
+            .map(dispatcher::operation)
+            .filter(name -> !name.isEmpty())
+            .toList();
+    assertThat(registered).contains("CreateBackup", "DrainNode").isSubsetOf(called);
+  }
+
+  @Test
+  @Tag("extended")
+  void aCatalogueLargerThanOneMessageIsReadInPages() {
+    assertThatCode(() -> ControlPlaneScenario.run(ControlPlaneScenario.LARGE_CATALOGUE_SEED))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  @Tag("extended")
+  void theSameSeedLeavesTheSameTrace() {
+    assertThat(ControlPlaneScenario.run(8)).isEqualTo(ControlPlaneScenario.run(8));
+  }
+}

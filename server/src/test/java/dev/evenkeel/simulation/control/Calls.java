@@ -1,0 +1,173 @@
+package dev.evenkeel.simulation.control;
+
+import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+
+/// Sends requests to the processes of a simulated region. Bodies use `'` in place of `"`.
+final class Calls {
+  static final long MILLI = 1_000_000;
+  static final long SECOND = 1_000 * MILLI;
+
+  /// How long anything may take that the region is able to do.
+  static final long PATIENCE = 60 * SECOND;
+
+  /// The message of a request handler that met an unexpected exception.
+  private static final String UNEXPECTED = "because of an unknown error";
+
+  final ZonedRegion region;
+  final Simulator simulator;
+  private final RandomGenerator random;
+  private final Set<String> operations = new TreeSet<>();
+
+  Calls(ZonedRegion region) {
+    this.region = region;
+    this.simulator = region.simulator();
+    this.random = simulator.stream("calls");
+  }
+
+  /// The operations that were called so far.
+  Set<String> operations() {
+    return operations;
+  }
+
+  static String arn(String table) {
+    return "arn:aws:dynamodb:local:000000000000:table/" + table;
+  }
+
+  /// The body of CreateTable for a table with the string key `p`.
+  ///
+  /// @param more further members, each after a comma
+  static String creation(String table, String more) {
+    return ("{'TableName':'%s','BillingMode':'PAY_PER_REQUEST',"
+            + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],"
+            + "'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]%s}")
+        .formatted(table, more);
+  }
+
+  static String named(String table) {
+    return "{'TableName':'%s'}".formatted(table);
+  }
+
+  /// Every value of a string member, at any depth.
+  static List<String> members(Answer response, String name) {
+    return Pattern.compile('"' + name + "\":\"([^\"]*)\"")
+        .matcher(response.body())
+        .results()
+        .map(match -> match.group(1))
+        .toList();
+  }
+
+  /// The first of [#members]; empty if there is none.
+  static String member(Answer response, String name) {
+    return members(response, name).stream().findFirst().orElse("");
+  }
+
+  /// A random process; usually one that serves requests.
+  ZonedNode anyProcess() {
+    List<ZonedNode> serving = region.nodes().stream().filter(ZonedNode::serves).toList();
+    return serving.isEmpty() ? region.any(random) : serving.get(random.nextInt(serving.size()));
+  }
+
+  void send(ZonedNode process, String operation, String body, Consumer<Answer> reply) {
+    operations.add(operation);
+    region.call(
+        process,
+        operation,
+        body.replace('\'', '"'),
+        response -> {
+          if (response.body().contains(UNEXPECTED)) {
+            throw new AssertionError(operation + " threw an unexpected exception: " + body);
+          }
+          reply.accept(response);
+        });
+  }
+
+  /// Runs the simulation until the response arrives.
+  Answer once(ZonedNode process, String operation, String body) {
+    Answer[] response = new Answer[1];
+    send(process, operation, body, received -> response[0] = received);
+    await(operation + " responds", () -> response[0] != null);
+    return response[0];
+  }
+
+  /// Retries at random processes until the request succeeds.
+  Answer ok(String operation, String body) {
+    return until(operation, body, Answer::isOk);
+  }
+
+  /// Like [#ok], but also accepts the error that shows that an earlier attempt succeeded.
+  Answer okOr(String error, String operation, String body) {
+    return until(operation, body, response -> response.isOk() || response.error().equals(error));
+  }
+
+  /// Retries at random processes until the response is as wanted.
+  Answer until(String operation, String body, Predicate<Answer> wanted) {
+    return until(this::anyProcess, operation, body, wanted);
+  }
+
+  Answer until(
+      Supplier<ZonedNode> process, String operation, String body, Predicate<Answer> wanted) {
+    long deadline = simulator.nowNanos() + PATIENCE;
+    for (long delay = 10 * MILLI; ; delay = Math.min(2 * delay, SECOND / 2)) {
+      Answer response = once(process.get(), operation, body);
+      if (wanted.test(response)) {
+        return response;
+      }
+      if (simulator.nowNanos() > deadline) {
+        throw new AssertionError(
+            "%s %.200s keeps returning %s %.20000s"
+                .formatted(operation, body, response.kind(), response.body()));
+      }
+      sleep(delay);
+    }
+  }
+
+  void create(String table, String more) {
+    okOr("ResourceInUseException", "CreateTable", creation(table, more));
+    awaitActive(table);
+  }
+
+  void awaitActive(String table) {
+    until(
+        "DescribeTable",
+        named(table),
+        response -> member(response, "TableStatus").equals("ACTIVE"));
+  }
+
+  /// Returns when the name is free again.
+  void delete(String table) {
+    until(
+        "DeleteTable",
+        named(table),
+        response -> response.error().equals("ResourceNotFoundException"));
+  }
+
+  void await(String what, BooleanSupplier condition) {
+    long deadline = simulator.nowNanos() + PATIENCE;
+    simulator.runUntil(
+        () -> {
+          if (simulator.nowNanos() > deadline) {
+            throw new AssertionError("timed out waiting until " + what);
+          }
+          return condition.getAsBoolean();
+        },
+        2 * PATIENCE);
+  }
+
+  void sleep(long nanos) {
+    boolean[] isOver = new boolean[1];
+    simulator.after(nanos, "sleep", () -> isOver[0] = true);
+    await("a sleep ends", () -> isOver[0]);
+  }
+}

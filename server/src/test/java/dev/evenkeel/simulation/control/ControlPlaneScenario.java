@@ -1,0 +1,111 @@
+package dev.evenkeel.simulation.control;
+
+import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.wal.LogOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/// One run of the control-plane scenario. The seed decides everything.
+
+public final class ControlPlaneScenario {
+  private static final int ROUTERS = 2;
+  private static final int ROUNDS = 2;
+
+  /// One seed in this many has a catalogue that exceeds one message. It is the costliest run.
+  private static final int LARGE_CATALOGUE_ONE_IN = 50;
+
+  /// One seed in this many has transactions that exceed one message.
+  private static final int LARGE_TRANSACTIONS_ONE_IN = 10;
+
+  /// The first seed of each of those two kinds.
+  public static final long LARGE_CATALOGUE_SEED = 49;
+
+  public static final long LARGE_TRANSACTIONS_SEED = 3;
+
+  /// Small, but with room for the largest entry.
+  private static final LogOptions LOG =
+      new LogOptions("log", 2 << 20, 2 << 20, 1 << 20, 4 << 20, 2 << 20, 2, Duration.ofMillis(100));
+
+  private final long seed;
+  private final Calls calls;
+  private final RandomGenerator random;
+  private final List<ZonedNode> routers = new ArrayList<>();
+  private boolean routersLag;
+
+  /// @param traceHash of everything that happened
+  /// @param operations the operations that were called
+  public record Result(long traceHash, Set<String> operations) {}
+
+  private ControlPlaneScenario(long seed) {
+    this.seed = seed;
+    Simulator simulator = new Simulator(seed);
+    this.random = simulator.stream("scenario");
+    this.calls = new Calls(ZonedRegion.growing(simulator, startsWithOneNode() ? 1 : 3, LOG));
+  }
+
+  /// @throws AssertionError if a check fails; its message says how to repeat the run
+  public static Result run(long seed) {
+    ControlPlaneScenario scenario = new ControlPlaneScenario(seed);
+    Simulator simulator = scenario.calls.simulator;
+    try {
+      scenario.run();
+    } catch (AssertionError e) {
+      throw new AssertionError(
+          "%s%nat %d ms; repeat with: make simulate CONTROL_SEED=%d"
+              .formatted(e.getMessage(), simulator.nowNanos() / Calls.MILLI, seed),
+          e);
+    }
+    return new Result(simulator.traceHash(), scenario.calls.operations());
+  }
+
+  private boolean startsWithOneNode() {
+    return seed % 2 == 0;
+  }
+
+  private void run() {
+    ZonedRegion region = calls.region;
+    region.start();
+    for (int i = 0; i < ROUTERS; i++) {
+      routers.add(region.join(""));
+    }
+    calls.await("all processes serve", region::serves);
+    if (seed % LARGE_CATALOGUE_ONE_IN == LARGE_CATALOGUE_SEED) {
+      new SizeLimits(calls).checkCatalogue(routers.getFirst(), routers.getLast());
+      return;
+    }
+    if (seed % LARGE_TRANSACTIONS_ONE_IN == LARGE_TRANSACTIONS_SEED) {
+      new SizeLimits(calls).checkTransactions();
+    }
+    region.partitions(1 + random.nextInt(2));
+    Witness witness = new Witness(calls);
+    witness.create();
+    Operator operator = new Operator(calls, witness);
+    ContestedTables tables = new ContestedTables(calls);
+    region.strike("router lags", Calls.SECOND, this::delayRouter);
+    for (int round = 0; round < ROUNDS; round++) {
+      routersLag = true;
+      tables.start();
+      if (round == 0 && startsWithOneNode()) {
+        operator.outgrowFounder();
+      } else {
+        calls.sleep(2 * Calls.SECOND);
+        operator.act();
+      }
+      routersLag = false;
+      tables.stopAndCheck();
+    }
+    witness.check();
+  }
+
+  /// A pause can separate a router's read of the catalogue from its write.
+  private void delayRouter() {
+    if (routersLag) {
+      routers.get(random.nextInt(ROUTERS)).machine().pause(random.nextLong(Calls.SECOND));
+    }
+  }
+}

@@ -1,0 +1,185 @@
+package dev.evenkeel.simulation.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.message.HealthVerdict;
+import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.storagenode.StorageNode;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Changes and breaks a region as its manual allows, and trusts whatever any process reports.
+///
+/// It enforces the invariant that a healthy region survives the loss of any one zone: at the moment
+/// when a process reports the region healthy, it stops a zone and checks the [Witness].
+final class Operator {
+  /// How long a fault lasts that the region cannot repair without help.
+  private static final long FAULT_NANOS = 3 * Calls.SECOND;
+
+  private final Calls calls;
+  private final ZonedRegion region;
+  private final Witness witness;
+  private final RandomGenerator random;
+
+  Operator(Calls calls, Witness witness) {
+    this.calls = calls;
+    this.region = calls.region;
+    this.witness = witness;
+    this.random = calls.simulator.stream("operator");
+  }
+
+  /// Adds three zones to a region of one node, and retires that node.
+  void outgrowFounder() {
+    ZonedNode founder = anyNode();
+    List.of("a", "b", "c").forEach(region::join);
+    calls.await("the new nodes serve", region::serves);
+    retire(founder);
+    loseZoneWhenHealthy();
+  }
+
+  /// Takes one random action, and returns when the region is healthy again.
+  void act() {
+    ZonedNode node = anyNode();
+    switch (random.nextInt(9)) {
+      case 0, 1 -> node.loseDisk();
+      case 2 -> fillStore(node);
+      case 3 -> node.losePower(CrashLoss.ARBITRARY, FAULT_NANOS);
+      case 4 -> restartWhenSafe(node);
+      case 5 -> replace(node);
+      case 6 -> moveAround(node);
+      case 7 -> witness.split();
+      default -> witness.checkBackup();
+    }
+    loseZoneWhenHealthy();
+  }
+
+  private ZonedNode anyNode() {
+    List<ZonedNode> nodes = region.nodes().stream().filter(node -> !node.zone().isEmpty()).toList();
+    return nodes.get(random.nextInt(nodes.size()));
+  }
+
+  /// A node learns that its store is full when a write fails.
+  private void fillStore(ZonedNode node) {
+    node.machine().store().refuses(1);
+    long until = calls.simulator.nowNanos() + FAULT_NANOS;
+    calls.await("a write fails", () -> isStalled(node) || calls.simulator.nowNanos() > until);
+    while (isStalled(node) && calls.simulator.nowNanos() < until) {
+      HealthVerdict verdict = verdict();
+      if (verdict.state() == HealthVerdict.State.HEALTHY && isStalled(node)) {
+        loseZone(verdict);
+      }
+    }
+    node.machine().store().refuses(0);
+  }
+
+  private static boolean isStalled(ZonedNode node) {
+    StorageNode storage = node.storage();
+    return storage != null && storage.peers().standing(storage.self()).disks().stalled();
+  }
+
+  private void restartWhenSafe(ZonedNode node) {
+    awaitSafeToStop(node);
+    node.stop();
+    witness.check();
+    node.resume(false);
+  }
+
+  private void awaitSafeToStop(ZonedNode node) {
+    calls.until(
+        "DescribeSafeToStop", number(node), response -> response.body().contains("\"safe\":true"));
+  }
+
+  private void replace(ZonedNode node) {
+    region.join(node.zone());
+    calls.await("the new node serves", region::serves);
+    retire(node);
+  }
+
+  private void retire(ZonedNode node) {
+    Matcher job =
+        Pattern.compile("\"job\":\\d+,").matcher(calls.ok("DrainNode", number(node)).body());
+    assertThat(job.find()).isTrue();
+    Pattern done = Pattern.compile(job.group() + "[^}]*\"state\":\"done\"");
+    calls.until("ListJobs", "{}", jobs -> done.matcher(jobs.body()).find());
+    region.remove(node);
+    calls.until(
+        "DecommissionNode",
+        number(node),
+        response -> response.isOk() || response.body().contains("has no node"));
+  }
+
+  /// The region may reject any of these, for example when no node has room for the replica.
+  private void moveAround(ZonedNode node) {
+    Answer partitions = calls.ok("ListPartitions", Calls.named(Witness.TABLE));
+    String partition = Calls.member(partitions, "partition");
+    int other = anyNode().number();
+    tryOnce("TransferPartition", "{'Partition':'%s','To':%d}".formatted(partition, other));
+    tryOnce(
+        "MovePartition",
+        "{'Partition':'%s','From':%d,'To':%d}".formatted(partition, node.number(), other));
+    tryOnce("ForgetRoutes", "{}");
+    tryOnce("RestoreRegion", "{'DryRun':true}");
+    tryOnce("ListNodes", "{}");
+    calls.ok("DrainNode", number(node));
+    calls.sleep(random.nextLong(FAULT_NANOS));
+    calls.ok("KeepNode", number(node));
+  }
+
+  private void tryOnce(String operation, String body) {
+    calls.once(calls.anyProcess(), operation, body);
+  }
+
+  private static String number(ZonedNode node) {
+    return "{'Node':%d}".formatted(node.number());
+  }
+
+  private HealthVerdict verdict() {
+    HealthVerdict[] verdict = new HealthVerdict[1];
+    calls.anyProcess().verdict(received -> verdict[0] = received);
+    calls.await("a verdict arrives", () -> verdict[0] != null);
+    return verdict[0];
+  }
+
+  HealthVerdict awaitHealthy() {
+    long deadline = calls.simulator.nowNanos() + 2 * Calls.PATIENCE;
+    while (true) {
+      HealthVerdict verdict = verdict();
+      if (verdict.state() == HealthVerdict.State.HEALTHY) {
+        return verdict;
+      }
+      assertThat(calls.simulator.nowNanos())
+          .as("the region stays %s", verdict)
+          .isLessThan(deadline);
+      calls.sleep(random.nextLong(200 * Calls.MILLI));
+    }
+  }
+
+  /// A zone that returns with empty disks is the next disturbance, as in a rolling replacement.
+  private void loseZoneWhenHealthy() {
+    do {
+      loseZone(awaitHealthy());
+    } while (random.nextInt(3) == 0);
+    awaitHealthy();
+  }
+
+  private void loseZone(HealthVerdict verdict) {
+    assertThat(verdict.tolerates()).isEqualTo(HealthVerdict.FailureDomain.ZONE);
+    String zone = anyNode().zone();
+    List<ZonedNode> lost =
+        region.nodes().stream().filter(node -> node.zone().equals(zone)).toList();
+    lost.forEach(ZonedNode::stop);
+    try {
+      witness.check();
+    } catch (AssertionError e) {
+      throw new AssertionError(
+          "the region was reported healthy, but without zone " + zone + ": " + e.getMessage(), e);
+    }
+    boolean withEmptyDisks = random.nextBoolean();
+    lost.forEach(node -> node.resume(withEmptyDisks));
+  }
+}

@@ -1,0 +1,93 @@
+package dev.evenkeel.simulation.control;
+
+import dev.evenkeel.environment.Network;
+import dev.evenkeel.model.Limits;
+import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ZonedNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Valid items and tables that together exceed the size of one message between nodes.
+final class SizeLimits {
+  private static final String TABLE = "large";
+  private static final int ITEM_BYTES = 390_000;
+
+  /// A letter that takes three bytes in UTF-8.
+  private static final String WIDE = "語";
+
+  private final Calls calls;
+
+  SizeLimits(Calls calls) {
+    this.calls = calls;
+  }
+
+  /// Every process must reject transactions that would return more than the limit.
+  void checkTransactions() {
+    calls.create(TABLE, "");
+    List<String> gets = new ArrayList<>();
+    List<String> checks = new ArrayList<>();
+    for (int i = 0; i <= Network.FRAME_BYTES_MAX / ITEM_BYTES; i++) {
+      String key = "'p':{'S':'k%d'}".formatted(i);
+      calls.ok(
+          "PutItem",
+          "{'TableName':'%s','Item':{%s,'v':{'S':'%s'}}}"
+              .formatted(TABLE, key, "v".repeat(ITEM_BYTES)));
+      gets.add("{'Get':{'TableName':'%s','Key':{%s}}}".formatted(TABLE, key));
+      checks.add(
+          ("{'ConditionCheck':{'TableName':'%s','Key':{%s},'ConditionExpression':'attribute_not_exists(p)',"
+                  + "'ReturnValuesOnConditionCheckFailure':'ALL_OLD'}}")
+              .formatted(TABLE, key));
+    }
+    int fitting = Limits.TRANSACTION_BYTES_MAX / ITEM_BYTES;
+    for (ZonedNode process : calls.region.nodes()) {
+      expect(process, "TransactGetItems", gets, "cannot exceed 4 MB");
+      expect(process, "TransactWriteItems", checks, "cannot exceed 4 MB");
+    }
+    expect(calls.anyProcess(), "TransactGetItems", gets.subList(0, fitting), "\"Responses\"");
+    expect(
+        calls.anyProcess(),
+        "TransactWriteItems",
+        checks.subList(0, fitting),
+        "\"ConditionalCheckFailed\"");
+    calls.delete(TABLE);
+  }
+
+  private void expect(ZonedNode process, String operation, List<String> actions, String text) {
+    String body = "{'TransactItems':[%s]}".formatted(String.join(",", actions));
+    calls.until(() -> process, operation, body, response -> response.body().contains(text));
+  }
+
+  /// One router misses the creation of all tables, and another process starts afterwards. Both must
+  /// find every table.
+  void checkCatalogue(ZonedNode lagging, ZonedNode restarted) {
+    String tags =
+        IntStream.range(10, 10 + Limits.TAGS_MAX)
+            .mapToObj(i ->
+                "{'Key':'%d%s','Value':'%s'}"
+                    .formatted(
+                        i,
+                        WIDE.repeat(Limits.TAG_KEY_CHARS_MAX - 2),
+                        WIDE.repeat(Limits.TAG_VALUE_CHARS_MAX)))
+            .collect(Collectors.joining(",", ",'Tags':[", "]"));
+    int tagBytes =
+        3 * Limits.TAGS_MAX * (Limits.TAG_KEY_CHARS_MAX - 2 + Limits.TAG_VALUE_CHARS_MAX);
+    int count = Network.FRAME_BYTES_MAX / tagBytes + 1;
+    calls.region.network().isolate(lagging.number());
+    for (int i = 0; i < count; i++) {
+      calls.until(
+          () -> restarted,
+          "CreateTable",
+          Calls.creation("tagged-" + i, tags),
+          response -> response.isOk() || response.error().equals("ResourceInUseException"));
+    }
+    calls.region.network().heal();
+    restarted.machine().kill();
+    for (ZonedNode process : List.of(lagging, restarted)) {
+      for (int i = 0; i < count; i++) {
+        calls.until(() -> process, "DescribeTimeToLive", Calls.named("tagged-" + i), Answer::isOk);
+      }
+    }
+  }
+}

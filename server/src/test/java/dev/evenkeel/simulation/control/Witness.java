@@ -1,0 +1,135 @@
+package dev.evenkeel.simulation.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.Answer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Data that must survive everything the operator does: the items of a table, its stream across
+/// splits, and the stream of a table that was deleted.
+final class Witness {
+  static final String TABLE = "witness";
+  static final String STREAM =
+      ",'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}";
+
+  private static final String DELETED = "deleted";
+  private static final String COPY = "witness-copy";
+  private static final int ITEMS_PER_WRITE = 8;
+
+  private final Calls calls;
+
+  /// The keys that were written, by the ARN of their table's stream.
+  private final Map<String, Set<String>> streams = new LinkedHashMap<>();
+
+  private final Set<String> keys = new TreeSet<>();
+
+  Witness(Calls calls) {
+    this.calls = calls;
+  }
+
+  void create() {
+    Set<String> ofDeleted = new TreeSet<>();
+    createAndSplit(DELETED, ofDeleted);
+    calls.delete(DELETED);
+    createAndSplit(TABLE, keys);
+  }
+
+  private void createAndSplit(String table, Set<String> written) {
+    calls.create(table, STREAM);
+    streams.put(
+        Calls.member(calls.ok("DescribeTable", Calls.named(table)), "LatestStreamArn"), written);
+    write(table, written);
+    split(table, written);
+    write(table, written);
+  }
+
+  /// Splits at the latest key, which an earlier split has not used.
+  private void split(String table, Set<String> written) {
+    String body = "{'TableName':'%s','Key':{'p':{'S':'k%d'}}}".formatted(table, written.size() - 1);
+    calls.okOr("ValidationException", "SplitPartition", body);
+  }
+
+  void split() {
+    write();
+    split(TABLE, keys);
+  }
+
+  void write() {
+    write(TABLE, keys);
+  }
+
+  /// Writes in a transaction with a token, which needs the ledger too.
+  private void write(String table, Set<String> written) {
+    List<String> puts = new ArrayList<>();
+    for (int i = 0; i < ITEMS_PER_WRITE; i++) {
+      String key = "k" + written.size();
+      written.add(key);
+      puts.add("{'Put':{'TableName':'%s','Item':{'p':{'S':'%s'}}}}".formatted(table, key));
+    }
+    calls.ok(
+        "TransactWriteItems",
+        "{'ClientRequestToken':'%s-%d','TransactItems':[%s]}"
+            .formatted(table, written.size(), String.join(",", puts)));
+  }
+
+  /// Checks that nothing is lost, and that the table and the catalogue take writes.
+  void check() {
+    write();
+    calls.ok(
+        "TagResource",
+        "{'ResourceArn':'%s','Tags':[{'Key':'items','Value':'%d'}]}"
+            .formatted(Calls.arn(TABLE), keys.size()));
+    assertThat(scan(TABLE)).as("the items").isEqualTo(keys);
+    streams.forEach((arn, written) ->
+        assertThat(records(arn))
+            .as("the stream " + arn)
+            .containsExactlyInAnyOrderElementsOf(written));
+  }
+
+  private Set<String> scan(String table) {
+    return new TreeSet<>(
+        calls.ok("Scan", "{'TableName':'%s','ConsistentRead':true}".formatted(table)).strings("p"));
+  }
+
+  private List<String> records(String arn) {
+    List<String> found = new ArrayList<>();
+    // The catalogue records a split, and with it the new shards, shortly after it has happened.
+    calls.until("ListJobs", "{}", jobs -> jobs.isOk() && !jobs.body().contains("\"split\""));
+    calls.sleep(2 * Calls.SECOND);
+    for (String shard :
+        Calls.members(calls.ok("DescribeStream", "{'StreamArn':'%s'}".formatted(arn)), "ShardId")) {
+      String request =
+          "{'StreamArn':'%s','ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'}"
+              .formatted(arn, shard);
+      String iterator = Calls.member(calls.ok("GetShardIterator", request), "ShardIterator");
+      while (!iterator.isEmpty()) {
+        Answer page = calls.ok("GetRecords", "{'ShardIterator':'%s'}".formatted(iterator));
+        found.addAll(page.strings("p"));
+        iterator = page.strings("p").isEmpty() ? "" : Calls.member(page, "NextShardIterator");
+      }
+    }
+    return found;
+  }
+
+  /// Backs the table up and restores it, under the same names each time.
+  void checkBackup() {
+    Answer created =
+        calls.ok("CreateBackup", "{'TableName':'%s','BackupName':'reused'}".formatted(TABLE));
+    String arn = Calls.member(created, "BackupArn");
+    String backup = "{'BackupArn':'%s'}".formatted(arn);
+    calls.until("DescribeBackup", backup, response -> response.body().contains("\"AVAILABLE\""));
+    calls.okOr(
+        "TableAlreadyExistsException",
+        "RestoreTableFromBackup",
+        "{'BackupArn':'%s','TargetTableName':'%s'}".formatted(arn, COPY));
+    calls.awaitActive(COPY);
+    assertThat(scan(COPY)).as("the restored items").isEqualTo(keys);
+    calls.delete(COPY);
+    calls.okOr("BackupNotFoundException", "DeleteBackup", backup);
+  }
+}
