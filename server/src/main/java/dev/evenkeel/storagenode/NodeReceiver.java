@@ -141,7 +141,7 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
         answer.accept(new NodeMessage.Done(""));
       }
       case NodeMessage.Open open ->
-          blocking(() -> answer.accept(new NodeMessage.Done(node.open(open))));
+          fork("open-" + open.group(), () -> answer.accept(new NodeMessage.Done(node.open(open))));
       case NodeMessage.Drop(var group) ->
           fork("remove-" + group, () -> answer.accept(new NodeMessage.Done(node.drop(group))));
       case NodeMessage.Has(var group) ->

@@ -33,7 +33,9 @@ public final class BugHunt {
   }
 
   /// Injects several bugs together; the first one names them in the report.
-  static void requireCaught(
+  ///
+  /// @return what was found
+  static String requireCaught(
       List<PlantedBug> bugs, Class<?> test, int first, int last, String... more) throws Exception {
     PlantedBug bug = bugs.getFirst();
     Class<?>[] types = new Class<?>[1 + more.length];
@@ -54,6 +56,7 @@ public final class BugHunt {
     String by = found.isEmpty() ? "-" : String.valueOf(seed);
     report(bug, String.join(" ", more), by, begun, found);
     assertThat(found).as("%s: found by seeds from %d to %d", bug, first, last).isNotEmpty();
+    return found;
   }
 
   /// Fails when every test of that class passes with the bug planted. What is set up is set up by

@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation.campaign;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.evenkeel.simulation.control.ControlPlaneScenario;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,6 +18,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ControlPlaneBugsTest {
   private static final int SEEDS_MAX = 40;
 
+  private static final String PROCESS_ENDS = "does not fit into a frame";
+  private static final String WRONG_TABLE = "no order of the requests";
+  private static final String NOT_HEALTHY = "the region was reported healthy";
+
   private static final PlantedBug FATAL_MESSAGE =
       new PlantedBug(
           "throws on an oversized message",
@@ -30,10 +36,11 @@ class ControlPlaneBugsTest {
           "catalogue, !isReadOnly)",
           "catalogue, false)");
 
+  /// @param symptom what the failure must say, so that another failure does not count
   /// @param bugs injected together; the first one names the fault
-  record Fault(long firstSeed, List<PlantedBug> bugs) {
-    Fault(long firstSeed, PlantedBug... bugs) {
-      this(firstSeed, List.of(bugs));
+  record Fault(long firstSeed, String symptom, List<PlantedBug> bugs) {
+    Fault(long firstSeed, String symptom, PlantedBug... bugs) {
+      this(firstSeed, symptom, List.of(bugs));
     }
 
     @Override
@@ -46,6 +53,7 @@ class ControlPlaneBugsTest {
     return Stream.of(
         new Fault(
             ControlPlaneScenario.LARGE_TRANSACTIONS_SEED,
+            PROCESS_ENDS,
             new PlantedBug(
                 "returns all items of a read transaction",
                 "replica/GroupReads.java",
@@ -54,6 +62,7 @@ class ControlPlaneBugsTest {
             FATAL_MESSAGE),
         new Fault(
             ControlPlaneScenario.LARGE_TRANSACTIONS_SEED,
+            PROCESS_ENDS,
             new PlantedBug(
                 "returns all items of a cancelled transaction",
                 "partition/Transactions.java",
@@ -62,6 +71,7 @@ class ControlPlaneBugsTest {
             FATAL_MESSAGE),
         new Fault(
             ControlPlaneScenario.LARGE_CATALOGUE_SEED,
+            PROCESS_ENDS,
             new PlantedBug(
                 "reads the catalogue in one message",
                 "catalogue/SystemPartition.java",
@@ -70,6 +80,7 @@ class ControlPlaneBugsTest {
             FATAL_MESSAGE),
         new Fault(
             ControlPlaneScenario.LARGE_CATALOGUE_SEED,
+            PROCESS_ENDS,
             new PlantedBug(
                 "reads the catalogue's changes in one message",
                 "replica/GroupReads.java",
@@ -78,15 +89,17 @@ class ControlPlaneBugsTest {
             FATAL_MESSAGE),
         new Fault(
             1,
+            WRONG_TABLE,
             new PlantedBug(
                 "compares only the version of a system record",
                 "catalogue/SystemPartition.java",
                 "expected.toMap().forEach((name, value) -> terms.add(isEqual(name, value)));",
                 "List.of(KEY, VERSION).forEach(name -> terms.add(isEqual(name, expected.get(name))));"),
             STALE_VIEW),
-        new Fault(1, STALE_VIEW),
+        new Fault(1, WRONG_TABLE, STALE_VIEW),
         new Fault(
             2,
+            NOT_HEALTHY,
             new PlantedBug(
                 "overlooks the parents of splits",
                 "autoadmin/Surveyor.java",
@@ -99,6 +112,7 @@ class ControlPlaneBugsTest {
                 ".limit(configuration.members().stream().filter(each -> presence.hasFailed(each.node(), now)).count())")),
         new Fault(
             1,
+            NOT_HEALTHY,
             new PlantedBug(
                 "a router reports healthy whenever it reaches a node",
                 "node/VerdictService.java",
@@ -106,6 +120,7 @@ class ControlPlaneBugsTest {
                 "long node = likelyLeader.get(); if (region.zones().of(self.self()).isEmpty()) { return new HealthVerdict(HealthVerdict.State.HEALTHY, HealthVerdict.FailureDomain.ZONE, List.of(), new java.util.TreeMap<>()); }")),
         new Fault(
             1,
+            NOT_HEALTHY,
             new PlantedBug(
                 "counts replicas on a full disk",
                 "message/Inventory.java",
@@ -134,6 +149,8 @@ class ControlPlaneBugsTest {
   @MethodSource("faults")
   void isFoundWithinSomeSeeds(Fault fault) throws Exception {
     int first = Math.toIntExact(fault.firstSeed);
-    BugHunt.requireCaught(fault.bugs, ControlPlaneBugsTest.class, first, first + SEEDS_MAX);
+    assertThat(
+            BugHunt.requireCaught(fault.bugs, ControlPlaneBugsTest.class, first, first + SEEDS_MAX))
+        .contains(fault.symptom);
   }
 }

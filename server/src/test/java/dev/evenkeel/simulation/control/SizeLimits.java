@@ -74,6 +74,8 @@ final class SizeLimits {
     int tagBytes =
         3 * Limits.TAGS_MAX * (Limits.TAG_KEY_CHARS_MAX - 2 + Limits.TAG_VALUE_CHARS_MAX);
     int count = Network.FRAME_BYTES_MAX / tagBytes + 1;
+    // From its first refresh on, the router requests only the changes.
+    calls.sleep(2 * Calls.SECOND);
     calls.region.network().isolate(lagging.number());
     for (int i = 0; i < count; i++) {
       calls.until(
