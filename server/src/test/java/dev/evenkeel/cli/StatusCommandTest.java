@@ -10,22 +10,34 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// What `evenkeel status` shows to programs and to people.
 class StatusCommandTest {
+  private static final String AT_RISK = "{\"state\":\"at risk\",\"problems\":[\"node 2 is away\"]}";
+
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   /// Asks a node that says this.
   private void ask(String status) throws IOException {
+    assertThat(run(List.of(status))).isZero();
+  }
+
+  /// Runs the command against a node that returns these bodies in turn, and then repeats the last.
+  private int run(List<String> statuses, String... options) throws IOException {
+    Queue<String> left = new ConcurrentLinkedQueue<>(statuses);
     HttpServer node =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     node.createContext(
         "/status",
         exchange -> {
-          byte[] body = status.getBytes(UTF_8);
+          byte[] body = (left.size() > 1 ? left.remove() : left.element()).getBytes(UTF_8);
           exchange.sendResponseHeaders(200, body.length);
           exchange.getResponseBody().write(body);
           exchange.close();
@@ -36,12 +48,10 @@ class StatusCommandTest {
           new Surroundings(
               Map.of(), new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
       String endpoint = "http://127.0.0.1:" + node.getAddress().getPort();
-      assertThat(
-              Program.run(
-                  new String[] {"status", "--endpoint", endpoint},
-                  new FakeLauncher(Path.of("unused")),
-                  surroundings))
-          .isZero();
+      String[] arguments =
+          Stream.concat(Stream.of("status", "--endpoint", endpoint), Stream.of(options))
+              .toArray(String[]::new);
+      return Program.run(arguments, new FakeLauncher(Path.of("unused")), surroundings);
     } finally {
       node.stop(0);
     }
@@ -54,6 +64,21 @@ class StatusCommandTest {
     assertThat(out.toString(UTF_8)).isEqualTo(status);
     assertThat(err.toString(UTF_8).lines())
         .containsExactly("evenkeel: 2 is away", "evenkeel: 3 too");
+  }
+
+  @Test
+  void waitReturnsOnlyWhenTheRegionIsSound() throws Exception {
+    String sound = "{\"state\":\"sound\",\"problems\":[]}\n";
+    assertThat(run(List.of(AT_RISK, sound), "--wait")).isZero();
+    assertThat(out.toString(UTF_8)).isEqualTo(sound);
+    assertThat(err.toString(UTF_8).lines()).containsExactly("evenkeel: waiting: node 2 is away");
+  }
+
+  @Test
+  void waitFailsWithTheReasonAfterItsTimeout() throws Exception {
+    assertThat(run(List.of(AT_RISK), "--wait", "--timeout", "0")).isEqualTo(1);
+    assertThat(err.toString(UTF_8)).contains("not sound after 0 s: node 2 is away");
+    assertThat(run(List.of(AT_RISK), "--timeout", "5")).isEqualTo(2);
   }
 
   @Test

@@ -69,6 +69,18 @@ class ZonePlacementTest {
   }
 
   @Test
+  void aSplitParentIsCopiedUntilThreeZonesHaveIt() {
+    List<Long> all = nodes(1, 2, 3, 4, 5);
+    assertThat(PLACEMENT.copies(GROUP, members(1, 2, 3), all)).isEmpty();
+    assertThat(PLACEMENT.copies(GROUP, members(1), all))
+        .extracting(PLACEMENT.zones()::of)
+        .containsExactlyInAnyOrder("b", "c");
+    assertThat(PLACEMENT.copies(GROUP, members(1, 2, 4), all)).isEqualTo(nodes(3));
+    assertThat(PLACEMENT.copies(GROUP, members(1, 2, 3), nodes(2, 3, 4, 5))).isEqualTo(nodes(4));
+    assertThat(leaving(2).copies(GROUP, members(1, 2, 3), all)).isEqualTo(nodes(5));
+  }
+
+  @Test
   void aMemberLeavesItsNodeForOneOfItsZone() {
     assertThat(leaving(1).move(GROUP, members(1, 2, 3), node(2), nodes(1, 3, 4, 5)))
         .contains(new ZonePlacement.Move(node(1), node(4)));
