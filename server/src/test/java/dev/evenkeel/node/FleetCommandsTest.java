@@ -38,7 +38,11 @@ class FleetCommandsTest extends NodeCommands {
 
   @Test
   void theOnlyNodeIsNotSafeToStop() {
-    assertRefused(1, "node 1 is not safe to stop: too few complete replicas", "safe-to-stop", "1");
+    assertRefused(
+        1,
+        "node 1 is not safe to stop: too few complete replicas would remain for 2 groups (the catalogue, transactions)",
+        "safe-to-stop",
+        "1");
     assertRefused(1, "The region has no node 7", "safe-to-stop", "7");
   }
 
