@@ -97,14 +97,21 @@ final class StatusCommand implements Callable<Integer> {
         String status = node.get("/status", PATIENCE);
         Map<String, AttributeValue> members = Answers.members(parse(status));
         String state = Answers.text(members.get("state"));
-        if (state.equals(HEALTHY)) {
+        if (!members.containsKey("tolerates")) {
+          // An earlier release reports "sound" even while replicas are being rebuilt.
+          obstacle =
+              endpoint
+                  + " runs an earlier release that cannot check the whole region; pass the"
+                  + " --endpoint of an upgraded process";
+        } else if (state.equals(HEALTHY)) {
           return status;
+        } else {
+          obstacle =
+              Answers.elements(members.get("problems")).stream()
+                  .map(Answers::text)
+                  .findFirst()
+                  .orElse("the region is " + state);
         }
-        obstacle =
-            Answers.elements(members.get("problems")).stream()
-                .map(Answers::text)
-                .findFirst()
-                .orElse("the region is " + state);
       } catch (Refusal refusal) {
         if (refusal.exitCode() == ExitCodes.MISUSE) {
           throw refusal;

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /// What `evenkeel status` shows to programs and to people.
 class StatusCommandTest {
-  private static final String AT_RISK = "{\"state\":\"at risk\",\"problems\":[\"node 2 is away\"]}";
+  private static final String AT_RISK =
+      "{\"tolerates\":\"zone\",\"state\":\"at risk\",\"problems\":[\"node 2 is away\"]}";
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -68,7 +69,7 @@ class StatusCommandTest {
 
   @Test
   void waitReturnsOnlyWhenTheRegionIsSound() throws Exception {
-    String sound = "{\"state\":\"sound\",\"problems\":[]}\n";
+    String sound = "{\"tolerates\":\"zone\",\"state\":\"sound\",\"problems\":[]}\n";
     assertThat(run(List.of(AT_RISK, sound), "--wait")).isZero();
     assertThat(out.toString(UTF_8)).isEqualTo(sound);
     assertThat(err.toString(UTF_8).lines()).containsExactly("evenkeel: waiting: node 2 is away");
@@ -79,6 +80,13 @@ class StatusCommandTest {
     assertThat(run(List.of(AT_RISK), "--wait", "--timeout", "0")).isEqualTo(1);
     assertThat(err.toString(UTF_8)).contains("not sound after 0 s: node 2 is away");
     assertThat(run(List.of(AT_RISK), "--timeout", "5")).isEqualTo(2);
+  }
+
+  @Test
+  void waitDoesNotTrustAReleaseWithoutVerdicts() throws Exception {
+    String sound = "{\"state\":\"sound\",\"problems\":[]}\n";
+    assertThat(run(List.of(sound), "--wait", "--timeout", "0")).isEqualTo(1);
+    assertThat(err.toString(UTF_8)).contains("runs an earlier release");
   }
 
   @Test
