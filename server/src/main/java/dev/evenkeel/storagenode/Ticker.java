@@ -3,6 +3,7 @@ package dev.evenkeel.storagenode;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.environment.Tasks;
 import dev.evenkeel.message.NodeMessage;
+import dev.evenkeel.paxos.Member;
 import dev.evenkeel.paxos.Support;
 import dev.evenkeel.replica.NodeParts;
 import dev.evenkeel.replica.StorageReplica;
@@ -47,6 +48,9 @@ final class Ticker implements AutoCloseable {
   /// Wake-ups set so far: one that another has replaced may come nevertheless.
   private long wakeUps;
 
+  /// When the log was last seen to have room. Monotonic; serial executor only.
+  private long hadRoomAt;
+
   /// Whether the next wake-up may be further away than a tick.
   private volatile boolean rests;
 
@@ -71,6 +75,7 @@ final class Ticker implements AutoCloseable {
   void start() {
     serial.execute(() -> {
       nextBeat = environment.clock().monotonicNanos();
+      hadRoomAt = nextBeat;
       tick();
     });
   }
@@ -182,6 +187,26 @@ final class Ticker implements AutoCloseable {
       NodeMessage beat = parts.beat();
       parts.messenger().connected().forEach(peer -> parts.messenger().send(peer, beat));
       announcements.repeat(now);
+      wakeLeadersOnFullDisk(now);
     }
+  }
+
+  /// An idle leader gets no ticks, so it would not resign from a full disk until a write failed.
+  /// Leaders without a successor stay idle. The delay lets nodes that share the disk report it too.
+  private void wakeLeadersOnFullDisk(long now) {
+    if (parts.log().hasRoom()) {
+      hadRoomAt = now;
+    } else if (now - hadRoomAt >= parts.protocol().lease().toNanos()) {
+      replicas.values().stream()
+          .filter(replica -> !replica.isBusy() && replica.serves() && hasSuccessor(replica, now))
+          .sorted(Comparator.comparingLong(StorageReplica::group))
+          .forEach(StorageReplica::tick);
+    }
+  }
+
+  private boolean hasSuccessor(StorageReplica leader, long now) {
+    return leader.configuration().members().stream()
+        .map(Member::node)
+        .anyMatch(node -> node != parts.self() && parts.support().disks().takeWrites(node, now));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.simulation.Answer;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.storagenode.StorageNode;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -37,13 +38,14 @@ class FullDisksTest {
     node.machine().disk().faults().capacityBytes(Long.MAX_VALUE);
   }
 
-  /// The group has been idle: nothing but the write that is refused tells it that time matters.
+  /// The group has been idle, and a write arrives before the leader has resigned.
   @Test
   void aLeaderWhoseDiskIsFullGivesWay() {
     ZonedNode leader = start();
     group.pass(3 * OneGroup.SECOND);
     fill(leader);
-    group.pass(OneGroup.SECOND);
+    StorageNode node = Objects.requireNonNull(leader.storage());
+    group.await(() -> node.peers().standing(node.self()).disks().full());
     assertThat(group.put(leader, 1).isOk()).isFalse();
     group.pass(GIVES_WAY_NANOS);
     assertThat(group.leader()).isNotNull().isNotSameAs(leader);
@@ -52,6 +54,16 @@ class FullDisksTest {
     empty(leader);
     group.await(group.agreement::isAtRest);
     group.agreement.check();
+  }
+
+  @Test
+  void anIdleLeaderWhoseDiskIsFullResignsWithoutAWrite() {
+    ZonedNode leader = start();
+    group.pass(3 * OneGroup.SECOND);
+    fill(leader);
+    group.pass(OneGroup.SECOND + ZonedRegion.leaseNanos() + GIVES_WAY_NANOS);
+    assertThat(group.leader()).isNotNull().isNotSameAs(leader);
+    OneGroup.isOk(group.put(leader, 1));
   }
 
   @Test
