@@ -5,6 +5,7 @@ import dev.evenkeel.console.ConsoleFiles;
 import dev.evenkeel.model.ApiException;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 
 /// The console's address: its files, and who is signed in. Its operations go the way of all others.
 final class ConsolePages {
@@ -27,7 +28,7 @@ final class ConsolePages {
           + ConsoleFiles.SECURITY;
 
   private final String region;
-  private final Sessions sessions;
+  private final Supplier<Sessions> sessions;
 
   /// What browsers are told of each cookie besides.
   private final String cookies;
@@ -35,7 +36,7 @@ final class ConsolePages {
   private final ConsoleFiles files = new ConsoleFiles();
 
   /// @param isEncrypted whether clients speak TLS; then browsers are to send cookies only so
-  ConsolePages(String region, Sessions sessions, boolean isEncrypted) {
+  ConsolePages(String region, Supplier<Sessions> sessions, boolean isEncrypted) {
     this.region = region;
     this.sessions = sessions;
     this.cookies = isEncrypted ? "; Secure" : "";
@@ -69,11 +70,11 @@ final class ConsolePages {
   }
 
   private void session(Exchange exchange, HttpMethod method, ParsedHead head, byte[] body) {
-    String user = sessions.user(head);
+    String user = sessions.get().user(head);
     String headers = "Cache-Control: no-store";
     if (method.equals(HttpMethod.POST)) {
       try {
-        Sessions.Begun begun = sessions.signIn(head, body);
+        Sessions.Begun begun = sessions.get().signIn(head, body);
         user = begun.user();
         headers += "\r\nSet-Cookie: " + begun.cookie() + cookies;
       } catch (ApiException refusal) {
@@ -93,7 +94,7 @@ final class ConsolePages {
     return "{\"region\":\""
         + region
         + "\",\"keys\":"
-        + sessions.areNeeded()
+        + sessions.get().areNeeded()
         + ",\"user\":\""
         + user
         + "\"}\n";

@@ -1,5 +1,7 @@
 package dev.evenkeel.http;
 
+import dev.evenkeel.environment.Clock;
+import dev.evenkeel.telemetry.Telemetry;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -72,12 +74,15 @@ public final class HttpEndpoint implements AutoCloseable {
   /// Counted down when the last connection is gone after closing has begun.
   private final CountDownLatch drained = new CountDownLatch(1);
 
+  private volatile Backend backend;
   private volatile boolean closing;
 
   private HttpEndpoint(HttpOptions options, Backend backend) throws IOException {
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+    this.backend = backend;
     service =
-        Service.of(options, backend, task -> Thread.ofVirtual().name("http-aside").start(task));
+        Service.of(
+            options, () -> this.backend, task -> Thread.ofVirtual().name("http-aside").start(task));
     boolean epoll = options.nativeTransport() && Epoll.isAvailable();
     IoHandlerFactory io =
         epoll
@@ -96,6 +101,21 @@ public final class HttpEndpoint implements AutoCloseable {
   /// @throws IOException when the address cannot be bound, with a text for the operator
   public static HttpEndpoint open(HttpOptions options, Backend backend) throws IOException {
     return new HttpEndpoint(options, backend);
+  }
+
+  /// Starts to listen for a node that cannot serve yet. Until [#serve] is called, `/health/live`
+  /// returns 200 and everything else 503.
+  ///
+  /// @throws IOException when the address cannot be bound, with a text for the operator
+  public static HttpEndpoint openStarting(HttpOptions options, Telemetry telemetry, Clock clock)
+      throws IOException {
+    return new HttpEndpoint(options, Starting.backend(telemetry, clock));
+  }
+
+  /// Begins to serve requests, after [#openStarting].
+  public void serve(Backend started) {
+    loops.keySet().forEach(loop -> loop.execute(() -> started.turns().accept(loop)));
+    backend = started;
   }
 
   /// Where it listens; with the port that was taken when it was asked for any.

@@ -8,6 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /// The pages for load balancers, monitors and people.
 final class Pages {
@@ -17,7 +18,7 @@ final class Pages {
   private static final int UNAVAILABLE = 503;
   private static final String TABLE = "table=";
 
-  private final Backend backend;
+  private final Supplier<Backend> backend;
   private final Executor aside;
   private final byte[] healthLine;
 
@@ -26,7 +27,7 @@ final class Pages {
 
   private final AtomicBoolean rendering = new AtomicBoolean();
 
-  Pages(String region, Backend backend, Executor aside) {
+  Pages(String region, Supplier<Backend> backend, Executor aside) {
     this.backend = backend;
     this.aside = aside;
     this.healthLine = utf8("healthy: dynamodb." + region + ".amazonaws.com ");
@@ -36,9 +37,23 @@ final class Pages {
   boolean serve(Exchange exchange, String path) {
     switch (path) {
       case "/" -> exchange.answer(OK, MediaTypes.TEXT, healthLine);
-      case "/health" -> aside.execute(() -> health(exchange));
       case "/status" -> aside.execute(() -> status(exchange));
       case "/metrics" -> metrics(exchange);
+      default -> {
+        return serveHealth(exchange, path);
+      }
+    }
+    return true;
+  }
+
+  /// The pages that are served while the node starts, too. False for any other path.
+  boolean serveHealth(Exchange exchange, String path) {
+    NodeState state = backend.get().state();
+    switch (path) {
+      case "/health" -> aside.execute(() -> health(exchange, state.health(), "ready", "starting"));
+      case "/health/live" -> health(exchange, Health.READY, "live", "");
+      case "/health/ready" ->
+          state.checkReadiness(result -> health(exchange, result, "ready", "not ready"));
       default -> {
         return false;
       }
@@ -60,7 +75,7 @@ final class Pages {
   private void sweep(Exchange exchange, String table) {
     try {
       StringBuilder json = new StringBuilder("{\"table\":");
-      long deleted = backend.state().sweep(table);
+      long deleted = backend.get().state().sweep(table);
       string(json, table);
       json.append(",\"deleted\":").append(deleted).append("}\n");
       exchange.answer(OK, MediaTypes.JSON, utf8(json.toString()));
@@ -73,13 +88,12 @@ final class Pages {
   }
 
   private void status(Exchange exchange) {
-    exchange.answer(OK, MediaTypes.JSON, utf8(backend.state().status() + "\n"));
+    exchange.answer(OK, MediaTypes.JSON, utf8(backend.get().state().status() + "\n"));
   }
 
-  private void health(Exchange exchange) {
-    Health health = backend.state().health();
+  private static void health(Exchange exchange, Health health, String passed, String failed) {
     StringBuilder json = new StringBuilder("{\"status\":");
-    string(json, health.ready() ? "ready" : "starting");
+    string(json, health.ready() ? passed : failed);
     health
         .details()
         .forEach((name, value) -> {
@@ -107,7 +121,7 @@ final class Pages {
       for (Exchange next = waiting.poll(); next != null; next = waiting.poll()) {
         served.add(next);
       }
-      byte[] body = utf8(backend.telemetry().scrape());
+      byte[] body = utf8(backend.get().telemetry().scrape());
       served.forEach(exchange -> exchange.answer(OK, MediaTypes.PROMETHEUS, body));
       rendering.set(false);
     } while (!waiting.isEmpty() && rendering.compareAndSet(false, true));

@@ -32,14 +32,10 @@ final class Routes {
   private static final String UNKNOWN_OPERATION = "Unknown";
 
   private final Loop loop;
-  private final Backend backend;
-  private final Dispatcher dispatcher;
   private final Pages pages;
 
   Routes(Loop loop) {
     this.loop = loop;
-    this.backend = loop.service().backend();
-    this.dispatcher = backend.dispatcher();
     this.pages = loop.service().pages();
   }
 
@@ -47,9 +43,14 @@ final class Routes {
   void serve(Exchange exchange, HttpRequest request, byte[] body) {
     HttpMethod method = request.method();
     ParsedHead head = new ParsedHead(request);
-    if (isFromForbiddenOrigin(request.headers())) {
+    Backend backend = loop.service().backend();
+    if (isFromForbiddenOrigin(request.headers(), backend)) {
       exchange.denyCors();
       exchange.answer(FORBIDDEN, MediaTypes.JSON, FORBIDDEN_ORIGIN);
+    } else if (Starting.is(backend)) {
+      if (!isRead(method) || !pages.serveHealth(exchange, head.path())) {
+        Starting.reject(exchange, method, backend);
+      }
     } else if (method.equals(HttpMethod.POST)
         && isOfApi(head.path())
         && isOperation(request, body)) {
@@ -64,7 +65,7 @@ final class Routes {
   }
 
   /// With access keys, a page needs a signature or a session, so every origin is allowed.
-  private boolean isFromForbiddenOrigin(HttpHeaders headers) {
+  private boolean isFromForbiddenOrigin(HttpHeaders headers, Backend backend) {
     return headers.contains(HttpHeaderNames.ORIGIN)
         && !backend.sessions().areNeeded()
         && !loop.service().options().origins().allow(headers.getAll(HttpHeaderNames.ORIGIN));
@@ -99,7 +100,7 @@ final class Routes {
       byte[] body,
       Authenticator authenticator) {
     String target = AdminOperations.PATHS.getOrDefault(head.path(), headers.get(TARGET));
-    String operation = target == null ? "" : dispatcher.operation(target);
+    String operation = target == null ? "" : dispatcher().operation(target);
     boolean known = !operation.isEmpty();
     exchange.start(loop.meter(known ? operation : UNKNOWN_OPERATION), loop.nanos());
     if (!known) {
@@ -148,7 +149,7 @@ final class Routes {
 
   private void run(Exchange exchange, String operation, byte[] body) {
     try {
-      dispatcher.dispatch(operation, body, exchange);
+      dispatcher().dispatch(operation, body, exchange);
     } catch (ApiException error) {
       fail(exchange, error);
     } catch (RuntimeException | Error bug) {
@@ -163,7 +164,11 @@ final class Routes {
   }
 
   private void fail(Exchange exchange, ApiException error) {
-    exchange.accept(dispatcher.error(error));
+    exchange.accept(dispatcher().error(error));
+  }
+
+  private Dispatcher dispatcher() {
+    return loop.service().backend().dispatcher();
   }
 
   private static Exchange.Preflight preflight(HttpHeaders headers) {

@@ -29,12 +29,14 @@
 ///   [HttpTimeouts#drain], then closes the rest.
 ///
 /// Routes: `POST /` is an operation, named by `X-Amz-Target`, and `POST /admin/v1/…` one that the
-/// path names; `GET /` the health line as DynamoDB has it; `GET /health` the node's readiness and
-/// `GET /status` its part in the region, both as JSON; `GET /metrics` Prometheus; `/console` the
-/// data browser ([ConsolePages]); `OPTIONS` a CORS preflight. Everything else is 404 with
-/// `<UnknownOperationException/>`, as DynamoDB answers. Order of checks: framing and size → origin
-/// ([AllowedOrigins]) → path, method, media type → target → signature → decompression → the
-/// operation's own.
+/// path names; `GET /` the health line as DynamoDB has it; `GET /health`, `/health/live` and
+/// `/health/ready` the node's health and `GET /status` its part in the region, all as JSON; `GET
+/// /metrics` Prometheus; `/console` the data browser ([ConsolePages]); `OPTIONS` a CORS preflight.
+/// Everything else is 404 with `<UnknownOperationException/>`, as DynamoDB answers. Order of
+/// checks: framing and size → origin ([AllowedOrigins]) → path, method, media type → target →
+/// signature → decompression → the operation's own.
+///
+/// An endpoint can listen before its node serves ([Starting]).
 ///
 /// Threads: one takes connections in and gives each to a loop. [HttpEndpoint] from any; everything
 /// else belongs to its event loop, except [Exchange#accept]. What takes too long for a loop

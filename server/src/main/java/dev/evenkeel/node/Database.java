@@ -37,6 +37,7 @@ public final class Database implements AutoCloseable {
   private final Propagator propagator;
   private final RegionFleet fleet;
   private final ArchiveStatus archive;
+  private final Readiness readiness;
 
   /// @param region as ARNs name it
   /// @param endpoint what clients meet, asked for with each use
@@ -152,7 +153,9 @@ public final class Database implements AutoCloseable {
       TableSweep sweep,
       Propagator propagator,
       RegionFleet fleet,
-      ArchiveStatus archive) {
+      ArchiveStatus archive,
+      Readiness readiness) {
+    this.readiness = readiness;
     this.archive = archive;
     this.fleet = fleet;
     this.parts = parts;
@@ -224,6 +227,10 @@ public final class Database implements AutoCloseable {
 
   public List<StorageNode> nodes() {
     return nodes;
+  }
+
+  public Readiness readiness() {
+    return readiness;
   }
 
   ArchiveStatus archive() {

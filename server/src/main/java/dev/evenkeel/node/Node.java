@@ -136,6 +136,13 @@ final class Node implements Launcher.Running {
     }
     @Nullable ServerTls files = settings.tls();
     tls = files == null ? null : EndpointTls.open(files.certificate(), files.key());
+    // A member of a cluster may wait long for a quorum, and must pass liveness probes meanwhile. A
+    // single process opens its port last, because scripts wait for the port.
+    @Nullable HttpEndpoint early =
+        member == null
+            ? null
+            : parts.add(
+                HttpEndpoint.openStarting(httpOptions(bind), telemetry, RealEnvironment.CLOCK));
     // Below all who use it, and so the last to be closed.
     @Nullable ObjectStore archive = ArchiveRole.open(settings, parts);
     Region region = region(directory);
@@ -177,21 +184,23 @@ final class Node implements Launcher.Running {
         bind.getAddress().isLoopbackAddress()
             ? Authenticator.whenConfigured(accessKeys, settings.region(), environment.clock())
             : Authenticator.signatureV4(accessKeys, settings.region(), environment.clock());
-    endpoint =
-        parts.add(
-            HttpEndpoint.open(
-                httpOptions(bind),
-                new Backend(
-                    database.dispatcher(),
-                    authenticator,
-                    new Sessions(
-                        accessKeys::find,
-                        () -> !bind.getAddress().isLoopbackAddress() || !accessKeys.isEmpty(),
-                        environment.clock()),
-                    telemetry,
-                    new State(status, watch, database),
-                    environment.clock(),
-                    environment.tasks()::inTurns)));
+    Backend backend =
+        new Backend(
+            database.dispatcher(),
+            authenticator,
+            new Sessions(
+                accessKeys::find,
+                () -> !bind.getAddress().isLoopbackAddress() || !accessKeys.isEmpty(),
+                environment.clock()),
+            telemetry,
+            new State(status, watch, database),
+            environment.clock(),
+            environment.tasks()::inTurns);
+    if (early != null) {
+      early.serve(backend);
+    }
+    // An early endpoint is added a second time, so that it closes before the database.
+    endpoint = parts.add(early == null ? HttpEndpoint.open(httpOptions(bind), backend) : early);
     accessKeys.watch(environment.tasks(), KEYS_LOOKED_AT_EVERY, () -> tellKeys(region));
     if (archive != null && settings.isArchiveTold()) {
       ArchivedKeys archived = new ArchivedKeys(accessKeys, archive);
@@ -351,6 +360,15 @@ final class Node implements Launcher.Running {
     }
 
     @Override
+    public void checkReadiness(Consumer<Health> done) {
+      if (stopped.isDone()) {
+        done.accept(stopping());
+      } else {
+        database.readiness().check(done);
+      }
+    }
+
+    @Override
     public String status() {
       return region.json(database.verdicts().fresh());
     }
@@ -370,9 +388,11 @@ final class Node implements Launcher.Running {
   /// still answers eventual reads. One that only routes and reaches few leaders had better be
   /// passed over.
   private Health health(RegionHealth.Report region) {
-    return stopped.isDone()
-        ? new Health(false, Map.of("reason", stopped.join().orElse("stopping")))
-        : new Health(region.serves(), region.details());
+    return stopped.isDone() ? stopping() : new Health(region.serves(), region.details());
+  }
+
+  private Health stopping() {
+    return new Health(false, Map.of("reason", stopped.join().orElse("stopping")));
   }
 
   /// A bug: what it left in memory is not to be trusted, so nothing is closed in order.

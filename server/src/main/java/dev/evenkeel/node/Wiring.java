@@ -179,7 +179,8 @@ final class Wiring {
         new TableSweep(catalogue, router, environment),
         propagator,
         fleet,
-        archive);
+        archive,
+        new Readiness(environment, catalogue, router));
   }
 
   private <P extends AutoCloseable> P part(P part) {

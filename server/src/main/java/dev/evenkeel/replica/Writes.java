@@ -365,10 +365,15 @@ final class Writes {
     long halves = new WriteUnits(replica.schema().globalIndexes()).halves(outcome);
     if (kind == Kind.LOAD) {
       replica.use().loaded(halves);
-    } else if (kind == Kind.ITEMS) {
+    } else if (kind == Kind.ITEMS && !isEmptyBatch(outcome)) {
       // A write that changes nothing costs a unit too.
       replica.use().wrote(Math.max(Capacity.HALVES, halves));
     }
+  }
+
+  /// Readiness checks send these; they consume no capacity.
+  private static boolean isEmptyBatch(WriteOutcome outcome) {
+    return outcome instanceof WriteOutcome.Each(var parts) && parts.isEmpty();
   }
 
   /// The last is applied only if all before it are.

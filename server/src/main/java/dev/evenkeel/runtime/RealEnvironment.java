@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// This machine, as one node sees it.
 public final class RealEnvironment implements Environment, AutoCloseable {
-  private final Clock clock = new SystemClock();
+  /// The clock of every real environment, for code that runs before one is open.
+  public static final Clock CLOCK = new SystemClock();
+
   private final Entropy entropy = new SystemEntropy();
   private final ProcessorUse processors = new ProcessorUse();
   private final SystemTasks tasks;
@@ -83,7 +85,7 @@ public final class RealEnvironment implements Environment, AutoCloseable {
 
   @Override
   public Clock clock() {
-    return clock;
+    return CLOCK;
   }
 
   @Override

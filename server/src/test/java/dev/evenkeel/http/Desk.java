@@ -52,7 +52,7 @@ final class Desk implements Clock {
     Sessions sessions = new Sessions(keys::get, () -> !keys.isEmpty(), this);
     Backend backend =
         new Backend(dispatcher, authenticator, sessions, telemetry, new State(), this, _ -> {});
-    Service service = Service.of(options, backend, aside::add);
+    Service service = Service.of(options, () -> backend, aside::add);
     loop = new Loop(channel.eventLoop(), service, new SplittableRandom(1));
     HttpEndpoint.attach(channel, loop, limits.lineBytesMax());
   }

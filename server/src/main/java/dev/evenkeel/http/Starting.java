@@ -1,0 +1,55 @@
+package dev.evenkeel.http;
+
+import dev.evenkeel.api.ErrorMembers;
+import dev.evenkeel.api.Operations;
+import dev.evenkeel.auth.Sessions;
+import dev.evenkeel.environment.Clock;
+import dev.evenkeel.model.ApiException;
+import dev.evenkeel.telemetry.Telemetry;
+import io.netty.handler.codec.http.HttpMethod;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/// The responses of an endpoint that listens before its node can serve: the health pages, and
+/// status 503 for everything else.
+final class Starting {
+  private static final String REASON = "the node is starting or waiting for a quorum";
+  private static final String MESSAGE = REASON + "; retry later";
+  private static final NodeState STATE = () -> new Health(false, Map.of("reason", REASON));
+
+  private Starting() {}
+
+  /// A backend without operations, which accepts no caller.
+  static Backend backend(Telemetry telemetry, Clock clock) {
+    return new Backend(
+        new Operations(List.of(), ErrorMembers::write, (_, _) -> {}),
+        (_, _) -> {
+          throw error();
+        },
+        new Sessions(_ -> null, () -> true, clock),
+        telemetry,
+        STATE,
+        clock,
+        _ -> {});
+  }
+
+  static boolean is(Backend backend) {
+    return backend.state().equals(STATE);
+  }
+
+  /// A POST gets the error that SDKs retry; anything else gets text.
+  static void reject(Exchange exchange, HttpMethod method, Backend backend) {
+    ApiException error = error();
+    if (method.equals(HttpMethod.POST)) {
+      exchange.accept(backend.dispatcher().error(error));
+    } else {
+      byte[] text = (MESSAGE + "\n").getBytes(StandardCharsets.UTF_8);
+      exchange.answer(error.kind().status(), MediaTypes.TEXT, text);
+    }
+  }
+
+  private static ApiException error() {
+    return ApiException.of(ApiException.Kind.SERVICE_UNAVAILABLE, MESSAGE);
+  }
+}

@@ -1,0 +1,116 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.catalogue.Catalogue;
+import dev.evenkeel.catalogue.SystemPartition;
+import dev.evenkeel.environment.Environment;
+import dev.evenkeel.http.Health;
+import dev.evenkeel.message.Request;
+import dev.evenkeel.message.WriteOutcome;
+import dev.evenkeel.model.Table;
+import dev.evenkeel.router.RequestRouter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Checks whether writes through this process can succeed.
+///
+/// A check sends an empty batch of writes to a sample of partitions. The batch takes the path of a
+/// client's write and is accepted only by a leader with a lease and with room on a quorum of disks,
+/// but it adds nothing to the log. The process is ready if most partitions accept it. Requiring all
+/// of them would let one unavailable partition take every process out of the load balancer. Any
+/// thread.
+public final class Readiness {
+  private static final int SAMPLE_MAX = 9;
+
+  /// Below one second, the default timeout of a Kubernetes probe.
+  private static final Duration TIMEOUT = Duration.ofMillis(800);
+
+  /// Requests within this time share one check, since anybody may send them.
+  private static final long SHARED_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private final Environment environment;
+  private final Catalogue catalogue;
+  private final RequestRouter router;
+  private final AtomicReference<@Nullable Check> latest = new AtomicReference<>();
+
+  Readiness(Environment environment, Catalogue catalogue, RequestRouter router) {
+    this.environment = environment;
+    this.catalogue = catalogue;
+    this.router = router;
+  }
+
+  /// Reports the result of a check that began at most a second ago. Does not block.
+  ///
+  /// @param done called once, on any thread
+  public void check(Consumer<Health> done) {
+    long now = environment.clock().monotonicNanos();
+    @Nullable Check check = latest.get();
+    if (check != null && now - check.begun < SHARED_NANOS) {
+      var _ = check.result.thenAccept(done);
+      return;
+    }
+    Check next = new Check(now);
+    if (latest.compareAndSet(check, next)) {
+      environment.tasks().fork("readiness", next::run);
+    }
+    check(done);
+  }
+
+  /// Evenly spaced among all partitions, and the same each time, so that the result is stable.
+  private List<Long> sample() {
+    List<Long> all =
+        Stream.concat(
+                Stream.of(SystemPartition.ID),
+                catalogue.tables().stream()
+                    .filter(Table::servesItems)
+                    .flatMap(table -> table.schema().partitioning().groups().stream()))
+            .toList();
+    int size = Math.min(SAMPLE_MAX, all.size());
+    return IntStream.range(0, size)
+        .mapToObj(i -> all.get((int) ((long) i * all.size() / size)))
+        .toList();
+  }
+
+  private final class Check {
+    private final long begun;
+    private final CompletableFuture<Health> result = new CompletableFuture<>();
+    private final AtomicInteger accepted = new AtomicInteger();
+    private volatile String problem = "no response from a leader";
+
+    Check(long begun) {
+      this.begun = begun;
+    }
+
+    void run() {
+      List<Long> groups = sample();
+      environment.tasks().after(TIMEOUT, () -> expire(groups.size()));
+      for (long group : groups) {
+        router.change(
+            new Request.WriteEach(group, List.of()), outcome -> record(outcome, groups.size()));
+      }
+    }
+
+    /// A partition that throttles is writable: it has rejected only this request.
+    private void record(WriteOutcome outcome, int sampled) {
+      if (outcome instanceof WriteOutcome.Unavailable(var reason)) {
+        problem = reason;
+      } else if ((outcome instanceof WriteOutcome.Each || outcome instanceof WriteOutcome.Rejected)
+          && 2 * accepted.incrementAndGet() > sampled) {
+        result.complete(Health.READY);
+      }
+    }
+
+    private void expire(int sampled) {
+      String reason =
+          accepted.get() + " of " + sampled + " sampled partitions accept writes: " + problem;
+      result.complete(new Health(false, Map.of("reason", reason)));
+    }
+  }
+}

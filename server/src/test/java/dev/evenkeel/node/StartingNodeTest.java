@@ -1,0 +1,142 @@
+package dev.evenkeel.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.cli.ArchiveLimits;
+import dev.evenkeel.cli.ArchivePlace;
+import dev.evenkeel.cli.Launcher;
+import dev.evenkeel.cli.RegionMember;
+import dev.evenkeel.cli.Settings;
+import dev.evenkeel.model.CapacityMode;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The endpoint of a cluster member before and after it has a quorum.
+@Tag("extended")
+@Timeout(120)
+class StartingNodeTest {
+  private static final long POLL_NANOS = 20_000_000;
+
+  @TempDir private Path folder;
+  private final HttpClient client = HttpClient.newHttpClient();
+  private final List<Runnable> stops = new CopyOnWriteArrayList<>();
+  private final SortedMap<Integer, RegionMember.Peer> peers = new TreeMap<>();
+  private final int port;
+
+  StartingNodeTest() throws IOException {
+    List<ServerSocket> free = new ArrayList<>();
+    for (int i = 0; i <= 3; i++) {
+      free.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+    }
+    port = free.getFirst().getLocalPort();
+    for (int node = 1; node <= 3; node++) {
+      peers.put(
+          node, new RegionMember.Peer("zone" + node, "127.0.0.1", free.get(node).getLocalPort()));
+    }
+    for (ServerSocket socket : free) {
+      socket.close();
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    client.close();
+    stops.forEach(Runnable::run);
+  }
+
+  private Future<Launcher.Running> start(int node) {
+    Settings settings =
+        new Settings(
+            "127.0.0.1",
+            node == 1 ? port : 0,
+            folder.resolve("node-" + node),
+            false,
+            "local",
+            1,
+            Settings.INDEX_WAIT,
+            1,
+            0,
+            Settings.COPIED_PER_SECOND,
+            CapacityMode.AS_FOUNDED,
+            new ArchivePlace.Memory(),
+            ArchiveLimits.DEFAULT,
+            null,
+            new RegionMember(node, peers, List.of(), null));
+    FutureTask<Launcher.Running> started =
+        new FutureTask<>(() -> new NodeLauncher().start(settings, stops::add));
+    Thread.ofPlatform().start(started);
+    return started;
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
+  }
+
+  private int status(String path) throws Exception {
+    try {
+      return client.send(request(path).build(), HttpResponse.BodyHandlers.ofString()).statusCode();
+    } catch (ConnectException _) {
+      return 0;
+    }
+  }
+
+  private void awaitStatus(String path, int status) throws Exception {
+    while (status(path) != status) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+  }
+
+  private HttpResponse<String> listTables() throws Exception {
+    return client.send(
+        request("/")
+            .header("Content-Type", "application/x-amz-json-1.0")
+            .header("X-Amz-Target", "DynamoDB_20120810.ListTables")
+            .POST(HttpRequest.BodyPublishers.ofString("{}"))
+            .build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  @Test
+  void onlyLivenessPassesWithoutAQuorum() throws Exception {
+    Future<Launcher.Running> first = start(1);
+    awaitStatus("/health/live", 200);
+    for (String path :
+        List.of("/", "/health", "/health/ready", "/status", "/metrics", "/console/session")) {
+      assertThat(status(path)).as(path).isEqualTo(503);
+    }
+    assertThat(listTables().statusCode()).isEqualTo(503);
+    assertThat(listTables().body()).contains("#ServiceUnavailable", "waiting for a quorum");
+    assertThat(first).as("the start, which the banner and the ready file wait for").isNotDone();
+
+    List<Future<Launcher.Running>> others = List.of(start(2), start(3));
+    first.get();
+    assertThat(listTables().statusCode()).isEqualTo(200);
+    awaitStatus("/health/ready", 200);
+
+    for (Future<Launcher.Running> other : others) {
+      other.get().close();
+    }
+    awaitStatus("/health/ready", 503);
+    assertThat(status("/health/live")).isEqualTo(200);
+  }
+}
