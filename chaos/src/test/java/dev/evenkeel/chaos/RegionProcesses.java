@@ -170,6 +170,20 @@ final class RegionProcesses implements AutoCloseable {
         Map.of());
   }
 
+  /// Starts a process in that place that only routes, and does not wait.
+  ServerProcess launchRouter(Place place) throws IOException {
+    String nodes =
+        IntStream.range(0, count())
+            .mapToObj(i -> setup.places().get(i).host() + ":" + between[i])
+            .collect(Collectors.joining(","));
+    return ServerProcess.launch(
+        place,
+        folder.resolve("router"),
+        ServerProcess.freePort(),
+        List.of("--roles", "router", "--zone", "a", "--join", nodes),
+        Map.of());
+  }
+
   void start() throws Exception {
     for (int i = 0; i < count(); i++) {
       launch(i);
@@ -292,6 +306,7 @@ final class RegionProcesses implements AutoCloseable {
       boolean quiet =
           status != null
               && ((List<?>) at(status, "peers")).size() == count() - 1
+              && ((List<?>) at(status, "away")).isEmpty()
               && Integer.parseInt((String) at(status, "groups")) >= setup.groups()
               && ((List<?>) at(status, "repairs")).isEmpty()
               && ((List<?>) at(status, "restores")).isEmpty();
@@ -313,6 +328,11 @@ final class RegionProcesses implements AutoCloseable {
   /// The nodes that one is connected to, as it says.
   List<?> peers(int node) {
     return (List<?>) at(Objects.requireNonNull(status(node), "no status"), "peers");
+  }
+
+  /// The nodes to which one has no direct connection, as it reports.
+  List<?> away(int node) {
+    return (List<?>) at(Objects.requireNonNull(status(node), "no status"), "away");
   }
 
   /// How that node finds the region: `sound`, `at risk`, `failing`; empty when it does not answer.

@@ -28,6 +28,8 @@ final class SplitNetwork implements AutoCloseable {
   /// From and to, by place.
   private final Deque<int[]> cuts = new ArrayDeque<>();
 
+  private boolean losesPackets;
+
   private SplitNetwork() {}
 
   /// Makes one; skips the test where this process must not.
@@ -81,8 +83,31 @@ final class SplitNetwork implements AutoCloseable {
     cuts.push(new int[] {from, to});
   }
 
-  /// Ends all cuts.
+  /// From now on that share of the packets from and to a place is dropped, at random. Skips the
+  /// test where `nft` is missing or not allowed.
+  void losePackets(int place, int percent) {
+    String rules =
+        """
+        table ip loss { chain drops { type filter hook forward priority 0;
+          ip saddr HOST numgen random mod 100 < SHARE drop;
+          ip daddr HOST numgen random mod 100 < SHARE drop; }; }\
+        """
+            .replace("HOST", places.get(place).host())
+            .replace("SHARE", Integer.toString(percent));
+    try {
+      run("ip", "netns", "exec", ROUTER, "nft", rules);
+      losesPackets = true;
+    } catch (IOException e) {
+      throw new TestAbortedException("nftables is needed: " + e.getMessage(), e);
+    }
+  }
+
+  /// Ends all cuts and all packet loss.
   void heal() throws IOException {
+    if (losesPackets) {
+      run("ip", "netns", "exec", ROUTER, "nft", "delete table ip loss");
+      losesPackets = false;
+    }
     while (!cuts.isEmpty()) {
       int[] cut = cuts.pop();
       rule("del", cut[0], cut[1]);

@@ -50,9 +50,9 @@ class SplitTest {
     Await.pass(HELD);
     long gap = faults.counts().gapMillis();
     int deaf = outgoing ? (leader + 1) % RegionProcesses.NODES : leader;
-    assertThat(faults.region().peers(deaf))
-        .as("nodes that node %s hears", deaf + 1)
-        .hasSizeLessThan(RegionProcesses.NODES - 1);
+    assertThat(faults.region().away(deaf))
+        .as("nodes to which node %s has no direct connection", deaf + 1)
+        .isNotEmpty();
     network.heal();
     long healedAt = System.nanoTime();
     faults.awaitWhole();

@@ -166,7 +166,7 @@ public final class Upkeep implements AutoCloseable {
       if (!zone.isEmpty() && !region.zones().isLeaving(identity)) {
         zones.put(node, zone);
         bytes.put(node, standing.about().bytes());
-        if (!standing.disks().slow() && !standing.disks().stalled()) {
+        if (!standing.disks().slow() && !standing.disks().stalled() && !standing.about().lossy()) {
           able.add(node);
         }
       }

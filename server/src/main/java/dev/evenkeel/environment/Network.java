@@ -54,6 +54,13 @@ public interface Network {
     void closed(@Nullable IOException reason);
   }
 
+  /// The data packets of one direction of a connection.
+  ///
+  /// @param sent including those that were retransmitted
+  record PacketCounts(long sent, long retransmitted) {
+    public static final PacketCounts UNKNOWN = new PacketCounts(0, 0);
+  }
+
   /// One end of a connection. Any thread may use it.
   interface Connection {
     /// Sends the frame after those sent before, or drops it: when too much waits to be sent, or the
@@ -65,6 +72,11 @@ public interface Network {
     /// Whether the other side may be that node: false when it proved, by its certificate, to be
     /// somebody else. Where nothing is proved, true.
     boolean mayBe(int node);
+
+    /// What this side has sent so far; [PacketCounts#UNKNOWN] where the system does not report it.
+    default PacketCounts packets() {
+      return PacketCounts.UNKNOWN;
+    }
 
     /// Closes it after what was sent so far. Frames that come meanwhile may still be heard.
     void close();

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param admits whether it is a server of global admission control
 /// @param archiving null where it archives nothing
 /// @param version of the messages that it understands; a node ends the connection on any other
+/// @param lossy whether its network loses packets, so that other nodes should lead
 public record About(
     String zone,
     int replicas,
@@ -25,7 +26,8 @@ public record About(
     Map map,
     boolean admits,
     @Nullable Archiving archiving,
-    int version) {
+    int version,
+    boolean lossy) {
   /// That of this program. 1: uses, grants, and writes that load a table. 2: preloads. 3: keys that
   /// are used most; it says whether it archives. 4: replica inventories, the health verdict and
   /// forwarded requests.
@@ -37,6 +39,20 @@ public record About(
   /// Of a node that has said nothing.
   public static final About NOTHING =
       new About("", 0, 0, new TreeMap<>(), new TreeMap<>(), Map.TOLD, false, null, 0);
+
+  /// Of a node that loses no packets.
+  public About(
+      String zone,
+      int replicas,
+      long bytes,
+      SortedMap<Long, Long> busy,
+      SortedMap<Long, Long> shed,
+      Map map,
+      boolean admits,
+      @Nullable Archiving archiving,
+      int version) {
+    this(zone, replicas, bytes, busy, shed, map, admits, archiving, version, false);
+  }
 
   /// Whether it understands all that this program says.
   public boolean isCurrent() {

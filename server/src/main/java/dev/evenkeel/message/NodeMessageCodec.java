@@ -96,6 +96,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
   private static final int VERSION = 29;
   private static final int SHED = 30;
   private static final int ARCHIVING = 31;
+  private static final int LOSSY = 40;
 
   @Override
   public void encode(NodeMessage message, MessageOutput out) {
@@ -242,6 +243,9 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     if (beat.about().version() != 0) {
       out.varint(VERSION, beat.about().version());
     }
+    if (beat.about().lossy()) {
+      out.flag(LOSSY, true);
+    }
     if (beat.about().map() != About.Map.TOLD) {
       out.varint(ROLE, beat.about().map().number());
     }
@@ -367,6 +371,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     private long bytes;
     private String zone = "";
     private boolean slow;
+    private boolean lossy;
     private boolean admits;
     private @Nullable Archiving archiving;
     private int version;
@@ -407,6 +412,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
         case BYTES -> bytes = in.varint();
         case ZONE -> zone = in.text();
         case SLOW -> slow = in.flag();
+        case LOSSY -> lossy = in.flag();
         case TARGET -> target = in.fixed64();
         case ROLE -> role = in.count();
         case ADMITS -> admits = in.flag();
@@ -453,7 +459,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
                     About.Map.of(role),
                     admits,
                     archiving,
-                    version));
+                    version,
+                    lossy));
         case SUPPORTS ->
             new NodeMessage.Supports(SupportFormat.decodeSupported(ByteBuffer.wrap(body)));
         case FAREWELL -> new NodeMessage.Farewell();

@@ -35,13 +35,14 @@
 /// 28 admits (varint)      29 version (varint)  only where they say something
 /// 30 shed (bytes: (table (8) ‖ thousandths (8))*), only where there is one
 /// 31 archiving (bytes: behind (8) ‖ rehearsed (8) ‖ compared (varint) ‖ problem (text)), likewise
+/// 40 lossy (varint), only where it is set
 ///
 ///  1 beat       body: support,           9 answer  body: outcome
 ///               number: wall clock, µs  13 open    group, configuration, number: slot,
 ///               flag: disk is full,                flag: joins, round and node: promised
 ///               stalled, slow,                     unled
 ///               replicas, bytes, zone,
-///               map, busy, shed, admits, archiving, version
+///               map, busy, shed, admits, archiving, version, lossy
 ///  2 supports   body: support           14 drop    group
 ///  3 farewell                           15 has     group
 ///  4 protocol   group, body: message    16 done    text: problem

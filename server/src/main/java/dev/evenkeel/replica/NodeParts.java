@@ -40,6 +40,9 @@ public record NodeParts(
     /// Whether its log takes so long that others had better lead.
     boolean isSlow();
 
+    /// Whether its network loses packets, so that other nodes should lead.
+    boolean isLossy();
+
     /// Ticks the replica until it is not busy any more.
     void busy(StorageReplica replica);
 

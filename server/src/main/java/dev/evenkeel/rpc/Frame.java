@@ -29,7 +29,9 @@ record Frame(Kind kind, long id, ByteBuffer body) {
     /// Instead of an answer: the number of a [CallOutcome.Reason] that says why there is none.
     FAILURE(6),
     /// Says only that this side is there.
-    PING(7);
+    PING(7),
+    /// A [RelayFrame]; sent only to a node whose hello says that it relays.
+    RELAY(8);
 
     private final byte number;
 
@@ -46,6 +48,7 @@ record Frame(Kind kind, long id, ByteBuffer body) {
         case 5 -> ANSWER;
         case 6 -> FAILURE;
         case 7 -> PING;
+        case 8 -> RELAY;
         default -> throw new IOException("a frame of the unknown kind " + number);
       };
     }

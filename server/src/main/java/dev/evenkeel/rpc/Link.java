@@ -27,7 +27,19 @@ final class Link<M> implements Network.ConnectionListener {
   /// So many pings in a row may be missing before the peer counts as gone.
   private static final int MISSED_PINGS_MAX = 4;
 
+  /// After this many, the link counts as silent and a way through a relay is tried.
+  private static final int MISSED_PINGS_SILENT = 2;
+
+  /// How long a link that was replaced waits for outstanding responses.
+  private static final Duration RETIRED_FOR = Duration.ofSeconds(5);
+
+  /// The `relay` of a link that has none.
+  static final int DIRECT = -1;
+
   private final NetworkMessenger<M> messenger;
+
+  /// The number of the node through which the link runs, or [#DIRECT].
+  private final int relay;
 
   /// The node that was to be connected; [Handshake#ANY_NODE] on the side that was.
   private final int expected;
@@ -53,10 +65,18 @@ final class Link<M> implements Network.ConnectionListener {
   /// When something came last.
   private volatile long heardAtNanos;
 
-  private int missedPings;
+  private volatile int missedPings;
+
+  /// See [#retire].
+  private volatile boolean retired;
 
   Link(NetworkMessenger<M> messenger, int expected) {
+    this(messenger, expected, DIRECT);
+  }
+
+  Link(NetworkMessenger<M> messenger, int expected, int relay) {
     this.messenger = messenger;
+    this.relay = relay;
     this.expected = expected;
     this.calls = new PendingCalls<>(messenger.environment(), messenger.limits(), messenger.meter());
     messenger.environment().tasks().after(HANDSHAKE_MAX, this::endSlowHandshake);
@@ -87,6 +107,30 @@ final class Link<M> implements Network.ConnectionListener {
   /// Whether the other side connected.
   boolean isIncoming() {
     return expected == Handshake.ANY_NODE;
+  }
+
+  boolean isRelayed() {
+    return relay != DIRECT;
+  }
+
+  Network.PacketCounts packets() {
+    Network.Connection now = connection;
+    return now == null ? Network.PacketCounts.UNKNOWN : now.packets();
+  }
+
+  int relay() {
+    return relay;
+  }
+
+  /// Whether nothing has arrived for two ping intervals.
+  boolean isSilent() {
+    return missedPings >= MISSED_PINGS_SILENT && !heard;
+  }
+
+  /// Whether tunnels may run over this link.
+  boolean mayCarry() {
+    Hello hello = theirs;
+    return hello != null && hello.relays() && !isRelayed() && !ended && !isSilent();
   }
 
   boolean isOpen() {
@@ -187,6 +231,7 @@ final class Link<M> implements Network.ConnectionListener {
   private void takeFrom(long from, Frame frame) throws IOException {
     switch (frame.kind()) {
       case MESSAGE -> message(from, frame);
+      case RELAY -> relayFrame(frame);
       case REQUEST -> request(from, frame);
       case ANSWER -> answer(frame);
       case FAILURE -> failure(frame);
@@ -196,8 +241,15 @@ final class Link<M> implements Network.ConnectionListener {
     }
   }
 
+  private void relayFrame(Frame frame) throws IOException {
+    if (isRelayed()) {
+      throw new IOException("a tunnel inside a tunnel");
+    }
+    messenger.tunnels().receive(this, RelayFrame.decode(frame));
+  }
+
   private void message(long from, Frame frame) {
-    @Nullable M message = decode(frame);
+    @Nullable M message = retired ? null : decode(frame);
     if (message != null) {
       messenger.receiver().message(from, message);
     }
@@ -209,7 +261,7 @@ final class Link<M> implements Network.ConnectionListener {
       turnAway(frame.id(), Reason.OVERLOADED);
       return;
     }
-    @Nullable M message = decode(frame);
+    @Nullable M message = retired ? null : decode(frame);
     if (message == null) {
       turnAway(frame.id(), Reason.NOT_SENT);
       return;
@@ -275,8 +327,9 @@ final class Link<M> implements Network.ConnectionListener {
     return out;
   }
 
+  /// The limit leaves room for wrapping, so that it is the same with and without a relay.
   private static boolean isTooLarge(MessageOutput body) {
-    return body.size() > Network.FRAME_BYTES_MAX;
+    return body.size() > Network.FRAME_BYTES_MAX - RelayFrame.OVERHEAD_BYTES_MAX;
   }
 
   /// Sends a one-way message, or counts it as dropped.
@@ -311,7 +364,15 @@ final class Link<M> implements Network.ConnectionListener {
     calls.giveUp();
   }
 
-  private boolean sendFrame(ByteBuffer frame) {
+  /// Another link to the same process has replaced this one. Calls in flight still get their
+  /// responses. Messages that arrive from now on are dropped and requests are rejected as not sent,
+  /// so nothing overtakes the new link.
+  void retire() {
+    retired = true;
+    messenger.environment().tasks().after(RETIRED_FOR, this::end);
+  }
+
+  boolean sendFrame(ByteBuffer frame) {
     Network.Connection now = connection;
     int bytes = frame.remaining();
     if (now == null || !now.send(frame)) {
@@ -339,6 +400,9 @@ final class Link<M> implements Network.ConnectionListener {
     } else {
       sendFrame(Frame.of(Frame.Kind.PING));
       pingLater();
+      if (isSilent()) {
+        messenger.silent(this);
+      }
     }
   }
 
@@ -379,5 +443,6 @@ final class Link<M> implements Network.ConnectionListener {
     }
     messenger.ended(this);
     calls.close(Reason.LOST);
+    messenger.tunnels().carrierEnded(this);
   }
 }

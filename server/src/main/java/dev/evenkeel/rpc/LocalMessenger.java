@@ -53,7 +53,7 @@ public final class LocalMessenger<M> implements Messenger<M> {
     this.self = self;
     this.inbox =
         new Inbox(environment.tasks().serial("rpc-" + NodeIdentity.node(self)), limits.inboxMax());
-    telemetry.gauge("rpc.peers", "Nodes connected.", peers::size);
+    RpcMeter.gaugePeers(telemetry, this);
   }
 
   @Override

@@ -1,9 +1,11 @@
 package dev.evenkeel.rpc;
 
+import dev.evenkeel.environment.Network.PacketCounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /// Messages between the nodes of a region. See the package for what may get lost.
@@ -44,7 +46,17 @@ public interface Messenger<M> extends AutoCloseable {
   /// The nodes to which messages can be sent at present.
   SortedSet<Long> connected();
 
-  /// The nodes that should be connected and are not, by number.
+  /// What was sent on the present connection to that node.
+  default PacketCounts packets(long node) {
+    return PacketCounts.UNKNOWN;
+  }
+
+  /// Those of [#connected] that are reached only through a third node.
+  default SortedSet<Long> relayed() {
+    return new TreeSet<>();
+  }
+
+  /// The nodes that should be connected directly and are not, by number.
   default List<Absence> absences() {
     return List.of();
   }

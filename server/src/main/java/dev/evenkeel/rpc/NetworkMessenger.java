@@ -1,5 +1,7 @@
 package dev.evenkeel.rpc;
 
+import static java.util.stream.Collectors.toCollection;
+
 import dev.evenkeel.environment.ConnectionFailure;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.environment.Network;
@@ -11,10 +13,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Messages between processes, over the environment's network.
@@ -27,6 +31,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   private final RpcMeter meter;
   private final Hello hello;
   private final Handshake handshake;
+  private final Tunnels<M> tunnels;
 
   /// By node number.
   private final ConcurrentSkipListMap<Integer, Peer<M>> peers = new ConcurrentSkipListMap<>();
@@ -51,7 +56,8 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     this.meter = new RpcMeter(telemetry);
     this.hello = hello;
     this.handshake = new Handshake(hello);
-    telemetry.gauge("rpc.peers", "Nodes connected.", () -> connected().size());
+    this.tunnels = new Tunnels<>(this, hello);
+    RpcMeter.gaugePeers(telemetry, this);
   }
 
   @Override
@@ -186,6 +192,38 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   }
 
   @Override
+  public Network.PacketCounts packets(long node) {
+    @Nullable Link<M> link = link(node);
+    return link == null ? Network.PacketCounts.UNKNOWN : link.packets();
+  }
+
+  @Override
+  public SortedSet<Long> relayed() {
+    return links().filter(Link::isRelayed).map(Link::identity).collect(toCollection(TreeSet::new));
+  }
+
+  private Stream<Link<M>> links() {
+    return peers.values().stream().map(Peer::link).filter(Objects::nonNull);
+  }
+
+  /// The links over which a tunnel may run.
+  List<Link<M>> carriers() {
+    return hello.relays() ? links().filter(Link::mayCarry).toList() : List.of();
+  }
+
+  boolean isWanted(int node) {
+    @Nullable Peer<M> peer = peers.get(node);
+    return peer != null && peer.isWanted();
+  }
+
+  /// The link to that node number if a tunnel may run over it, else null.
+  @Nullable Link<M> carrier(int node) {
+    @Nullable Peer<M> peer = peers.get(node);
+    @Nullable Link<M> link = peer == null ? null : peer.link();
+    return link != null && link.mayCarry() ? link : null;
+  }
+
+  @Override
   public List<Absence> absences() {
     List<Absence> absences = new ArrayList<>();
     for (Peer<M> peer : peers.values()) {
@@ -231,6 +269,14 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     }
   }
 
+  /// Nothing arrives on an established link.
+  void silent(Link<M> link) {
+    @Nullable Peer<M> peer = peers.get(link.node());
+    if (peer != null) {
+      peer.silent();
+    }
+  }
+
   void refused(Refusal refusal) {
     meter.hit(RpcMeter.REFUSED);
     listener.refused(refusal);
@@ -259,6 +305,10 @@ public final class NetworkMessenger<M> implements Messenger<M> {
 
   Handshake handshake() {
     return handshake;
+  }
+
+  Tunnels<M> tunnels() {
+    return tunnels;
   }
 
   PeerListener listener() {

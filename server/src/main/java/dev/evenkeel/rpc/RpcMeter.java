@@ -17,6 +17,7 @@ final class RpcMeter {
   static final String HANDSHAKE_SLOW = "rpc.handshake-slow";
   static final String LATE_ANSWER = "rpc.late-answer";
   static final String PEER_SILENT = "rpc.peer-silent";
+  static final String CONNECTED_THROUGH_RELAY = "rpc.connected-through-relay";
   static final String REFUSED = "rpc.refused";
   static final String REQUEST_TURNED_AWAY = "rpc.request-turned-away";
   static final String UNREADABLE_MESSAGE = "rpc.unreadable-message";
@@ -39,6 +40,7 @@ final class RpcMeter {
   final Counter sentBytes;
   final Counter received;
   final Counter receivedBytes;
+  final Counter relayed;
 
   /// From the call to its answer; calls that fail are not in it.
   final LatencyHistogram answered;
@@ -56,6 +58,7 @@ final class RpcMeter {
     received = telemetry.counter("rpc.frames.received", "Frames that came from other nodes.");
     receivedBytes =
         telemetry.counter("rpc.bytes.received", "Bytes of frames that came from other nodes.");
+    relayed = telemetry.counter("rpc.frames.relayed", "Frames forwarded between two other nodes.");
     answered = telemetry.latency("rpc.call", "Time from a call of another node to its answer.");
     answers = outcome(telemetry, "answered");
     for (CallOutcome.Reason reason : CallOutcome.Reason.values()) {
@@ -68,6 +71,14 @@ final class RpcMeter {
               "rpc.messages.dropped", "Messages never sent, by reason.", "reason", drop.label));
     }
     telemetry.gauge("rpc.calls.in-flight", "Calls that wait for their answer.", inFlight::sum);
+  }
+
+  static void gaugePeers(Telemetry telemetry, Messenger<?> messenger) {
+    telemetry.gauge("rpc.peers", "Nodes connected.", () -> messenger.connected().size());
+    telemetry.gauge(
+        "rpc.peers.relayed",
+        "Nodes connected only through a relay.",
+        () -> messenger.relayed().size());
   }
 
   private static Counter outcome(Telemetry telemetry, String label) {

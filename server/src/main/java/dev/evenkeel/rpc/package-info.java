@@ -34,6 +34,7 @@
 /// | length 4 | version 1 | kind 1 | request id 8 | crc32c 4 | body |
 ///              └──────── checksum covers ──────┘            └────┘
 /// kind  1 hello   2 refusal   3 message   4 request   5 answer   6 failure   7 ping
+///       8 relay: 1 step (1 open, 2 data, 3 close)   2 forwarded   3 node   4 the wrapped frame
 /// ```
 ///
 /// Bodies are in protobuf's wire format ([MessageOutput], [MessageInput]). Each side's first frame
@@ -51,6 +52,16 @@
 /// says. The node decides whether it stops.
 ///
 /// Each side sends a ping every second; a peer that was not heard for five is gone.
+///
+/// ## Relaying
+///
+/// When a link is silent for two seconds, or there has been none for one, the two nodes open a
+/// tunnel through a third node that has a direct link to both ([Tunnels]). The tunnel carries an
+/// ordinary link, handshake included, so every promise above holds and the layers above see only a
+/// reconnection. A frame is forwarded at most once. Direct attempts continue, and a direct link
+/// replaces the tunnel. Calls in flight on a replaced link may still complete. Only nodes whose
+/// hello says that they relay take part. A node that is reached through a tunnel is both connected
+/// and absent.
 ///
 /// For a node that should be connected and is not, [Absence] says since when, and why: a
 /// [dev.evenkeel.environment.ConnectionFailure] of the network, or a refusal. A connection that

@@ -154,6 +154,11 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
   }
 
   @Override
+  public Network.PacketCounts packets() {
+    return LinuxTcp.packets(channel());
+  }
+
+  @Override
   public boolean mayBe(int node) {
     List<String> proved = names;
     return proved == null || NodeCertificates.name(node, proved);

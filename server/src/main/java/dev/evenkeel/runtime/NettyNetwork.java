@@ -190,6 +190,7 @@ final class NettyNetwork implements Network, AutoCloseable {
 
   /// Gives a channel its handlers.
   private static void equip(Channel channel, @Nullable SslContext tls, FrameChannel frames) {
+    LinuxTcp.retransmitSooner(channel);
     if (tls != null) {
       channel.pipeline().addLast(tls.newHandler(channel.alloc()));
     }

@@ -185,7 +185,8 @@ public final class Healing implements AutoCloseable {
     }
   }
 
-  /// This node has become slow, or is so no more: it gives away what it leads, or may lead again.
+  /// This node has become slow or lossy, or is so no more: it gives away what it leads, or may lead
+  /// again.
   void paceChanged() {
     nodesChanged = true;
   }
@@ -328,7 +329,14 @@ public final class Healing implements AutoCloseable {
   private Optional<Long> successor(StorageReplica replica) {
     Configuration configuration = replica.configuration();
     Set<Long> able = new TreeSet<>(presence.steady());
-    able.removeIf(peer -> node.support().disks().state(peer).slow());
+    boolean lossy = node.watch().isLossy();
+    if (lossy) {
+      // With heavy loss no peer is ever heard without a gap.
+      able.addAll(node.messenger().connected());
+      able.removeAll(presence.failed());
+    }
+    able.removeIf(
+        peer -> node.support().disks().state(peer).slow() || presence.about(peer).lossy());
     NodeMessage.@Nullable Move wish = wish(replica);
     if (wish != null && wish.from() == 0) {
       return Optional.of(wish.to())
@@ -337,6 +345,7 @@ public final class Healing implements AutoCloseable {
     boolean gives =
         zones.isLeaving(node.self())
             || node.watch().isSlow()
+            || lossy
             || (wish != null && wish.from() == node.self());
     return gives ? placement.heir(configuration, node.self(), able) : Optional.empty();
   }

@@ -66,6 +66,9 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
         if (parts.support().received(from, supported, now())) {
           supportChanged(from);
         }
+        if (!zones.of(from).isEmpty()) {
+          node.peers().packetLoss().record(from, parts.messenger().packets(from), now());
+        }
       }
       case NodeMessage.WriteOut _ -> node.writeOut();
       case NodeMessage.Nodes(var roster) -> zones.learn(roster);

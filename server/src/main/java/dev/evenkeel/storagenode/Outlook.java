@@ -22,8 +22,16 @@ import org.jspecify.annotations.Nullable;
 ///   read consistently
 /// @param endangered by zone, groups that go on and would not without it
 public record Outlook(List<Long> stopped, SortedMap<String, List<Long>> endangered) {
-  /// The nodes that count as being there, this one among them.
+  /// The nodes that this one reaches directly, itself among them. A connection through a relay does
+  /// not count: it may end with the loss of a third node.
   static Set<Long> heard(StorageNode node) {
+    Set<Long> heard = reached(node);
+    heard.removeAll(node.messenger().relayed());
+    return heard;
+  }
+
+  /// The nodes that this one reaches at present, directly or through a relay.
+  static Set<Long> reached(StorageNode node) {
     Set<Long> heard = new HashSet<>(node.messenger().connected());
     heard.removeIf(peer -> !node.hears(peer));
     heard.add(node.self());
@@ -31,7 +39,7 @@ public record Outlook(List<Long> stopped, SortedMap<String, List<Long>> endanger
   }
 
   /// Looks at every group of the node.
-  static Outlook of(StorageNode node, Zones zones, Set<Long> heard) {
+  static Outlook of(StorageNode node, Zones zones, Set<Long> heard, Set<Long> reached) {
     Map<String, Set<Long>> without = new TreeMap<>();
     zones
         .zones()
@@ -48,7 +56,7 @@ public record Outlook(List<Long> stopped, SortedMap<String, List<Long>> endanger
       Configuration configuration = newest(node, replica);
       Chances chances =
           known.computeIfAbsent(
-              configuration.members(), _ -> chances(configuration, node.self(), heard, without));
+              configuration.members(), _ -> chances(configuration, node.self(), reached, without));
       if (chances.isStopped) {
         stopped.add(replica.group());
       }

@@ -41,6 +41,10 @@ public final class Peers {
     this.keyPoll = new KeyPoll(node, healing.presence());
   }
 
+  PacketLoss packetLoss() {
+    return report.packetLoss();
+  }
+
   /// Which keys clients ask the region's processes for most.
   public KeyPoll keyPoll() {
     return keyPoll;

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What a node says of itself with each heartbeat. Any thread; [#look] is the ticker's.
 final class SelfReport {
+  private static final System.Logger LOGGER = System.getLogger(SelfReport.class.getName());
+
   /// The bytes of all replicas are added up no more often: there may be many.
   private static final long ADDED_UP_EVERY = Duration.ofSeconds(3).toNanos();
 
@@ -35,12 +37,14 @@ final class SelfReport {
   private final BooleanSupplier keepsMap;
   private final boolean admits;
   private final long slowNanos;
+  private final PacketLoss packetLoss = new PacketLoss();
 
   private final BusyPartitions uses = new BusyPartitions();
   private volatile long bytes;
   private volatile SortedMap<Long, Long> busy = new TreeMap<>();
   private volatile long addedUpAt;
   private volatile boolean slow;
+  private volatile boolean lossy;
   private volatile Supplier<@Nullable Archiving> archiving = () -> null;
 
   /// @param keepsMap whether the node keeps the map of all partitions
@@ -84,7 +88,8 @@ final class SelfReport {
         map,
         admits,
         archiving.get(),
-        About.VERSION);
+        About.VERSION,
+        lossy);
   }
 
   /// See [Peers#tellArchiving].
@@ -103,15 +108,38 @@ final class SelfReport {
     return wanted;
   }
 
-  /// Whether the log takes so long that others had better lead. That is no failure: the node keeps
-  /// its replicas, and answers.
+  /// Checks whether other nodes should lead, because the log is slow or the network loses packets.
+  /// Neither is a failure: the node keeps its replicas and serves requests.
   ///
   /// @return whether that has changed
   boolean look() {
     long delay = log.syncNanos(clock.monotonicNanos());
     boolean before = slow;
     slow = delay > (before ? slowNanos / WELL_DIVISOR : slowNanos);
-    return slow != before;
+    return checkPacketLoss() || slow != before;
+  }
+
+  private boolean checkPacketLoss() {
+    if (packetLoss.isLossy(clock.monotonicNanos()) == lossy) {
+      return false;
+    }
+    lossy = !lossy;
+    if (lossy) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "this node is losing packets to most other nodes and avoids leadership; check its network");
+    } else {
+      LOGGER.log(System.Logger.Level.INFO, "this node no longer loses packets");
+    }
+    return true;
+  }
+
+  PacketLoss packetLoss() {
+    return packetLoss;
+  }
+
+  boolean isLossy() {
+    return lossy;
   }
 
   boolean isSlow() {

@@ -87,10 +87,7 @@ public final class StorageNode implements AutoCloseable {
   /// Raised when the members of a group, or the groups here, may be others than before.
   private final AtomicLong changes = new AtomicLong();
 
-  private volatile @Nullable Seen seen;
-
-  /// What was found, and as of when.
-  private record Seen(long changes, Set<Long> heard, Outlook outlook) {}
+  private final OutlookCache outlooks = new OutlookCache();
 
   private final AtomicBoolean shut = new AtomicBoolean();
 
@@ -138,6 +135,11 @@ public final class StorageNode implements AutoCloseable {
               @Override
               public boolean isSlow() {
                 return StorageNode.this.report.isSlow();
+              }
+
+              @Override
+              public boolean isLossy() {
+                return StorageNode.this.report.isLossy();
               }
 
               @Override
@@ -227,6 +229,10 @@ public final class StorageNode implements AutoCloseable {
             zone.isEmpty() ? setup.zones.home() : zone,
             () -> routes.directory() != null,
             setup.storage);
+    setup.telemetry.gauge(
+        "network.lossy",
+        "1 while this node avoids leadership because it loses packets, else 0.",
+        () -> report.isLossy() ? 1 : 0);
     this.checkpoints = new Checkpoints(parts, replicas.all(), ended, setup.storage);
     this.preloading = new Preloading(setup.environment.tasks(), replicas, checkpoints);
     this.births = new Births(parts, this::register);
@@ -434,14 +440,7 @@ public final class StorageNode implements AutoCloseable {
 
   /// How the groups are that have a replica here. Any thread; costs little while nothing changes.
   public Outlook outlook(Zones zones) {
-    Seen last = seen;
-    long now = changes.get() + routes.changes();
-    Set<Long> heard = Outlook.heard(this);
-    if (last == null || last.changes != now || !last.heard.equals(heard)) {
-      last = new Seen(now, heard, Outlook.of(this, zones, heard));
-      seen = last;
-    }
-    return last.outlook;
+    return outlooks.get(this, zones, changes.get() + routes.changes());
   }
 
   public Messenger<NodeMessage> messenger() {

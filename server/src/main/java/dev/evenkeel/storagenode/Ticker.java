@@ -146,7 +146,10 @@ final class Ticker implements AutoCloseable {
     if (!lapsed.isEmpty()) {
       parts.probes().hit("replica.support-lapsed");
       // Whoever is silent for a lease answers no more, or too late: others may lead by now.
-      lapsed.forEach(parts.messenger()::giveUp);
+      // If this node loses packets, the silence is probably its own fault and responses may follow.
+      if (!report.isLossy()) {
+        lapsed.forEach(parts.messenger()::giveUp);
+      }
       for (StorageReplica replica : replicas.values()) {
         if (lapsed.contains(replica.leader())) {
           watch(replica);

@@ -137,8 +137,11 @@ public final class Whereabouts implements AutoCloseable {
   }
 
   /// The other nodes that can be asked for routes, those of this node's zone where there are any.
+  /// Nodes that lose packets are left out unless there are no others.
   public List<Long> servers() {
-    List<Long> all = announcements.keepers();
+    List<Long> keepers = announcements.keepers();
+    List<Long> reliable = keepers.stream().filter(peer -> !presence.about(peer).lossy()).toList();
+    List<Long> all = reliable.isEmpty() ? keepers : reliable;
     String zone = node.watch().about().zone();
     List<Long> near =
         all.stream().filter(peer -> presence.about(peer).zone().equals(zone)).toList();

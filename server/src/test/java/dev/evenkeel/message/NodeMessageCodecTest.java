@@ -100,6 +100,13 @@ class NodeMessageCodecTest {
                 false,
                 new Archiving(3, 1L << 40, 300, "it differs"),
                 3)));
+    all.add(
+        new NodeMessage.Beat(
+            new Support.Heartbeat(-2, 300),
+            1L << 50,
+            Disks.State.FINE,
+            new About(
+                "", 0, 0, new TreeMap<>(), new TreeMap<>(), About.Map.TOLD, false, null, 0, true)));
     all.add(new NodeMessage.Supports(new Support.Supported(-2, -1)));
     all.add(new NodeMessage.Farewell());
     all.add(new NodeMessage.WriteOut());

@@ -93,6 +93,11 @@ final class SimulatedConnection implements Network.Connection {
     return closed || life.isOver();
   }
 
+  @Override
+  public Network.PacketCounts packets() {
+    return wire.packets();
+  }
+
   /// Nothing is proved here.
   @Override
   public boolean mayBe(int node) {

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import dev.evenkeel.environment.Network.PacketCounts;
 import java.util.random.RandomGenerator;
 
 /// The way from one node to another, in that direction: how long frames take, and what happens to
@@ -10,6 +11,7 @@ public final class Wire {
   private static final int HICCUP_ONE_IN = 2_000;
   private static final long HICCUP_NANOS_MAX = 20_000_000;
   private static final long REORDER_NANOS_MAX = 5_000_000;
+  private static final long RETRANSMIT_NANOS = 200_000_000;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   private final Simulator simulator;
@@ -20,6 +22,9 @@ public final class Wire {
   private long hiccupMax = HICCUP_NANOS_MAX;
   private long bytesPerSecond = Long.MAX_VALUE;
   private boolean cut;
+  private double packetLossChance;
+  private long frames;
+  private long retransmissions;
   private double lossChance;
   private double duplicateChance;
   private double reorderChance;
@@ -65,6 +70,12 @@ public final class Wire {
     reorderChance = reordered;
   }
 
+  /// The share of packets that are lost, below 1. As in TCP, the frame is retransmitted after a
+  /// timeout that doubles each time, and later frames wait behind it.
+  public void packetLoss(double chance) {
+    packetLossChance = chance;
+  }
+
   /// The share of frames in which a bit changes.
   public void corruption(double chance) {
     corruptChance = chance;
@@ -81,9 +92,14 @@ public final class Wire {
     hiccups(HICCUP_ONE_IN, HICCUP_NANOS_MAX);
     bandwidth(Long.MAX_VALUE);
     cut = false;
+    packetLossChance = 0;
     unreliable(0, 0, 0);
     corruptChance = 0;
     breakChance = 0;
+  }
+
+  PacketCounts packets() {
+    return new PacketCounts(frames + retransmissions, retransmissions);
   }
 
   boolean isCut() {
@@ -95,6 +111,11 @@ public final class Wire {
     long delay = delayMin + random.nextLong(delayMax - delayMin + 1);
     if (hiccupOneIn > 0 && random.nextInt(hiccupOneIn) == 0) {
       delay += random.nextLong(hiccupMax + 1);
+    }
+    frames++;
+    for (long timeout = RETRANSMIT_NANOS; occurs(packetLossChance); timeout *= 2) {
+      delay += timeout;
+      retransmissions++;
     }
     if (bytesPerSecond != Long.MAX_VALUE) {
       long now = simulator.nowNanos();

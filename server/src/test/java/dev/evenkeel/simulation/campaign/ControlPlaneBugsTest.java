@@ -26,7 +26,7 @@ class ControlPlaneBugsTest {
       new PlantedBug(
           "throws on an oversized message",
           "rpc/Link.java",
-          "return body.size() > Network.FRAME_BYTES_MAX;",
+          "return body.size() > Network.FRAME_BYTES_MAX - RelayFrame.OVERHEAD_BYTES_MAX;",
           "if (body.size() > Network.FRAME_BYTES_MAX) { throw new IllegalArgumentException(\"a message does not fit into a frame\"); } return false;");
 
   private static final PlantedBug STALE_VIEW =

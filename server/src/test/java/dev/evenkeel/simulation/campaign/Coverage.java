@@ -58,6 +58,7 @@ final class Coverage {
           "replica.support-doubted",
           "replica.support-lapsed",
           "replica.zone-regained",
+          "rpc.connected-through-relay",
           "rpc.connection-lost",
           "simulation.clock-jumped",
           "simulation.closed-in-order",

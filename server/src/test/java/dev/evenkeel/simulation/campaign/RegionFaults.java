@@ -16,6 +16,7 @@ import dev.evenkeel.simulation.fault.LostDisk;
 import dev.evenkeel.simulation.fault.Moves;
 import dev.evenkeel.simulation.fault.OneWayCuts;
 import dev.evenkeel.simulation.fault.OrderlyRestarts;
+import dev.evenkeel.simulation.fault.PartialCuts;
 import dev.evenkeel.simulation.fault.Pauses;
 import dev.evenkeel.simulation.fault.PowerLosses;
 import dev.evenkeel.simulation.fault.RegionFault;
@@ -150,7 +151,12 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
   /// New ones are put here, at the end.
   private static List<RegionFault> later() {
     return List.of(
-        new ZonePowerLosses(), new Pauses(), new StoreTrouble(), new Drains(), new Moves());
+        new ZonePowerLosses(),
+        new Pauses(),
+        new StoreTrouble(),
+        new Drains(),
+        new Moves(),
+        new PartialCuts());
   }
 
   private boolean isChosen(Object fault, RandomGenerator random, int oneIn) {

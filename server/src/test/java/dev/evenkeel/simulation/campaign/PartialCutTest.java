@@ -1,0 +1,214 @@
+package dev.evenkeel.simulation.campaign;
+
+import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.paxos.Options;
+import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.invariant.OneLeaseHolder;
+import dev.evenkeel.storagenode.Outlook;
+import dev.evenkeel.storagenode.StorageOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Three nodes and a router stay available while a part of their network fails. The protocol runs
+/// with its production timeouts.
+@ExtendWith(Silence.class)
+@Tag("extended")
+class PartialCutTest {
+  private static final int ROUTER = 4;
+  private static final int KEYS = 24;
+  private static final long SETTLES = 10 * SECOND;
+  private static final long MEASURED = 20 * SECOND;
+
+  private static final String INDEXED =
+      """
+      {"TableName":"indexed","BillingMode":"PAY_PER_REQUEST",
+       "AttributeDefinitions":[{"AttributeName":"p","AttributeType":"S"},
+                               {"AttributeName":"g","AttributeType":"S"}],
+       "KeySchema":[{"AttributeName":"p","KeyType":"HASH"}],
+       "GlobalSecondaryIndexes":[{"IndexName":"byG","Projection":{"ProjectionType":"ALL"},
+                                  "KeySchema":[{"AttributeName":"g","KeyType":"HASH"}]}]}\
+      """;
+
+  private final RegionCalls calls =
+      RegionCalls.begin(
+          1,
+          3,
+          6,
+          region -> {
+            region.storage(new StorageOptions(Duration.ofSeconds(1), 3));
+            region.addRouter();
+          });
+  private final ZonedRegion region = calls.region();
+  private final List<ZonedNode> nodes = List.copyOf(region.nodes());
+
+  /// Increments that were sent, those that were acknowledged, and the same from [#measuredFrom] on
+  /// by node number.
+  private int sent;
+
+  private int acknowledged;
+  private final int[] measured = new int[ROUTER + 1];
+  private final int[] succeeded = new int[ROUTER + 1];
+  private long measuredFrom = Long.MAX_VALUE;
+  private boolean writes = true;
+
+  PartialCutTest() {
+    calls.createTable("counters");
+    // Leadership is balanced only among nodes that have been up for a while.
+    calls.rest(6 * Options.DEFAULT.lease().toNanos());
+    calls.simulator().afterEachStep(new OneLeaseHolder(region)::check);
+    nodes.forEach(this::write);
+  }
+
+  /// Increments a counter through that node ten times per second, whatever the responses are.
+  private void write(ZonedNode node) {
+    if (!writes) {
+      return;
+    }
+    int counts = calls.simulator().nowNanos() >= measuredFrom ? 1 : 0;
+    measured[node.number()] += counts;
+    String update =
+        """
+        {"TableName":"counters","Key":{"p":{"S":"%d"}},"UpdateExpression":"ADD n :one",
+         "ExpressionAttributeValues":{":one":{"N":"1"}}}\
+        """
+            .formatted(sent++ / nodes.size() % KEYS);
+    region.call(
+        node,
+        "UpdateItem",
+        update,
+        answer -> {
+          acknowledged += answer.isOk() ? 1 : 0;
+          succeeded[node.number()] += answer.isOk() ? counts : 0;
+        });
+    calls.simulator().after(SECOND / 10, "increment", () -> write(node));
+  }
+
+  private void cut(int from, int to) {
+    region.network().wire(from, to).cut(true);
+  }
+
+  private long led(int number) {
+    return Objects.requireNonNull(nodes.get(number - 1).storage()).replicas().stream()
+        .filter(StorageReplica::serves)
+        .count();
+  }
+
+  private void assertWritesSucceed() {
+    measuredFrom = calls.simulator().nowNanos() + SETTLES;
+    calls.rest(SETTLES + MEASURED);
+    writes = false;
+    calls.rest(6 * SECOND);
+    for (int node = 1; node <= ROUTER; node++) {
+      assertThat(100.0 * succeeded[node] / measured[node])
+          .as("percentage of writes that succeeded through node %d", node)
+          .isGreaterThanOrEqualTo(99);
+    }
+    Matcher counter = Pattern.compile("\"N\":\"(\\d+)\"").matcher(calls.scan("counters"));
+    int applied = counter.results().mapToInt(each -> Integer.parseInt(each.group(1))).sum();
+    assertThat(applied).as("increments applied").isBetween(acknowledged, sent);
+  }
+
+  /// Each request is sent once, through every process.
+  private void assertAllKindsOfRequestsSucceed() {
+    assertThat(calls.once(nodes.getLast(), "CreateTable", INDEXED)).matches(Answer::isOk);
+    calls.awaitActive("indexed");
+    for (ZonedNode node : nodes) {
+      String steps =
+          """
+          BatchWriteItem {"RequestItems":{"indexed":[{"PutRequest":{"Item":{"p":{"S":"a#"},"g":{"S":"a#"}}}},{"PutRequest":{"Item":{"p":{"S":"b#"},"g":{"S":"b#"}}}}]}}
+          TransactWriteItems {"TransactItems":[{"Put":{"TableName":"indexed","Item":{"p":{"S":"c#"},"g":{"S":"c#"}}}},{"Put":{"TableName":"indexed","Item":{"p":{"S":"d#"},"g":{"S":"d#"}}}}]}
+          TransactGetItems {"TransactItems":[{"Get":{"TableName":"indexed","Key":{"p":{"S":"a#"}}}},{"Get":{"TableName":"indexed","Key":{"p":{"S":"d#"}}}}]}
+          Scan {"TableName":"indexed","ConsistentRead":true}\
+          """;
+      for (String step : steps.replace("#", "" + node.number()).lines().toList()) {
+        String[] parts = step.split(" ", 2);
+        assertThat(calls.once(node, parts[0], parts[1])).as(step).matches(Answer::isOk);
+      }
+    }
+    calls.rest(2 * SECOND);
+    for (ZonedNode node : nodes) {
+      Answer index = calls.once(node, "Scan", "{\"TableName\":\"indexed\",\"IndexName\":\"byG\"}");
+      assertThat(index.body()).contains("\"Count\":16");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aRouterIsCutOffFromOneNode(int node) {
+    assertThat(led(node)).isPositive();
+    cut(ROUTER, node);
+    cut(node, ROUTER);
+    assertWritesSucceed();
+    assertAllKindsOfRequestsSucceed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void twoNodesAreCutInOneDirection(int node) {
+    cut(node, node % 3 + 1);
+    assertWritesSucceed();
+    assertAllKindsOfRequestsSucceed();
+  }
+
+  @Test
+  void twoNodesAreCutInBothDirections() {
+    cut(1, 2);
+    cut(2, 1);
+    assertWritesSucceed();
+    Outlook outlook = Objects.requireNonNull(nodes.getFirst().storage()).outlook(region.zones());
+    assertThat(outlook.stopped()).isEmpty();
+    assertThat(outlook.endangered()).as("zones that must not be lost").containsOnlyKeys("a", "c");
+    assertAllKindsOfRequestsSucceed();
+  }
+
+  @Test
+  void aNodeReachesOnlyTheRouter() {
+    for (int other = 2; other <= 3; other++) {
+      cut(1, other);
+      cut(other, 1);
+    }
+    assertWritesSucceed();
+    assertAllKindsOfRequestsSucceed();
+  }
+
+  @Test
+  void aNodeRestartsDuringACut() {
+    cut(1, 2);
+    cut(2, 1);
+    calls.rest(SETTLES);
+    nodes.getFirst().machine().kill();
+    assertWritesSucceed();
+  }
+
+  @Test
+  void aNodeThatLosesPacketsLeadsNothingUntilTheLossEnds() {
+    assertThat(led(1)).isPositive();
+    for (int other = 2; other <= ROUTER; other++) {
+      region.network().wire(1, other).packetLoss(0.1);
+      region.network().wire(other, 1).packetLoss(0.1);
+    }
+    long from = calls.simulator().nowNanos() + SETTLES;
+    long[] most = new long[1];
+    calls
+        .simulator()
+        .afterEachStep(
+            () -> most[0] = calls.simulator().nowNanos() < from ? 0 : Math.max(most[0], led(1)));
+    assertWritesSucceed();
+    assertThat(most[0]).as("groups that it has led meanwhile").isZero();
+    region.network().heal();
+    calls.await(() -> led(1) > 0);
+  }
+}

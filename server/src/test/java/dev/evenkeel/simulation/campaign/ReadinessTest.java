@@ -1,0 +1,80 @@
+package dev.evenkeel.simulation.campaign;
+
+import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.http.Health;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// A process reports that it is ready exactly when writes through it succeed. Three nodes and a
+/// router.
+@ExtendWith(Silence.class)
+class ReadinessTest {
+  private final RegionCalls calls = RegionCalls.begin(1, 3, 3, ZonedRegion::addRouter);
+  private final ZonedRegion region = calls.region();
+  private final List<ZonedNode> nodes = List.copyOf(region.nodes());
+
+  ReadinessTest() {
+    calls.createTable("tab");
+  }
+
+  private Health check(ZonedNode node) {
+    Health[] result = new Health[1];
+    node.machine()
+        .fork(
+            "readiness",
+            () ->
+                Objects.requireNonNull(node.machine().service())
+                    .readiness()
+                    .check(health -> result[0] = health));
+    calls.await(() -> result[0] != null);
+    return result[0];
+  }
+
+  private void assertReady(Boolean... expected) {
+    calls.rest(5 * SECOND);
+    assertThat(nodes.stream().map(node -> check(node).ready())).containsExactly(expected);
+    String put = "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"a\"}}}";
+    assertThat(nodes.stream().map(node -> calls.once(node, "PutItem", put).isOk()))
+        .as("writes")
+        .containsExactly(expected);
+  }
+
+  @Test
+  void anIsolatedNodeIsNotReadyUntilItIsBack() {
+    assertReady(true, true, true, true);
+    region.network().isolate(1);
+    assertReady(false, true, true, true);
+    region.network().heal();
+    assertReady(true, true, true, true);
+  }
+
+  @Test
+  void noProcessIsReadyWithoutAQuorum() {
+    region.network().isolate(1);
+    region.network().isolate(2);
+    assertReady(false, false, false, false);
+  }
+
+  @Test
+  void aRouterThatReachesOneNodeIsReady() {
+    for (int node = 1; node <= 2; node++) {
+      region.network().wire(4, node).cut(true);
+      region.network().wire(node, 4).cut(true);
+    }
+    assertReady(true, true, true, true);
+  }
+
+  @Test
+  void noProcessIsReadyWhenMostDisksAreFull() {
+    nodes.get(0).machine().disk().fillUpTo(0);
+    nodes.get(1).machine().disk().fillUpTo(0);
+    assertReady(false, false, false, false);
+    assertThat(check(nodes.getLast()).details().get("reason")).contains("full");
+  }
+}
