@@ -20,7 +20,13 @@ final class Connection implements AutoCloseable {
   private static final Set<String> STREAM_OPERATIONS =
       Set.of("ListStreams", "DescribeStream", "GetShardIterator", "GetRecords");
   private static final Set<String> ADMIN_OPERATIONS =
-      Set.of("ListPartitions", "SplitPartition", "ListNodes", "DrainNode", "DecommissionNode");
+      Set.of(
+          "ListPartitions",
+          "SplitPartition",
+          "ListNodes",
+          "DrainNode",
+          "DecommissionNode",
+          "ListJobs");
   private static final String AUTHORIZATION =
       "AWS4-HMAC-SHA256 Credential=chaos/20260101/local/dynamodb/aws4_request,"
           + " SignedHeaders=host;x-amz-date, Signature="

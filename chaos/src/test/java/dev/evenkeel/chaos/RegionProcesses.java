@@ -25,7 +25,9 @@ final class RegionProcesses implements AutoCloseable {
 
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
 
-  private static final Duration STATUS_LIMIT = Duration.ofSeconds(1);
+  /// `/status` waits up to four seconds for a health verdict.
+  private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
+
   private static final Duration LEADER_LIMIT = Duration.ofSeconds(30);
 
   private static final int BLOCK_BYTES = 4_096;
@@ -335,7 +337,8 @@ final class RegionProcesses implements AutoCloseable {
     return (List<?>) at(Objects.requireNonNull(status(node), "no status"), "away");
   }
 
-  /// How that node finds the region: `sound`, `at risk`, `failing`; empty when it does not answer.
+  /// The region's health as that node reports it: `sound`, `at risk`, `failing` or `unknown`. Empty
+  /// if the node does not respond.
   String state(int node) {
     try {
       return (String) at(node(node).get("/status", STATUS_LIMIT).json(), "state");

@@ -22,6 +22,11 @@ final class Sessions implements AutoCloseable {
     }
   }
 
+  /// Sessions with a single process.
+  Sessions(ServerProcess process) {
+    nodes.add(new Session(process::connect));
+  }
+
   /// An open session; waits while no node takes requests.
   Session open() {
     long begun = System.nanoTime();

@@ -1,0 +1,236 @@
+package dev.evenkeel.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Valid requests and the procedures of the manual must neither end a process nor lose data. These
+/// tests inject no failure.
+@Tag("chaos")
+class OrdinaryUseTest {
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final String OWNER = "all";
+  private static final String TABLE = "{\"TableName\": \"" + Table.NAME + "\"}";
+  private static final String STREAM =
+      ", \"StreamSpecification\": {\"StreamEnabled\": true, \"StreamViewType\": \"KEYS_ONLY\"}";
+
+  private static final int ITEMS = 100;
+
+  /// [#ITEMS] of these exceed the 16 MB of a message between processes.
+  private static final String LARGE = "x".repeat(180_000);
+
+  private static final int RECREATIONS = 10;
+
+  @TempDir private Path folder;
+
+  /// Runs against a cluster that has the table.
+  private interface Scenario {
+    void run(RegionProcesses region, ServerProcess router) throws Exception;
+  }
+
+  private void withRouter(List<String> nodeArguments, Scenario scenario) throws Exception {
+    try (RegionProcesses region =
+        new RegionProcesses(folder, RegionSetup.plain().withEach(nodeArguments))) {
+      region.start();
+      try (ServerProcess router = region.launchRouter(Place.HERE).started()) {
+        try (Connection connection = router.connect()) {
+          Table.create(connection);
+        }
+        scenario.run(region, router);
+      }
+    }
+  }
+
+  @Test
+  void anOversizedTransactionFailsOnlyItself() throws Exception {
+    withRouter(
+        List.of("--partitions", "1"),
+        (region, router) -> {
+          putItems(router, LARGE);
+          String reads = transaction("Get", "");
+          String checks =
+              transaction(
+                  "ConditionCheck",
+                  ", \"ConditionExpression\": \"attribute_not_exists(v)\","
+                      + " \"ReturnValuesOnConditionCheckFailure\": \"ALL_OLD\"");
+          for (ServerProcess each :
+              List.of(region.node(0), region.node(1), region.node(2), router)) {
+            assertThat(call(each, "TransactGetItems", reads).body()).contains("exceed 4 MB");
+            assertThat(call(each, "TransactWriteItems", checks).body()).contains("exceed 4 MB");
+          }
+          awaitHealthy(router);
+        });
+  }
+
+  /// A request with the same action on every item.
+  private static String transaction(String action, String members) {
+    return IntStream.range(0, ITEMS)
+        .mapToObj(item -> Table.key(OWNER, Integer.toString(item)))
+        .map(key ->
+            "{\"%s\": {\"TableName\": \"%s\", \"Key\": %s%s}}"
+                .formatted(action, Table.NAME, key, members))
+        .collect(Collectors.joining(",", "{\"TransactItems\": [", "]}"));
+  }
+
+  @Test
+  void taggingThroughARouterDoesNotBringADeletedTableBack() throws Exception {
+    withRouter(
+        List.of(),
+        (region, router) -> {
+          try (Connection node = region.connect(0)) {
+            for (int round = 0; round < RECREATIONS; round++) {
+              String arn = describe(router, "TableArn");
+              recreate(node, "");
+              String id = describe(region.node(0), "TableId");
+              assertDone(Table.put(node, OWNER, "item", "new"));
+              String tag =
+                  "{\"ResourceArn\": \"%s\", \"Tags\": [{\"Key\": \"round\", \"Value\": \"%d\"}]}";
+              assertDone(call(router, "TagResource", tag.formatted(arn, round)));
+              assertThat(describe(region.node(0), "TableId")).isEqualTo(id);
+              assertThat(Table.get(node, OWNER, "item")).isEqualTo("new");
+            }
+            recreate(node, ", \"DeletionProtectionEnabled\": true");
+            assertThat(call(router, "DeleteTable", TABLE).body()).contains("protected");
+            assertThat(describe(region.node(0), "TableStatus")).isEqualTo("ACTIVE");
+          }
+        });
+  }
+
+  private static void recreate(Connection connection, String members) throws Exception {
+    delete(connection);
+    Table.create(connection, Table.NAME, members);
+  }
+
+  private static void delete(Connection connection) throws Exception {
+    assertDone(connection.call("DeleteTable", TABLE));
+    Await.until(
+        LIMIT,
+        "a deleted table",
+        () -> connection.call("DescribeTable", TABLE).isError("ResourceNotFoundException"));
+  }
+
+  private static String describe(ServerProcess process, String member) throws IOException {
+    Answer response = call(process, "DescribeTable", TABLE);
+    return (String)
+        Objects.requireNonNull(Json.at(response.json(), "Table", member), response.body());
+  }
+
+  @Test
+  void aDrainKeepsTheStreamRecordsOfASplitTable() throws Exception {
+    drainFirstNode(false);
+  }
+
+  @Test
+  void aDrainKeepsTheStreamRecordsOfADeletedTable() throws Exception {
+    drainFirstNode(true);
+  }
+
+  private void drainFirstNode(boolean deletesTable) throws Exception {
+    try (RegionProcesses region =
+        new RegionProcesses(folder, RegionSetup.of(1, List.of("--partitions", "1")))) {
+      region.start();
+      try (Connection connection = region.connect(0)) {
+        Table.create(connection, Table.NAME, STREAM);
+        putItems(region.node(0), "value");
+        assertDone(connection.call("SplitPartition", TABLE));
+        if (deletesTable) {
+          delete(connection);
+        }
+      }
+      try (ServerProcess second = region.join(2, 'a');
+          ServerProcess third = region.join(3, 'b');
+          ServerProcess fourth = region.join(4, 'c')) {
+        for (ServerProcess each : List.of(second, third, fourth)) {
+          each.awaitAnswer();
+        }
+        String first = "{\"Node\": 1}";
+        assertDone(call(second, "DrainNode", first));
+        Await.until(LIMIT, "a finished drain", () -> isDrained(second));
+        region.kill(0);
+        Await.until(
+            LIMIT, "a decommissioned node", () -> call(second, "DecommissionNode", first).isDone());
+        awaitAllRecords(third);
+      }
+    }
+  }
+
+  private static boolean isDrained(ServerProcess process) throws IOException {
+    Object jobs = Objects.requireNonNull(call(process, "ListJobs", "{}").json().get("Jobs"));
+    return ((List<?>) jobs)
+        .stream()
+            .anyMatch(job ->
+                "drain".equals(Json.at(job, "kind")) && "done".equals(Json.at(job, "state")));
+  }
+
+  private static void awaitAllRecords(ServerProcess process) throws Exception {
+    StreamRecords records = new StreamRecords();
+    try (Sessions sessions = new Sessions(process)) {
+      StreamFollower follower = new StreamFollower(sessions, new Random(0), records::add);
+      Await.until(
+          LIMIT,
+          "all stream records",
+          () -> {
+            follower.poll();
+            return records.size() == ITEMS;
+          });
+    }
+  }
+
+  @Test
+  void disksCanBeReplacedInTurnWheneverARouterReportsAHealthyRegion() throws Exception {
+    // At this rate a rebuild takes several seconds, which is longer than a restart.
+    withRouter(
+        List.of("--copy-max", "2MB"),
+        (region, router) -> {
+          putItems(router, LARGE);
+          for (int node = 0; node < region.count(); node++) {
+            awaitHealthy(router);
+            region.kill(node);
+            region.wipe(node);
+            region.launch(node);
+          }
+          awaitHealthy(router);
+          try (Connection connection = router.connect()) {
+            for (int item = 0; item < ITEMS; item++) {
+              assertThat(Table.get(connection, OWNER, Integer.toString(item))).hasSameSizeAs(LARGE);
+            }
+          }
+        });
+  }
+
+  private static void awaitHealthy(ServerProcess process) throws Exception {
+    Await.until(
+        LIMIT,
+        "a healthy region",
+        () -> "sound".equals(process.get("/status", LIMIT).json().get("state")));
+  }
+
+  private static void putItems(ServerProcess process, String value) throws IOException {
+    try (Connection connection = process.connect()) {
+      for (int item = 0; item < ITEMS; item++) {
+        assertDone(Table.put(connection, OWNER, Integer.toString(item), value));
+      }
+    }
+  }
+
+  private static Answer call(ServerProcess process, String operation, String body)
+      throws IOException {
+    try (Connection connection = process.connect()) {
+      return connection.call(operation, body);
+    }
+  }
+
+  private static void assertDone(Answer response) {
+    assertThat(response.isDone()).as(response.body()).isTrue();
+  }
+}
