@@ -22,6 +22,7 @@ public final class NodeLimits {
 
   private final LongSupplier clock;
   private final Shedding shedding;
+  private final CommitDelay commitDelay = new CommitDelay();
   private volatile LongPredicate clients = _ -> false;
   private volatile LongUnaryOperator owners = LongUnaryOperator.identity();
   private volatile boolean enforces;
@@ -48,6 +49,25 @@ public final class NodeLimits {
     owners = tenants;
     enforces = enforced;
     clients = tables;
+  }
+
+  /// Whether a client's write to that table is forwarded to its leader now.
+  public boolean forwards(long table) {
+    return shedding.forwards(table);
+  }
+
+  /// Counts a forwarded write. It loads this node even if it never completes.
+  public void forwarded(long table, long halves) {
+    shedding.tenant(table).taken.add(halves);
+  }
+
+  public CommitDelay commitDelay() {
+    return commitDelay;
+  }
+
+  /// Adjusts the shedding. Call it regularly: a few expensive requests can overload a node too.
+  public void poll() {
+    shedding.poll();
   }
 
   /// Of a node that is opened anew.

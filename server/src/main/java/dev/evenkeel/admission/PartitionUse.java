@@ -86,7 +86,7 @@ public final class PartitionUse {
 
   /// The replica has applied writes that another node has admitted.
   public void followed(long halves) {
-    if (isLimited()) {
+    if (isOfClients()) {
       node.shedding().followed(sides().tenant, halves);
     }
   }

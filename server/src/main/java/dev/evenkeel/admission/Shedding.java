@@ -4,7 +4,6 @@ import dev.evenkeel.message.About;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,8 +35,14 @@ final class Shedding {
   /// Half units a look below which a table takes nothing worth mentioning.
   private static final long SLIGHT = 20;
 
-  /// What the others have to take together to be worth protecting.
-  private static final double OTHERS = 0.02;
+  /// A table's usage is averaged over about this many polls.
+  private static final double AVERAGED_POLLS = 10;
+
+  /// A table counts as a neighbour for this long after its last request, however small that was.
+  private static final long ACTIVE_NANOS = 5_000_000_000L;
+
+  /// Shedding starts after this many consecutive overloaded polls, so a short stall starts none.
+  private static final int OVERLOADED_POLLS_MIN = 5;
 
   private final LongSupplier clock;
   private final DoubleSupplier pressure;
@@ -47,6 +52,9 @@ final class Shedding {
 
   /// Requests so far; those that come at the same moment may count as one.
   private int asked;
+
+  /// Consecutive polls that found the node overloaded.
+  private int overloadedPolls;
 
   /// Whether any table is served less than it asks. Most of the time none is.
   private volatile boolean sheds;
@@ -69,8 +77,32 @@ final class Shedding {
     /// Requests that came while it is served less.
     final AtomicLong asked = new AtomicLong();
 
+    /// The same count for writes that enter the region at this node.
+    private final AtomicLong entered = new AtomicLong();
+
+    /// Half units per poll, averaged. Under overload, requests complete in bursts.
+    private double rate;
+
     /// Of its requests.
     private volatile double share = 1;
+
+    /// When a poll last found that the table had used something; meaningful if `wasActive`.
+    private long activeAt;
+
+    private boolean wasActive;
+
+    private void measure(long now, double polls) {
+      long used = taken.sumThenReset();
+      rate += (used / polls - rate) * Math.min(1, polls / AVERAGED_POLLS);
+      if (used > 0) {
+        activeAt = now;
+        wasActive = true;
+      }
+    }
+
+    private boolean isActive(long now) {
+      return wasActive && now - activeAt < ACTIVE_NANOS;
+    }
 
     double share() {
       return share;
@@ -82,9 +114,9 @@ final class Shedding {
     }
 
     /// Evenly: with a share of a half every second request is served.
-    boolean isServed() {
+    private boolean isServed(AtomicLong requests) {
       double now = share;
-      long before = now < 1 ? asked.getAndIncrement() : 0;
+      long before = now < 1 ? requests.getAndIncrement() : 0;
       return now >= 1 || Math.floor((before + 1) * now) > Math.floor(before * now);
     }
   }
@@ -92,7 +124,13 @@ final class Shedding {
   /// Whether a request on that table is served now.
   boolean serves(Tenant tenant) {
     count();
-    return !sheds || tenant.isServed();
+    return !sheds || tenant.isServed(tenant.asked);
+  }
+
+  /// See [NodeLimits#forwards].
+  boolean forwards(long table) {
+    Tenant tenant = sheds ? tenants.get(table) : null;
+    return tenant == null || tenant.isServed(tenant.entered);
   }
 
   /// The node has taken a write that another leads, and which it could not refuse.
@@ -117,11 +155,16 @@ final class Shedding {
 
   private void count() {
     if (++asked % LOOKS_ONE_IN == 0 || sheds) {
-      long now = clock.getAsLong();
-      long last = lookedAt.get();
-      if (now - last >= LOOK_NANOS && lookedAt.compareAndSet(last, now)) {
-        look((double) (now - last) / LOOK_NANOS);
-      }
+      poll();
+    }
+  }
+
+  /// Adjusts the shares, unless that was done within the last interval.
+  void poll() {
+    long now = clock.getAsLong();
+    long last = lookedAt.get();
+    if (now - last >= LOOK_NANOS && lookedAt.compareAndSet(last, now)) {
+      look(now, (double) (now - last) / LOOK_NANOS);
     }
   }
 
@@ -133,22 +176,24 @@ final class Shedding {
   /// One thread at a time, in effect.
   ///
   /// @param looks that were due since the last: clients that are refused come back late
-  private void look(double looks) {
+  private void look(long now, double looks) {
     tenants.keySet().removeIf(isGone::test);
     Collection<Tenant> all = tenants.values();
-    long sum = all.stream().mapToLong(tenant -> tenant.taken.sum()).sum();
-    Optional<Tenant> heaviest =
-        all.stream().max(Comparator.comparingLong(each -> each.taken.sum()));
-    if (pressure.getAsDouble() < 1) {
+    all.forEach(tenant -> tenant.measure(now, looks));
+    // Table 0 stands for tables whose owner is not known yet.
+    long active =
+        tenants.entrySet().stream()
+            .filter(each -> each.getKey() != 0 && each.getValue().isActive(now))
+            .count();
+    if (active < 2 || pressure.getAsDouble() < 1) {
+      overloadedPolls = 0;
       all.forEach(tenant -> tenant.serve(Math.pow(MORE, looks)));
-    } else if (heaviest.isPresent()) {
-      Tenant first = heaviest.get();
-      long taken = first.taken.sum();
-      if (taken > SLIGHT && sum - taken > OTHERS * sum) {
-        first.serve(LESS);
-      }
+    } else if (sheds || ++overloadedPolls >= OVERLOADED_POLLS_MIN) {
+      all.stream()
+          .max(Comparator.comparingDouble(each -> each.rate))
+          .filter(heaviest -> heaviest.rate > SLIGHT && heaviest.activeAt == now)
+          .ifPresent(heaviest -> heaviest.serve(LESS));
     }
     sheds = all.stream().anyMatch(tenant -> tenant.share < 1);
-    all.forEach(tenant -> tenant.taken.reset());
   }
 }

@@ -16,6 +16,10 @@
 /// It counts what was used, not what it granted, so what went wrong in one second is made good in
 /// the next ones. Bursts belong to the table: what it leaves of 300 s of its provisioned rate.
 ///
+/// **Nodes** shed load when requests queue: at their executors, or between the proposal of a write
+/// and its application ([CommitDelay]). They throttle the heaviest table, and only while another
+/// table is in use.
+///
 /// **Followers** cannot refuse a write. They count it, and their heartbeats say which tables they
 /// would shed; leaders then refuse that share for them.
 ///

@@ -12,8 +12,9 @@ public interface Environment {
 
   Network network();
 
-  /// Which share of the machine's processors the node's process takes, of the last second or so.
-  default double processorShare() {
+  /// The longest time that a task recently waited for an event loop, a virtual thread or the pool
+  /// for reads. Each call starts the next measurement, so call it regularly while it matters.
+  default long queueDelayNanos() {
     return 0;
   }
 }

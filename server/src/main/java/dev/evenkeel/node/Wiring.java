@@ -233,7 +233,12 @@ final class Wiring {
     reports.start();
     nodes.forEach(node ->
         node.limits().begin(table -> !ReservedGroups.has(table), this::owner, known.enforces));
-    return new TableAdmission(buckets, environment.clock(), known.enforces, options.telemetry());
+    return new TableAdmission(
+        buckets,
+        environment.clock(),
+        known.enforces,
+        () -> nodes.getFirst().limits(),
+        options.telemetry());
   }
 
   private Dispatcher operations(

@@ -1,5 +1,6 @@
 package dev.evenkeel.replica;
 
+import dev.evenkeel.admission.CommitDelay;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.message.IndexBatch;
 import dev.evenkeel.message.ItemWrite;
@@ -38,6 +39,7 @@ final class Writes {
   private final NewestState newest;
   private final AcceptorLog records;
   private final NodeParts.Watch watch;
+  private final CommitDelay commitDelay;
   private final Reads reads;
   private final Judge judge;
   private final Splitting splitting;
@@ -66,6 +68,7 @@ final class Writes {
     this.newest = newest;
     this.records = records;
     this.watch = node.watch();
+    this.commitDelay = node.limits().commitDelay();
     this.isMember = other -> replica.configuration().contains(other);
     this.judge =
         new Judge(replica.partition(), replica.store(), newest, () -> replica.state().totals());
@@ -331,16 +334,17 @@ final class Writes {
   /// judged by an entry in flight waits for that.
   private void answer(WriteOutcome outcome, @Nullable Proposal dependsOn, Waiting done) {
     if (dependsOn != null) {
-      dependsOn.then(new Answering(outcome, done, true));
+      dependsOn.then(new Answering(outcome, done, true, () -> {}));
     } else {
       done.accept(replica.lease() == null ? replica.notLeader() : outcome);
     }
   }
 
-  private record Answering(WriteOutcome outcome, Waiting done, boolean depends)
+  private record Answering(WriteOutcome outcome, Waiting done, boolean depends, Runnable onApplied)
       implements Proposal.Ending {
     @Override
     public void applied() {
+      onApplied.run();
       done.accept(outcome);
     }
 
@@ -402,7 +406,12 @@ final class Writes {
     }
     clock = micros;
     Proposal proposal = new Proposal(slot, command, bytes);
-    proposal.then(new Answering(outcome, done, false));
+    proposal.then(
+        new Answering(
+            outcome,
+            done,
+            false,
+            () -> commitDelay.record(environment.clock().monotonicNanos() - now)));
     judge.proposed(proposal);
     replica.participant().flush(now);
     replica.settle(now);

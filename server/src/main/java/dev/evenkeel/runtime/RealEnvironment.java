@@ -18,7 +18,9 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   public static final Clock CLOCK = new SystemClock();
 
   private final Entropy entropy = new SystemEntropy();
-  private final ProcessorUse processors = new ProcessorUse();
+  private final QueueProbe virtualThreads =
+      new QueueProbe(Thread::startVirtualThread, CLOCK::monotonicNanos);
+  private final QueueProbe reads;
   private final SystemTasks tasks;
   private final Disk disk;
   private final Network network;
@@ -29,6 +31,7 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   private RealEnvironment(Disk disk, FatalErrors fatal, @Nullable NettyNetwork sockets) {
     this.disk = disk;
     this.tasks = new SystemTasks(fatal);
+    this.reads = new QueueProbe(tasks.reads(), CLOCK::monotonicNanos);
     this.sockets = sockets;
     this.network = sockets == null ? new NoNetwork(tasks.serial("no-network")) : sockets;
     if (sockets != null) {
@@ -109,8 +112,8 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   }
 
   @Override
-  public double processorShare() {
-    return processors.share();
+  public long queueDelayNanos() {
+    return Math.max(Turn.queueDelayNanos(), Math.max(virtualThreads.poll(), reads.poll()));
   }
 
   /// Ends threads, then connections. Tasks given later are dropped, timers do not fire any more.

@@ -47,12 +47,6 @@ public final class StorageNode implements AutoCloseable {
 
   private static final double MILLIS_PER_SECOND = 1e3;
 
-  /// Bytes that wait for the log from which on the node is near its limit.
-  private static final long PENDING_BYTES_MAX = 8L << 20;
-
-  /// Beyond that share of the processors answers begin to wait.
-  private static final double PROCESSORS_MAX = 0.95;
-
   private final NodeParts parts;
   private final ReplicaRegister replicas = new ReplicaRegister();
   private final RouteMap routes = new RouteMap();
@@ -125,7 +119,7 @@ public final class StorageNode implements AutoCloseable {
             setup.telemetry.probes(),
             new CopyPace(setup.environment, setup.storage.copiedPerSecond()),
             setup.storage.backlog().isThere(),
-            new NodeLimits(setup.environment.clock()::monotonicNanos, () -> pressure(log)),
+            new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
             new NodeParts.Watch() {
               @Override
               public About about() {
@@ -397,12 +391,8 @@ public final class StorageNode implements AutoCloseable {
     return routes;
   }
 
-  /// How much the node has to do, as a share of what it can: what waits for the log, whether the
-  /// store takes it, and the processors.
-  private double pressure(Log log) {
-    double pending = (double) log.pendingBytes() / PENDING_BYTES_MAX;
-    double processors = parts.environment().processorShare() / PROCESSORS_MAX;
-    return stalled.isEmpty() ? Math.max(pending, processors) : 1;
+  private double pressure() {
+    return stalled.isEmpty() ? NodeLoad.of(parts) : 1;
   }
 
   public Preloading preloading() {

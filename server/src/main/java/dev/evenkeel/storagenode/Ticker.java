@@ -184,6 +184,7 @@ final class Ticker implements AutoCloseable {
     }
     if (now - nextBeat >= 0 || support.isInDoubt()) {
       nextBeat = now + parts.protocol().heartbeat().toNanos();
+      parts.limits().poll();
       if (report.look()) {
         healing.paceChanged();
       }

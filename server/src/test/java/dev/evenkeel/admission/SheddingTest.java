@@ -33,7 +33,7 @@ final class SheddingTest {
       now += RouterFleet.STEP;
       for (int table = 0; table < TABLES; table++) {
         for (int i = 0; i < perSecond[table] / STEPS_A_SECOND; i++) {
-          Shedding.Tenant tenant = shedding.tenant(table);
+          Shedding.Tenant tenant = shedding.tenant(table + 1);
           asked[table]++;
           if (shedding.serves(tenant)) {
             tenant.taken.increment();
@@ -91,6 +91,64 @@ final class SheddingTest {
   }
 
   @Test
+  void aNeighbourIsProtectedHoweverLittleItUses() {
+    int[] perSecond = new int[TABLES];
+    perSecond[0] = 2 * A_SECOND;
+
+    for (int second = 0; second < 20; second++) {
+      shedding.tenant(2).taken.increment();
+      run(1, perSecond);
+    }
+
+    assertThat(share(0)).isLessThan(0.6);
+    assertThat(waitedMost / A_SECOND).as("seconds waited").isLessThan(1);
+  }
+
+  @Test
+  void writesThatNeverCompleteAreShedWhereTheyEnter() {
+    NodeLimits limits = new NodeLimits(() -> now, () -> 2);
+    int forwarded = 0;
+    for (int step = 0; step < 10 * STEPS_A_SECOND; step++) {
+      now += RouterFleet.STEP;
+      limits.poll();
+      assertThat(limits.forwards(2)).isTrue();
+      limits.forwarded(2, 1);
+      if (limits.forwards(1)) {
+        limits.forwarded(1, 50);
+        forwarded++;
+      }
+    }
+
+    assertThat(forwarded).isLessThan(2 * STEPS_A_SECOND);
+  }
+
+  @Test
+  void aShortStallThrottlesNothing() {
+    int[] perSecond = new int[TABLES];
+    perSecond[0] = 1_000;
+    perSecond[1] = 500;
+    run(1, perSecond);
+
+    waiting = 0.3 * A_SECOND;
+    run(2, perSecond);
+
+    assertThat(share(0)).isEqualTo(1);
+  }
+
+  @Test
+  void throttlingEndsWhenTheNeighbourStops() {
+    int[] perSecond = new int[TABLES];
+    perSecond[0] = 2 * A_SECOND;
+    perSecond[1] = 1_000;
+    run(10, perSecond);
+    perSecond[1] = 0;
+
+    run(15, perSecond);
+
+    assertThat(shedding.tenant(1).share()).isEqualTo(1);
+  }
+
+  @Test
   void allIsServedAgainWhenThereIsRoom() {
     int[] perSecond = new int[TABLES];
     perSecond[0] = 2 * A_SECOND;
@@ -115,21 +173,21 @@ final class SheddingTest {
     run(60, new int[TABLES]);
 
     for (int i = 0; i < 10; i++) {
-      assertThat(shedding.serves(shedding.tenant(0))).isTrue();
+      assertThat(shedding.serves(shedding.tenant(1))).isTrue();
     }
   }
 
   @Test
   void tableThatIsDeletedIsForgotten() {
-    Shedding.Tenant gone = shedding.tenant(TABLES);
-    Shedding.Tenant idle = shedding.tenant(TABLES + 1);
-    deleted = TABLES;
+    Shedding.Tenant gone = shedding.tenant(TABLES + 1);
+    Shedding.Tenant idle = shedding.tenant(TABLES + 2);
+    deleted = TABLES + 1;
     int[] perSecond = new int[TABLES];
     Arrays.fill(perSecond, 800);
 
     run(1, perSecond);
 
-    assertThat(shedding.tenant(TABLES)).isNotSameAs(gone);
-    assertThat(shedding.tenant(TABLES + 1)).isSameAs(idle);
+    assertThat(shedding.tenant(TABLES + 1)).isNotSameAs(gone);
+    assertThat(shedding.tenant(TABLES + 2)).isSameAs(idle);
   }
 }

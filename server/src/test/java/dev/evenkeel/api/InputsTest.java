@@ -2,6 +2,7 @@ package dev.evenkeel.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.admission.NodeLimits;
 import dev.evenkeel.admission.RouterBuckets;
 import dev.evenkeel.api.capacity.TableAdmission;
 import dev.evenkeel.api.item.ItemOperations;
@@ -53,7 +54,11 @@ final class InputsTest {
             tables.catalogue,
             router,
             new TableAdmission(
-                new RouterBuckets(), tables.environment.clock(), false, new Telemetry()),
+                new RouterBuckets(),
+                tables.environment.clock(),
+                false,
+                () -> new NodeLimits(() -> 0, () -> 0),
+                new Telemetry()),
             (table, index) -> null);
     operations.addAll(
         ItemOperations.of(items, transactions.coordinator(), tables.environment.tasks()));

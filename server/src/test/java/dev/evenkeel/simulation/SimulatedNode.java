@@ -31,7 +31,7 @@ public final class SimulatedNode<S> {
   private @Nullable IOException refusal;
   private int troublesAtStart;
   private boolean slow;
-  private double processorShare;
+  private long queueDelayNanos;
   private Runnable whenOpened = () -> {};
   private Runnable whenDown = () -> {};
   private Consumer<IOException> whenRefused = refused -> {};
@@ -205,7 +205,7 @@ public final class SimulatedNode<S> {
             disk,
             now::stream,
             network.attach(number, now),
-            () -> processorShare);
+            () -> queueDelayNanos);
     nowTasks.fork("open", () -> open(environment));
   }
 
@@ -221,9 +221,9 @@ public final class SimulatedNode<S> {
     }
   }
 
-  /// What the machine says of its processors from now on; nothing becomes slower by it.
-  public void processorShare(double share) {
-    processorShare = share;
+  /// Sets the queueing delay that the machine reports. Nothing becomes slower by it.
+  public void queueDelayNanos(long nanos) {
+    queueDelayNanos = nanos;
   }
 
   /// The machine loses power.

@@ -1,5 +1,6 @@
 package dev.evenkeel.api.capacity;
 
+import dev.evenkeel.admission.NodeLimits;
 import dev.evenkeel.admission.RouterBuckets;
 import dev.evenkeel.environment.Clock;
 import dev.evenkeel.model.ApiException;
@@ -8,6 +9,7 @@ import dev.evenkeel.model.TableIndex;
 import dev.evenkeel.telemetry.Telemetry;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Admits requests of clients while their tables may be used, and counts what they consume. Any
@@ -20,6 +22,7 @@ public final class TableAdmission {
   private final RouterBuckets buckets;
   private final Clock clock;
   private final boolean enforces;
+  private final Supplier<NodeLimits> node;
   private final CapacityMetrics metrics;
   private final HotTables hot;
 
@@ -27,12 +30,25 @@ public final class TableAdmission {
   private final AtomicLong provoked = new AtomicLong();
 
   /// @param enforces whether tables are held to their throughput; else it is only counted
-  public TableAdmission(RouterBuckets buckets, Clock clock, boolean enforces, Telemetry telemetry) {
+  /// @param node the limits of the node through which requests enter
+  public TableAdmission(
+      RouterBuckets buckets,
+      Clock clock,
+      boolean enforces,
+      Supplier<NodeLimits> node,
+      Telemetry telemetry) {
+    this.node = node;
     this.buckets = buckets;
     this.clock = clock;
     this.enforces = enforces;
     this.metrics = new CapacityMetrics(telemetry);
     this.hot = new HotTables(clock);
+  }
+
+  /// Whether an overloaded node forwards the next request that writes to the table. Rejecting it
+  /// here is much cheaper than at the leader, and keeps it off the connections between nodes.
+  public boolean forwards(Table table) {
+    return node.get().forwards(table.id());
   }
 
   /// Takes tokens for a write, which needs those of all global indexes, too: one that has none left
@@ -48,7 +64,11 @@ public final class TableAdmission {
         }
       }
     }
-    return take(new Resource(table, null, true), halves);
+    @Nullable ApiException refusal = take(new Resource(table, null, true), halves);
+    if (refusal == null) {
+      node.get().forwarded(table.id(), halves);
+    }
+    return refusal;
   }
 
   /// A write has come to its end.

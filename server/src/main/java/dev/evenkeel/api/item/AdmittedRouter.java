@@ -15,6 +15,7 @@ import dev.evenkeel.model.TableSchema;
 import dev.evenkeel.router.RequestRouter;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,7 +69,7 @@ public final class AdmittedRouter {
       return;
     }
     long taken = halves(write);
-    ApiException refusal = admission.write(table, taken);
+    ApiException refusal = admit(table, taken, admission.forwards(table));
     if (refusal != null) {
       admission.hot().met(table.id(), write.partition(), true);
       countThrottled.run();
@@ -86,15 +87,29 @@ public final class AdmittedRouter {
         });
   }
 
+  private @Nullable ApiException admit(Table table, long halves, boolean forwarded) {
+    return forwarded
+        ? admission.write(table, halves)
+        : admission.writeWasThrottled(table, ApiException.busyPartition());
+  }
+
   /// See [RequestRouter#writeEach]: what is throttled is not done, the rest is.
   List<WriteOutcome.Part> writeEach(List<ItemWrite> writes) {
     List<WriteOutcome.@Nullable Part> parts =
         new ArrayList<>(Collections.nCopies(writes.size(), null));
     List<Integer> places = new ArrayList<>();
+    // One decision per table: forwarding a few items costs almost as much as forwarding all.
+    Map<Long, Boolean> forwarded = new HashMap<>();
     for (int place = 0; place < writes.size(); place++) {
       ItemWrite write = writes.get(place);
       @Nullable Table table = catalogue.find(write.table().name());
-      ApiException refusal = table == null ? null : admission.write(table, halves(write));
+      ApiException refusal =
+          table == null
+              ? null
+              : admit(
+                  table,
+                  halves(write),
+                  forwarded.computeIfAbsent(table.id(), _ -> admission.forwards(table)));
       if (table != null && refusal != null) {
         admission.hot().met(table.id(), write.partition(), true);
       }

@@ -24,6 +24,9 @@ class CrowdedFollowerTest {
   private static final int QUIET = 6;
   private static final int ROOM = 33;
 
+  /// The queueing delay at which a node is overloaded.
+  private static final long DELAY_AT_LIMIT = RegionCalls.SECOND / 5;
+
   private RegionCalls calls;
   private ZonedNode follower;
   private final Map<String, Integer> taken = new HashMap<>();
@@ -62,7 +65,8 @@ class CrowdedFollowerTest {
                 answer -> taken.merge(table, answer.isOk() ? 1 : 0, Integer::sum));
         calls.rest(RegionCalls.SECOND / STEPS_A_SECOND / (NOISY + QUIET));
       }
-      follower.machine().processorShare((double) (taken("noisy") + taken("quiet") - before) / ROOM);
+      int writes = taken("noisy") + taken("quiet") - before;
+      follower.machine().queueDelayNanos(writes * DELAY_AT_LIMIT / ROOM);
     }
   }
 
