@@ -10,6 +10,7 @@ import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import dev.evenkeel.simulation.workload.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,8 @@ class LeaseReadTest {
     region.start();
     await(region::serves);
     region.call("CreateTable", Session.creation(Session.TABLE), _ -> {});
-    await(() -> region.leader(GROUP) != null);
+    ReplicasAgree agreement = new ReplicasAgree(region);
+    await(() -> region.leader(GROUP) != null && agreement.isAtRest());
     return Objects.requireNonNull(region.leader(GROUP));
   }
 

@@ -134,7 +134,7 @@ class RestorationTest {
 
     region.until("ListJobs", "{}", said -> said.contains("is damaged"));
     region.deleteTable("copy");
-    assertThat(region.call("ListJobs", "{}").body()).doesNotContain("restore");
+    region.until("ListJobs", "{}", said -> !said.contains("restore"));
   }
 
   @Test
