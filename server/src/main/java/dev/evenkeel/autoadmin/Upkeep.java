@@ -11,6 +11,7 @@ import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.paxos.Configuration;
+import dev.evenkeel.paxos.Disks;
 import dev.evenkeel.paxos.Member;
 import dev.evenkeel.router.RequestRouter;
 import dev.evenkeel.rpc.NodeIdentity;
@@ -166,7 +167,7 @@ public final class Upkeep implements AutoCloseable {
       if (!zone.isEmpty() && !region.zones().isLeaving(identity)) {
         zones.put(node, zone);
         bytes.put(node, standing.about().bytes());
-        if (!standing.disks().slow() && !standing.disks().stalled() && !standing.about().lossy()) {
+        if (standing.disks().equals(Disks.State.FINE) && !standing.about().lossy()) {
           able.add(node);
         }
       }

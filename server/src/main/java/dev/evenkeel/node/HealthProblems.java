@@ -33,8 +33,8 @@ final class HealthProblems {
             + domain
             + " would stop "
             + text(groups)
-            + ": wait for replicas that are being rebuilt, bring back unreachable nodes, or add a"
-            + " node",
+            + ": fix the problems of nodes, disks and links, wait for replicas that are being"
+            + " rebuilt, or add a node",
         "the region would survive the loss of " + domain);
   }
 

@@ -35,8 +35,8 @@ final class RegionWatch {
     this.better = better;
   }
 
-  /// How the region was at the last look: whoever asks often costs nothing. Blocks until the first
-  /// one has ended.
+  /// The result of the last check, so frequent callers cost nothing. Blocks until the first check
+  /// has ended.
   Report latest() {
     return latest.join();
   }
