@@ -49,9 +49,13 @@ public record ArchiveParts(
             : Packing.GZIP);
   }
 
-  /// Clients' tables whose log is archived.
+  /// Clients' tables whose log is archived. The source of a point-in-time restore stays among them
+  /// until the restore has its items, even if recovery is turned off meanwhile.
   List<Table> archived() {
-    return catalogue.tables().stream().filter(options::covers).toList();
+    PendingRestores restores = PendingRestores.of(catalogue);
+    return catalogue.tables().stream()
+        .filter(table -> options.covers(table) || restores.neededMicros(table) > 0)
+        .toList();
   }
 
   /// Of all nodes here.

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Tells those who may not wait long what the archive has of a table. While the object store is
 /// slow or away that is what it had last. Any thread; all methods block, for [#PATIENCE] at most.
@@ -64,10 +65,20 @@ public final class Windows {
 
   /// Waits for the last of the log of a table that is being deleted: the seconds before that are
   /// the ones that people want back.
-  public void awaitEnd(Table table) {
-    if (options.covers(table)) {
-      ask(coverage -> coverage.hasEnd(table.schema().partitioning()));
+  ///
+  /// @param neededMicros see [PendingRestores#neededMicros]
+  /// @return false while the archive lacks log that a restore needs
+  public boolean awaitEnd(Table table, long neededMicros) {
+    Partitioning partitions = table.schema().partitioning();
+    AtomicBoolean hasNeeded = new AtomicBoolean(neededMicros == 0);
+    if (options.covers(table) || neededMicros > 0) {
+      ask(coverage -> {
+        boolean hasEnd = coverage.hasEnd(partitions);
+        hasNeeded.compareAndSet(false, hasEnd || coverage.latest(partitions) >= neededMicros);
+        return hasEnd;
+      });
     }
+    return hasNeeded.get();
   }
 
   private void ask(Question question) {

@@ -12,7 +12,6 @@ import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.router.RequestRouter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +34,8 @@ public final class Autoadmin implements AutoCloseable {
   /// @param ledger how the transactions' ledger is divided
   /// @param partitionBytesMax what a partition may hold until it is split; 0 for any size
   /// @param evens whether what the nodes have is evened out: not where all are in one process
-  /// @param archive waits a little for the archive to have all of a table that is being deleted;
-  ///   null where there is none
+  /// @param archive waits a little for the archive to have all of a table that is being deleted,
+  ///   and is false while a restore needs more of it; null where there is none
   public record Setup(
       Environment environment,
       RegionView region,
@@ -46,7 +45,7 @@ public final class Autoadmin implements AutoCloseable {
       Partitioning ledger,
       long partitionBytesMax,
       boolean evens,
-      @Nullable Consumer<Table> archive,
+      @Nullable Predicate<Table> archive,
       Problems problems) {}
 
   public Autoadmin(Setup setup) {
@@ -77,11 +76,13 @@ public final class Autoadmin implements AutoCloseable {
   /// Whether a backup of a table is being made that is to be deleted. One that can be restored to a
   /// point in time leaves what it had last.
   private boolean isSaved(Table table) {
-    @Nullable Consumer<Table> archive = setup.archive;
+    @Nullable Predicate<Table> archive = setup.archive;
     if (archive == null) {
       return false;
     }
-    archive.accept(table);
+    if (!archive.test(table)) {
+      return true;
+    }
     if (table.settings().recovery() != null && table.restoration() == null) {
       backups.addLast(table, setup.region.peers().time().wallMillis());
     }

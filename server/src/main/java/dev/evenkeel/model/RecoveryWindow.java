@@ -38,4 +38,9 @@ public record RecoveryWindow(long latest, List<Span> gaps) {
   public boolean lacks(long micros) {
     return from(micros) != micros;
   }
+
+  /// Whether the archive has recorded the end of the table's log.
+  public boolean hasEnd() {
+    return lacks(Long.MAX_VALUE - 1);
+  }
 }

@@ -40,16 +40,17 @@ record RestorableTimes(RecoveryWindow window, long earliest, long now) {
   /// The time to which the table is restored.
   ///
   /// @param chosenMillis null for as late as possible
+  /// @param isDeleted whether the table no longer exists
   /// @throws ApiException where it cannot be
-  long restored(@Nullable Long chosenMillis) {
+  long restored(@Nullable Long chosenMillis, boolean isDeleted) {
     if (window.latest() == 0) {
       throw ApiException.of(
           ApiException.Kind.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
           "The archive has no first snapshot of the table yet, or cannot be reached");
     }
-    long last =
-        Math.max(
-            earliestMillis() * MILLI, now - window.latest() > BEHIND_MAX ? window.latest() : now);
+    // If the archive missed the end of a deleted table, no more of its log will arrive.
+    boolean willCatchUp = now - window.latest() <= BEHIND_MAX && (!isDeleted || window.hasEnd());
+    long last = Math.max(earliestMillis() * MILLI, willCatchUp ? now : window.latest());
     long time =
         chosenMillis == null ? window.upTo(last) : TimeUnit.MILLISECONDS.toMicros(chosenMillis);
     if (time > last || time < earliest - SECOND) {

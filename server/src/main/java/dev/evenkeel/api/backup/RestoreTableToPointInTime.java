@@ -74,7 +74,9 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
     }
     BackupRules.checkSize(table);
     BackupOperations.Archive archive = rules.archived();
-    long micros = RestorableTimes.of(table, recovery, archive).restored(chosen);
+    long micros =
+        RestorableTimes.of(table, recovery, archive)
+            .restored(chosen, tables.catalogue().owner(table.id()) == null);
     long time = TimeUnit.MICROSECONDS.toMillis(micros);
     long now = archive.time().wallMillis();
     Backup backup = Backup.asOf(archive.at(micros), ids.backup(now), table, now);

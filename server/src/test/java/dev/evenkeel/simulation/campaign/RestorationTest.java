@@ -69,6 +69,25 @@ class RestorationTest {
   }
 
   @Test
+  void aRestoreToNowOutlivesTheDeletionOfItsSource() {
+    region.recovery("tab", true);
+    put(1, 10);
+    region.rest(4 * SECOND);
+    String had = region.scan("tab");
+    region
+        .region()
+        .call(
+            "RestoreTableToPointInTime",
+            "{\"SourceTableName\":\"tab\",\"TargetTableName\":\"copy\",\"UseLatestRestorableTime\":true}",
+            _ -> {});
+    region.until("ListTables", "{}", tables -> tables.contains("copy"));
+    region.recovery("tab", false);
+    region.deleteTable("tab");
+    region.awaitActive("copy");
+    assertThat(region.scan("copy")).isEqualTo(had);
+  }
+
+  @Test
   void recoveryThatIsTurnedOnAgainBeginsAnewWithoutAnAlarm() {
     region.recovery("tab", true);
     put(1, 10);
