@@ -45,7 +45,7 @@ format: ## put all sources into the house's format
 # Error Prone runs inside the compiler. Without its status files, Maven compiles everything again.
 check: ## check formatting (Spotless), bug patterns (Error Prone) and null safety (NullAway)
 	@rm -rf */target/maven-status
-	$(MAVEN) --quiet test-compile -Pcheck
+	$(MAVEN) test-compile -Pcheck
 
 simulate: ## simulate every scenario with fresh seeds; SEEDS=n sets how many, HOURS=n how long; SEED=n, REGION_SEED=n, TRANSACTION_SEED=n, ARCHIVE_SEED=n, CONTROL_SEED=n, PROTOCOL_SEED=n [FAULTS=A,B] [UNTIL=milliseconds] or TEST_SEED=n repeats a failure
 	@end=$$(( $$(date +%s) + $(or $(HOURS),0) * 3600 )); \

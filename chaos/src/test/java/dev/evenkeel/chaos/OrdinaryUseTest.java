@@ -94,8 +94,9 @@ class OrdinaryUseTest {
               String id = describe(region.node(0), "TableId");
               assertDone(Table.put(node, OWNER, "item", "new"));
               String tag =
-                  "{\"ResourceArn\": \"%s\", \"Tags\": [{\"Key\": \"round\", \"Value\": \"%d\"}]}";
-              assertDone(call(router, "TagResource", tag.formatted(arn, round)));
+                  "{\"ResourceArn\": \"%s\", \"Tags\": [{\"Key\": \"round\", \"Value\": \"%d\"}]}"
+                      .formatted(arn, round);
+              assertDone(call(router, "TagResource", tag));
               assertThat(describe(region.node(0), "TableId")).isEqualTo(id);
               assertThat(Table.get(node, OWNER, "item")).isEqualTo("new");
             }
