@@ -90,9 +90,14 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
 
   /// @return the names of those that strike
   Set<String> begin(ZonedRegion region, RandomGenerator random) {
+    return begin(region, random, 0);
+  }
+
+  /// @param meanNanosMin the least mean time between two strikes of one fault
+  Set<String> begin(ZonedRegion region, RandomGenerator random, long meanNanosMin) {
     region.strikesUntil(untilNanos());
     Set<String> begun = new TreeSet<>();
-    long mean = MEANS[random.nextInt(MEANS.length)];
+    long mean = Math.max(meanNanosMin, MEANS[random.nextInt(MEANS.length)]);
     begin(ofAnySite(), random, ONE_IN, fault -> fault.begin(region, mean), begun);
     begin(ofRegions(), random, ONE_IN, fault -> fault.begin(region, mean), begun);
     // Drawn apart: what is drawn from `random` stays as it was before there were these.

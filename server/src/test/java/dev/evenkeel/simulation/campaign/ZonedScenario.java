@@ -50,6 +50,10 @@ final class ZonedScenario {
   /// Splits of partitions in one run.
   private static final int SPLITS_MAX = 4;
 
+  /// With more frequent faults, an index of hundreds of partitions never catches up. It then keeps
+  /// a follower for each pair of partitions, and the nodes together exceed the test's heap.
+  private static final long MANY_SPLITS_MEAN_NANOS = 600 * MILLI;
+
   private static final int STEPS_BETWEEN_LOOKS = 50;
 
   /// How long the region may take to be well again once faults are over. A node that stops in order
@@ -170,7 +174,7 @@ final class ZonedScenario {
     follower.start();
     stage = "faults";
     if (!quiet) {
-      begun = faults.begin(region, random);
+      begun = faults.begin(region, random, splits == 0 ? 0 : MANY_SPLITS_MEAN_NANOS);
     }
     long end = simulator.nowNanos() + 2 * SECOND + random.nextLong(6 * SECOND);
     simulator.runUntil(
