@@ -26,7 +26,7 @@ class PartialCutTest {
   private static final int ROUTER = RegionProcesses.NODES;
   private static final Duration SETTLES = Duration.ofSeconds(10);
   private static final Duration MEASURED = Duration.ofSeconds(20);
-  private static final Duration LIMIT = Duration.ofSeconds(120);
+  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private static final String CREATION =
       """
