@@ -351,7 +351,8 @@ final class RegionProcesses implements AutoCloseable {
   @Nullable Map<?, ?> status(int node) {
     try {
       Answer answer = node(node).get("/status", STATUS_LIMIT);
-      return (Map<?, ?>) ((List<?>) at(answer.json(), "nodes")).getFirst();
+      List<?> reports = (List<?>) at(answer.json(), "nodes");
+      return reports.isEmpty() ? null : (Map<?, ?>) reports.getFirst();
     } catch (IOException away) {
       return null;
     }

@@ -54,6 +54,9 @@ record RunningNode(String endpoint, Trust trust) {
       }
       int status = connection.getResponseCode();
       String body = new String(Connections.answer(connection), UTF_8);
+      if (status == HttpURLConnection.HTTP_UNAVAILABLE && path.equals("/status")) {
+        throw Refusal.because("the node is starting or waiting for a quorum; retry later");
+      }
       if (status != OK) {
         boolean says =
             Objects.requireNonNullElse(connection.getContentType(), "").startsWith("text/plain")

@@ -49,7 +49,7 @@ final class Routes {
       exchange.answer(FORBIDDEN, MediaTypes.JSON, FORBIDDEN_ORIGIN);
     } else if (Starting.is(backend)) {
       if (!isRead(method) || !pages.serveHealth(exchange, head.path())) {
-        Starting.reject(exchange, method, backend);
+        Starting.reject(exchange, method, head.path(), backend);
       }
     } else if (method.equals(HttpMethod.POST)
         && isOfApi(head.path())

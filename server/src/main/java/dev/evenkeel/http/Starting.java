@@ -16,6 +16,8 @@ import java.util.Map;
 final class Starting {
   private static final String REASON = "the node is starting or waiting for a quorum";
   private static final String MESSAGE = REASON + "; retry later";
+  private static final String STATUS =
+      "{\"nodes\":[],\"state\":\"unknown\",\"problems\":[\"" + REASON + "\"]}\n";
   private static final NodeState STATE = () -> new Health(false, Map.of("reason", REASON));
 
   private Starting() {}
@@ -38,11 +40,14 @@ final class Starting {
     return backend.state().equals(STATE);
   }
 
-  /// A POST gets the error that SDKs retry; anything else gets text.
-  static void reject(Exchange exchange, HttpMethod method, Backend backend) {
+  /// A POST gets the error that SDKs retry, `/status` gets JSON, and anything else gets text.
+  static void reject(Exchange exchange, HttpMethod method, String path, Backend backend) {
     ApiException error = error();
     if (method.equals(HttpMethod.POST)) {
       exchange.accept(backend.dispatcher().error(error));
+    } else if (path.equals("/status")) {
+      exchange.answer(
+          error.kind().status(), MediaTypes.JSON, STATUS.getBytes(StandardCharsets.UTF_8));
     } else {
       byte[] text = (MESSAGE + "\n").getBytes(StandardCharsets.UTF_8);
       exchange.answer(error.kind().status(), MediaTypes.TEXT, text);

@@ -124,6 +124,8 @@ class StartingNodeTest {
         List.of("/", "/health", "/health/ready", "/status", "/metrics", "/console/session")) {
       assertThat(status(path)).as(path).isEqualTo(503);
     }
+    assertThat(client.send(request("/status").build(), HttpResponse.BodyHandlers.ofString()).body())
+        .startsWith("{\"nodes\":[],\"state\":\"unknown\",\"problems\":[\"the node is starting");
     assertThat(listTables().statusCode()).isEqualTo(503);
     assertThat(listTables().body()).contains("#ServiceUnavailable", "waiting for a quorum");
     assertThat(first).as("the start, which the banner and the ready file wait for").isNotDone();
