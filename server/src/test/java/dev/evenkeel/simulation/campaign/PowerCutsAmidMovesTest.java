@@ -2,6 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.TestSeed;
 import dev.evenkeel.telemetry.Telemetry;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +23,10 @@ class PowerCutsAmidMovesTest {
     Telemetry telemetry = new Telemetry();
     for (int seed = 1; seed <= SEEDS; seed++) {
       ZonedScenario.run(seed, SPLITS, RegionFaults.of("ZonePowerLosses,Moves,Drains"), telemetry);
+    }
+    if (TestSeed.VALUE != 0) {
+      // Only the fixed seeds were chosen to cover every event.
+      return;
     }
     assertThat(
             telemetry
