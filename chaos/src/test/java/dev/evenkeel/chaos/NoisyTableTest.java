@@ -14,6 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,12 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 /// Three nodes share one machine, so none of them can use all of its CPUs. One table is written as
 /// fast as the nodes respond, and another at a low, fixed rate.
 ///
-/// Each noisy request updates a large item, which the nodes log and replicate whole.
+/// Each noisy request is a full batch of 1 KB items.
 @Tag("chaos")
 class NoisyTableTest {
-  private static final int NOISY_CLIENTS = Integer.getInteger("chaos.noisy.clients", 384);
-  private static final int ITEM_BYTES = 100_000;
-  private static final int ITEMS = 100;
+  private static final int NOISY_CLIENTS = Integer.getInteger("chaos.noisy.clients", 768);
+  private static final int ITEM_BYTES = 1_000;
+  private static final int BATCH_ITEMS = 25;
+  private static final int BATCHES = 8;
   private static final Duration RAMP_UP = Duration.ofSeconds(10);
   private static final Duration DURATION = Duration.ofSeconds(30);
   private static final Duration QUIET_INTERVAL = Duration.ofMillis(100);
@@ -53,8 +56,8 @@ class NoisyTableTest {
     try (Connection connection = region.connect(0)) {
       Table.create(connection);
       Table.create(connection, "noisy", "");
-      for (int i = 0; i < ITEMS; i++) {
-        Answer answer = connection.call("PutItem", largeWrite(i));
+      for (int i = 0; i < BATCHES; i++) {
+        Answer answer = connection.call("BatchWriteItem", batch(i));
         assertThat(answer.isDone()).as("%s", answer).isTrue();
       }
     }
@@ -126,31 +129,29 @@ class NoisyTableTest {
 
   private long writeUntilStopped(int client) throws Exception {
     Thread.sleep(RAMP_UP.multipliedBy(client).dividedBy(NOISY_CLIENTS));
-    String update =
-        """
-        {"TableName": "noisy", "Key": %s, "UpdateExpression": "ADD n :one",
-         "ExpressionAttributeValues": {":one": {"N": "1"}}}
-        """
-            .formatted(Table.key("item-" + client % ITEMS, "large"));
+    String batch = batch(client % BATCHES);
     Random jitter = new Random(client);
     long requests = 0;
     int backoff = 0;
     try (Connection connection = region.connect(client % region.count())) {
       while (!stopped.await(jitter.nextInt(backoff + 1), TimeUnit.MILLISECONDS)) {
-        Answer answer = connection.call("UpdateItem", update);
+        Answer answer = connection.call("BatchWriteItem", batch);
         requests++;
-        accepted.add(answer.isDone() ? 1 : 0);
-        throttled.add(answer.isError("ThrottlingException") ? 1 : 0);
-        backoff =
-            answer.isDone() ? 0 : Math.clamp(2L * backoff, BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
+        boolean isPartial = answer.isDone() && answer.body().contains("PutRequest");
+        boolean isComplete = answer.isDone() && !isPartial;
+        accepted.add(isComplete ? 1 : 0);
+        throttled.add(isPartial || answer.isError("ThrottlingException") ? 1 : 0);
+        backoff = isComplete ? 0 : Math.clamp(2L * backoff, BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
       }
     }
     return requests;
   }
 
-  private static String largeWrite(int number) {
-    String item = Table.item("item-" + number, "large", "v".repeat(ITEM_BYTES));
-    return "{\"TableName\": \"noisy\", \"Item\": " + item + "}";
+  private static String batch(int number) {
+    return IntStream.range(0, BATCH_ITEMS)
+        .mapToObj(i -> Table.item("batch-" + number, "item-" + i, "v".repeat(ITEM_BYTES)))
+        .map(item -> "{\"PutRequest\": {\"Item\": " + item + "}}")
+        .collect(Collectors.joining(",", "{\"RequestItems\": {\"noisy\": [", "]}}"));
   }
 
   /// The write is not retried, and its latency counts from when it was due.
