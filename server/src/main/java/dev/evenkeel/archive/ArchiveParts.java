@@ -7,11 +7,15 @@ import dev.evenkeel.environment.Clock;
 import dev.evenkeel.environment.Environment;
 import dev.evenkeel.message.About;
 import dev.evenkeel.model.Partitioning;
+import dev.evenkeel.model.Restoration;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.storagenode.StorageNode;
 import dev.evenkeel.telemetry.Telemetry;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.function.BooleanSupplier;
 
 /// What the archive's loops of one process work with.
@@ -52,9 +56,15 @@ public record ArchiveParts(
   /// Clients' tables whose log is archived. The source of a point-in-time restore stays among them
   /// until the restore has its items, even if recovery is turned off meanwhile.
   List<Table> archived() {
-    PendingRestores restores = PendingRestores.of(catalogue);
+    Set<String> restoreSources =
+        catalogue.tables().stream()
+            .filter(Table::isLoading)
+            .map(table -> Objects.requireNonNull(table.restoration()))
+            .filter(restoration -> restoration.backupArn().isEmpty())
+            .map(Restoration::sourceArn)
+            .collect(Collectors.toSet());
     return catalogue.tables().stream()
-        .filter(table -> options.covers(table) || restores.neededMicros(table) > 0)
+        .filter(table -> options.covers(table) || restoreSources.contains(table.arn()))
         .toList();
   }
 

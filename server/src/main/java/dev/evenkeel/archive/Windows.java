@@ -66,16 +66,15 @@ public final class Windows {
   /// Waits for the last of the log of a table that is being deleted: the seconds before that are
   /// the ones that people want back.
   ///
-  /// @param neededMicros see [PendingRestores#neededMicros]
+  /// @param neededMicros the latest time that a pending restore needs, or 0
   /// @return false while the archive lacks log that a restore needs
   public boolean awaitEnd(Table table, long neededMicros) {
     Partitioning partitions = table.schema().partitioning();
     AtomicBoolean hasNeeded = new AtomicBoolean(neededMicros == 0);
     if (options.covers(table) || neededMicros > 0) {
       ask(coverage -> {
-        boolean hasEnd = coverage.hasEnd(partitions);
-        hasNeeded.compareAndSet(false, hasEnd || coverage.latest(partitions) >= neededMicros);
-        return hasEnd;
+        hasNeeded.compareAndSet(false, coverage.latest(partitions) >= neededMicros);
+        return hasNeeded.get() && coverage.hasEnd(partitions);
       });
     }
     return hasNeeded.get();

@@ -12,7 +12,10 @@ import dev.evenkeel.replica.StorageReplica;
 import dev.evenkeel.router.RequestRouter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Autoadmin's loops, of a process that keeps replicas; others only ask for what they do.
@@ -45,7 +48,7 @@ public final class Autoadmin implements AutoCloseable {
       Partitioning ledger,
       long partitionBytesMax,
       boolean evens,
-      @Nullable Predicate<Table> archive,
+      @Nullable BiPredicate<Table, Long> archive,
       Problems problems) {}
 
   public Autoadmin(Setup setup) {
@@ -76,21 +79,31 @@ public final class Autoadmin implements AutoCloseable {
   /// Whether a backup of a table is being made that is to be deleted. One that can be restored to a
   /// point in time leaves what it had last.
   private boolean isSaved(Table table) {
-    @Nullable Predicate<Table> archive = setup.archive;
+    @Nullable BiPredicate<Table, Long> archive = setup.archive;
     if (archive == null) {
       return false;
     }
-    if (!archive.test(table)) {
+    long neededMicros =
+        backupsInProgress(table)
+            .map(Backup::moment)
+            .filter(Objects::nonNull)
+            .mapToLong(Backup.Moment::micros)
+            .max()
+            .orElse(0);
+    if (!archive.test(table, neededMicros)) {
       return true;
     }
     if (table.settings().recovery() != null && table.restoration() == null) {
       backups.addLast(table, setup.region.peers().time().wallMillis());
     }
+    return backupsInProgress(table).anyMatch(each -> each.moment() == null);
+  }
+
+  /// Includes the backups that point-in-time restores build from the archived log.
+  private Stream<Backup> backupsInProgress(Table table) {
     return backups.all().stream()
-        .anyMatch(each ->
-            each.moment() == null
-                && each.state() == Backup.State.CREATING
-                && each.table().identity().uuid().equals(table.identity().uuid()));
+        .filter(each -> each.state() == Backup.State.CREATING)
+        .filter(each -> each.table().identity().uuid().equals(table.identity().uuid()));
   }
 
   public Backups backups() {

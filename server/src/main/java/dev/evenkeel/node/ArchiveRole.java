@@ -8,7 +8,6 @@ import dev.evenkeel.archive.ArchivedRegions;
 import dev.evenkeel.archive.Archivist;
 import dev.evenkeel.archive.BackupWriter;
 import dev.evenkeel.archive.Cleaner;
-import dev.evenkeel.archive.PendingRestores;
 import dev.evenkeel.archive.Preloader;
 import dev.evenkeel.archive.RegionArchive;
 import dev.evenkeel.archive.Rehearsals;
@@ -118,8 +117,8 @@ final class ArchiveRole {
   record Options(ObjectStore objects, ArchiveOptions log, Scratch.Opener stores) {}
 
   /// See [Windows#awaitEnd].
-  boolean awaitEnd(Table table) {
-    return windows.awaitEnd(table, PendingRestores.of(region.catalogue()).neededMicros(table));
+  boolean awaitEnd(Table table, long neededMicros) {
+    return windows.awaitEnd(table, neededMicros);
   }
 
   /// What operations on backups need of it.

@@ -74,16 +74,28 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
     }
     BackupRules.checkSize(table);
     BackupOperations.Archive archive = rules.archived();
-    long micros =
-        RestorableTimes.of(table, recovery, archive)
-            .restored(chosen, tables.catalogue().owner(table.id()) == null);
+    boolean wasDeleted = isDeleted(table);
+    long micros = RestorableTimes.of(table, recovery, archive).restored(chosen, wasDeleted);
     long time = TimeUnit.MICROSECONDS.toMillis(micros);
     long now = archive.time().wallMillis();
     Backup backup = Backup.asOf(archive.at(micros), ids.backup(now), table, now);
     Table next =
         restored.of(request, TABLE, table, Restoration.begun(backup, "", table.arn(), time));
     archive.backups().add(backup);
+    // A deletion marks the table and then waits for the log that its restores need. Checking in the
+    // opposite order ensures that one of the two notices the other.
+    tables.catalogue().refresh();
+    if (!wasDeleted && isDeleted(table)) {
+      archive.backups().change(backup.id(), added -> added.with(Backup.State.DELETED));
+      return run(request);
+    }
     return restored.create(next);
+  }
+
+  /// Whether the table's partitions may be gone. A deletion in progress may have dropped them.
+  private boolean isDeleted(Table table) {
+    @Nullable Table current = tables.catalogue().owner(table.id());
+    return current == null || current.status() == Table.Status.DELETING;
   }
 
   /// The table of that name; where there is none, the one that had it last and left its log.
