@@ -7,7 +7,7 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 
-/// Copies and sums each request's body, then answers with fixed bytes.
+/// Copies and sums each request body, then sends a fixed response.
 final class BareHandler extends ChannelInboundHandlerAdapter {
   private final FixedAnswer answer;
   private final byte[] copy = new byte[64 * 1024];
@@ -17,13 +17,13 @@ final class BareHandler extends ChannelInboundHandlerAdapter {
     this.answer = answer;
   }
 
-  /// The sum of all bytes of all bodies: what keeps the copies from being optimised away.
+  /// Returns the sum of all body bytes, which keeps the copies from being optimized away.
   long sum() {
     return sum;
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // the pipeline hears of failures
+  @SuppressWarnings("FutureReturnValueIgnored") // failures are reported to the pipeline
   public void channelRead(ChannelHandlerContext context, Object message) {
     try {
       if (message instanceof HttpContent content) {
@@ -43,7 +43,7 @@ final class BareHandler extends ChannelInboundHandlerAdapter {
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // the client hangs up when it has measured
+  @SuppressWarnings("FutureReturnValueIgnored") // the client disconnects when it has finished measuring
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     context.close();
   }

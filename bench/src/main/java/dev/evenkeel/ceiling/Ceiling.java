@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A bare HTTP server, one port per fixed answer.
+/// A minimal HTTP server with one port per fixed response.
 public final class Ceiling {
   private Ceiling() {}
 

@@ -23,12 +23,12 @@ final class FixedAnswer {
     this.body = body;
   }
 
-  /// Takes apart a whole HTTP response as it was on the wire.
+  /// Parses a complete HTTP response in wire format.
   static FixedAnswer parse(byte[] response) {
     String text = new String(response, ISO_8859_1);
     int end = text.indexOf("\r\n\r\n");
     if (!text.startsWith("HTTP/1.1 200") || end < 0) {
-      throw new IllegalArgumentException("not a whole, successful HTTP response");
+      throw new IllegalArgumentException("expected a complete HTTP 200 response");
     }
     HttpHeaders headers = DefaultHttpHeadersFactory.headersFactory().newHeaders();
     String[] lines = text.substring(0, end).split("\r\n", -1);
@@ -41,7 +41,7 @@ final class FixedAnswer {
     return new FixedAnswer(headers, Unpooled.unreleasableBuffer(direct));
   }
 
-  /// The response, to be sent once.
+  /// Returns a new response object, which can be sent only once.
   FullHttpResponse response() {
     return new DefaultFullHttpResponse(
         HttpVersion.HTTP_1_1,

@@ -1,10 +1,10 @@
-/// The ceiling: how little a request can cost on this machine with Netty and this JVM.
+/// The performance ceiling: the minimum cost of a request on this machine with Netty and this JVM.
 ///
-/// [dev.evenkeel.ceiling.Ceiling] reads a request as the server reads it (HTTP decoded, the body
-/// copied and summed) and answers at once with fixed bytes, the very bytes with which the server
-/// answered the same request. What the server costs above it is what a database costs.
+/// [dev.evenkeel.ceiling.Ceiling] decodes an HTTP request as the server does, copies and checksums
+/// the body, and immediately replies with the bytes that the server returned for the same request.
+/// Any cost above this baseline is the cost of the database itself.
 ///
-/// Threads: Netty's event loops only. Not here: any meaning.
+/// Runs only on Netty's event loops and never interprets a request.
 @NullMarked
 package dev.evenkeel.ceiling;
 

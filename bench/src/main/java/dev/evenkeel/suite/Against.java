@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a whole GetItem costs here, against another commit of the project. Both servers run at once
-/// and are measured in turns. They are started anew a few times: how the JVM compiles a program
-/// differs from start to start, by more than most changes cost.
+/// Compares the end-to-end cost of GetItem in this checkout with another commit. Both servers run
+/// at the same time and are measured alternately. They are restarted several times, because JIT
+/// compilation varies between starts by more than most code changes cost.
 final class Against {
   private static final int STARTS = 7;
   private static final int PAIRS_EACH = 3;

@@ -8,19 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/// What it costs PutItem that the log goes into an archive on the same disk: two servers, in turns.
+/// Measures how much archiving the log to the same disk slows down PutItem, by alternating between
+/// two servers.
 final class Archiving {
   private static final double KEPT_MIN = 0.9;
   private static final double BEHIND_SECONDS_MAX = 60;
   private static final String LAG = "evenkeel_archive_lag_seconds";
 
-  /// Longer than from one batch of the archive to the next, so that every turn pays for some.
+  /// Longer than the interval between archive batches, so that every round includes some archiving.
   private static final Duration TURN = Duration.ofSeconds(10);
 
-  /// In which the archive catches up: else the other server's turn would pay for that.
+  /// Time for the archive to catch up, so that it does not slow down the other server's round.
   private static final Duration REST = Duration.ofSeconds(7);
 
-  /// Long enough for a backlog that grows to show.
+  /// Enough rounds to reveal a growing backlog.
   private static final int TURNS_WITHOUT_REST = 9;
 
   private Archiving() {}
@@ -45,15 +46,15 @@ final class Archiving {
       return List.of(
           cost(rounds),
           new Figure(
-              "the archive is behind at full load",
+              "archive lag at full load",
               Text.of("%.0f s", behind),
               "≤ 60 s",
               behind <= BEHIND_SECONDS_MAX,
-              Text.of("the most of %d looks", TURNS_WITHOUT_REST)));
+              Text.of("maximum of %d samples", TURNS_WITHOUT_REST)));
     }
   }
 
-  /// Measured only when the archive has a backlog as under steady load.
+  /// Runs one round. Measures only after the archive has built up its steady-state backlog.
   private static Load.Sample turn(Load load) throws IOException, BenchFailure {
     LockSupport.parkNanos(REST.toNanos());
     load.run(TURN.dividedBy(2));

@@ -11,8 +11,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// How long a backup of a table takes, and how fast another table is made of it, against writing as
-/// many items by BatchWriteItem, in turns.
+/// Measures how long a backup takes, and compares restoring it with writing the same number of
+/// items through BatchWriteItem.
 final class Backups {
   private static final long ITEMS = 200_000;
   private static final double ANSWER_SECONDS_MAX = 2;
@@ -27,7 +27,7 @@ final class Backups {
 
   private final Server server;
 
-  /// Thousand items a second, round by round.
+  /// Restore rate per round, in thousands of items per second.
   private final List<Double> restored = new ArrayList<>();
 
   private final List<Double> written = new ArrayList<>();
@@ -51,12 +51,12 @@ final class Backups {
                 "CreateBackup", "{\"TableName\":\"" + SOURCE + "\",\"BackupName\":\"backup\"}"));
     double answered = seconds(from);
     if (!arn.find()) {
-      throw new BenchFailure("%s", "CreateBackup names no backup");
+      throw new BenchFailure("%s", "the CreateBackup response has no BackupArn");
     }
     String backup = "{\"BackupArn\":\"" + arn.group(1) + "\"";
     await("DescribeBackup", backup + "}", "\"BackupStatus\":\"AVAILABLE\"");
     double available = seconds(from);
-    // Both once before they count: compiled code is measured.
+    // Round -1 warms up both paths, so that compiled code is measured.
     for (int round = -1; round < rounds; round++) {
       double one = restore(backup);
       double other = write();
@@ -67,7 +67,7 @@ final class Backups {
     }
     return List.of(
         new Figure(
-            "CreateBackup answers",
+            "CreateBackup response time",
             Text.of("%.1f s", answered),
             "≤ 2 s",
             answered <= ANSWER_SECONDS_MAX,
@@ -93,8 +93,10 @@ final class Backups {
             Text.range(below)));
   }
 
-  /// @param backup the beginning of a request that names it
-  /// @return thousand items a second until the table may be used
+  /// Restores the backup and waits until the table is active.
+  ///
+  /// @param backup the start of a JSON request that names the backup
+  /// @return the rate in thousands of items per second
   private double restore(String backup) throws IOException, BenchFailure {
     long from = System.nanoTime();
     server.call("RestoreTableFromBackup", backup + ",\"TargetTableName\":\"restored\"}");
@@ -104,7 +106,8 @@ final class Backups {
     return rate;
   }
 
-  /// @return thousand items a second by BatchWriteItem, into a new table
+  /// Fills a new table through BatchWriteItem and returns the rate in thousands of items per
+  /// second.
   private double write() throws IOException, BenchFailure {
     server.call(
         "CreateTable",
@@ -129,7 +132,8 @@ final class Backups {
     rest();
   }
 
-  /// Waits until the server has nothing left to tidy up: the next turn would pay for it.
+  /// Waits until the server has finished cleaning up, which would otherwise slow down the next
+  /// round.
   private void rest() throws IOException {
     long used = REST_NANOS;
     while (used > REST_NANOS * IDLE) {
@@ -142,7 +146,7 @@ final class Backups {
   private void await(String operation, String body, String text) throws IOException, BenchFailure {
     long from = System.nanoTime();
     while (!server.call(operation, body).contains(text)) {
-      pause(from, operation + " does not say " + text);
+      pause(from, operation + " response does not contain " + text);
     }
   }
 

@@ -18,27 +18,27 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Measures every figure that the project promises and reports it next to its target.
+/// Measures every performance target of the project and reports each result next to its target.
 public final class BenchSuite {
   private static final String ONLY = "--only=";
   private static final String COMMIT = "--commit=";
 
-  /// Parts that run only when they are asked for: they build another commit.
+  /// Parts that run only on request, because they build another commit.
   private static final Set<String> EXTRA = Set.of("emptied", "against");
 
   private final Plan plan;
   private final Set<String> chosen;
   private final List<Figure> figures = new ArrayList<>();
 
-  /// Each part by its name, in their order.
+  /// The parts by name, in execution order.
   private final Map<String, Part> parts = new LinkedHashMap<>();
 
-  /// Measures with a server that runs one zone and has the few items.
+  /// One benchmark. It receives a single-zone server with the small table loaded.
   private interface Part {
     List<Figure> measure(Server few) throws IOException, BenchFailure;
   }
 
-  /// @param commit with which this checkout is compared; empty for none
+  /// @param commit the commit to compare this checkout with, or empty for none
   private BenchSuite(Plan plan, Set<String> chosen, String commit) {
     this.plan = plan;
     this.chosen = chosen;
@@ -59,8 +59,8 @@ public final class BenchSuite {
 
   /// Runs the suite and prints the report.
   ///
-  /// @param arguments the repository's root, then `--quick` for a quick look and `--only=PART,PART`
-  ///   for some parts of it, and `--commit=COMMIT` for the part `against`
+  /// @param arguments the repository root, optionally followed by `--quick` for a short run,
+  ///     `--only=PART,PART` to select parts, and `--commit=COMMIT` for the `against` part
   public static void main(String[] arguments) throws IOException {
     Path root = Path.of(arguments[0]).toAbsolutePath().normalize();
     Path work = root.resolve("bench/target/suite");
@@ -83,7 +83,7 @@ public final class BenchSuite {
         new BenchSuite(isQuick ? Plan.quick(root, work) : Plan.full(root, work), chosen, commit);
     chosen.stream().filter(name -> !suite.parts.containsKey(name)).forEach(wrong::add);
     if (chosen.contains("against") == commit.isEmpty()) {
-      wrong.add("against without --commit, or the other way round");
+      wrong.add("'against' without --commit, or vice versa");
     }
     if (!wrong.isEmpty()) {
       System.err.println(

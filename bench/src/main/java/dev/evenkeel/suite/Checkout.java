@@ -9,25 +9,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Another commit of the project, taken from the history of this checkout and built in a work tree
-/// of its own, which goes when it is closed.
+/// Another commit of the project, built in a separate Git worktree that is removed on close.
 ///
-/// @param repository whose history it is
-/// @param root of the work tree
+/// @param repository the repository that contains the commit
+/// @param root the root of the worktree
 record Checkout(Path repository, Path root) implements AutoCloseable {
-  /// Whether the history has that commit: a shallow clone may not.
+  /// Whether the repository contains the commit. A shallow clone may not.
   static boolean isKnown(Path repository, String commit) throws IOException {
     return run(List.of("git", "-C", repository.toString(), "cat-file", "-e", commit + "^{commit}"))
         .isSuccess();
   }
 
-  /// Takes a minute or two.
+  /// Checks out and builds the commit, which takes a minute or two.
   static Checkout of(Plan plan, String commit) throws IOException, BenchFailure {
     if (!isKnown(plan.root(), commit)) {
-      throw new BenchFailure("%s is no commit in the history of this checkout", commit);
+      throw new BenchFailure("commit %s not found in this repository", commit);
     }
     Checkout checkout = new Checkout(plan.root(), plan.work().resolve("checkout"));
-    // One that was interrupted may have left its own.
+    // An interrupted run may have left its worktree behind.
     checkout.close();
     Files.createDirectories(plan.work());
     Run taken = checkout.git("worktree", "add", "--detach", checkout.root.toString(), commit);
@@ -42,7 +41,7 @@ record Checkout(Path repository, Path root) implements AutoCloseable {
     return checkout;
   }
 
-  /// What a command ended with, and said.
+  /// The exit status and output of a command.
   private record Run(int status, String output) {
     boolean isSuccess() {
       return status == 0;

@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A process of ours, and what the kernel knows of it.
+/// A child process and its statistics from `/proc`.
 final class ChildProcess implements AutoCloseable {
-  /// The kernel counts processor time in hundredths of a second (`USER_HZ`), on every architecture.
+  /// The kernel reports CPU time in hundredths of a second (`USER_HZ`) on every architecture.
   private static final long NANOS_PER_TICK = 10_000_000;
 
-  /// In `/proc/<pid>/stat`, counted from the field after the command's name.
+  /// Field index in `/proc/<pid>/stat`, counted from the field after the command name.
   private static final int USER_TIME = 11;
 
   private static final int SYSTEM_TIME = 12;
@@ -28,7 +28,7 @@ final class ChildProcess implements AutoCloseable {
     this.log = log;
   }
 
-  /// Starts `command`, its output going to `log`.
+  /// Starts `command` and redirects its output to `log`.
   static ChildProcess start(List<String> command, Path log) throws IOException {
     Files.createDirectories(log.toAbsolutePath().getParent());
     Process process =
@@ -37,17 +37,16 @@ final class ChildProcess implements AutoCloseable {
     return new ChildProcess(process, log);
   }
 
-  /// Whether it has not ended.
   boolean isAlive() {
     return process.isAlive();
   }
 
-  /// What it said so far.
+  /// Returns the output so far.
   String output() throws IOException {
     return Files.readString(log, UTF_8);
   }
 
-  /// Processor time so far, of all threads, user and system.
+  /// Returns the user and system CPU time used so far by all threads.
   long cpuNanos() throws IOException {
     String stat = Files.readString(proc("stat"), UTF_8);
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
@@ -55,7 +54,7 @@ final class ChildProcess implements AutoCloseable {
     return ticks * NANOS_PER_TICK;
   }
 
-  /// Resident memory, file-backed pages included.
+  /// Returns the resident memory, including file-backed pages.
   long residentBytes() throws IOException {
     for (String line : Files.readAllLines(proc("status"), UTF_8)) {
       if (line.startsWith("VmRSS:")) {
@@ -65,7 +64,7 @@ final class ChildProcess implements AutoCloseable {
     throw new IOException("no VmRSS in " + proc("status"));
   }
 
-  /// The options of the JVM that it runs, without those that only fit its own class path.
+  /// Returns the process's JVM options, except those that are specific to its class path.
   List<String> jvmOptions() throws IOException {
     String[] words = Files.readString(proc("cmdline"), UTF_8).split("\0", -1);
     return Arrays.stream(words)
@@ -75,7 +74,7 @@ final class ChildProcess implements AutoCloseable {
         .toList();
   }
 
-  /// Asks it to end, and makes it end where it does not.
+  /// Terminates the process, and kills it if it does not exit in time.
   @Override
   public void close() {
     process.destroy();

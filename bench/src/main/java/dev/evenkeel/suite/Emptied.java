@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Draws what clients and nodes notice when a router forgets where everything is, and when another
-/// one begins in its place; and beside it the same on the version before there was MemDS, which
-/// could not be told to forget.
+/// Charts the impact on clients and nodes when a router's route cache is cleared and when the
+/// router is replaced. For comparison, it also runs the last version before MemDS, whose cache
+/// cannot be cleared.
 final class Emptied {
   /// The last commit without MemDS.
   private static final String BEFORE = "da35b56";
@@ -21,7 +21,7 @@ final class Emptied {
   private static final int NODES = 3;
   private static final List<String> FLAGS = List.of("--partitions", "100");
 
-  /// Requests a second: a fraction of what the region could answer.
+  /// Requests per second, well below the region's capacity.
   private static final int RATE = 500;
 
   private static final Duration STEP = Duration.ofMillis(250);
@@ -30,18 +30,18 @@ final class Emptied {
   private static final Duration FORGET_AT = Duration.ofSeconds(10);
   private static final Duration REPLACE_AT = Duration.ofSeconds(20);
 
-  /// Questions that all MemDS servers have answered, and what all nodes were sent.
+  /// Counters for the queries served by MemDS and the messages received by the nodes.
   private static final List<String> COUNTERS =
       List.of(Routers.QUESTIONS, "evenkeel_rpc_frames_received_total");
 
   private Emptied() {}
 
-  /// What was seen in each step.
+  /// The measurements for each time step.
   ///
-  /// @param counted for each counter, how much a second
+  /// @param counted the per-second rate of each counter
   @SuppressWarnings("ArrayRecordComponent")
   private record Seen(double[] answered, double[] slowestMillis, List<double[]> counted) {
-    /// The mean of a second from that one on.
+    /// Returns the mean over the second that starts at `from`.
     static double mean(double[] values, Duration from) {
       int first = (int) from.dividedBy(STEP);
       int count = (int) Duration.ofSeconds(1).dividedBy(STEP);
@@ -61,7 +61,7 @@ final class Emptied {
       }
     } else {
       System.err.println(
-          "bench: this checkout's history lacks " + BEFORE + ": only today's version is drawn");
+          "bench: commit " + BEFORE + " not found; charting only the current version");
     }
     Path file = plan.root().resolve("docs/images/emptied-cache.svg");
     draw(now, before, file);
@@ -87,7 +87,7 @@ final class Emptied {
     }
     try (Region region = new Region(plan, name, NODES, flags)) {
       SteadyLoad warmUp = new SteadyLoad(region, RATE, WARM_UP, STEP);
-      // The first time a node tells its figures takes long.
+      // A node's first metrics request is slow.
       region.totals(COUNTERS);
       warmUp.end();
       SteadyLoad load = new SteadyLoad(region, RATE, LENGTH, STEP);

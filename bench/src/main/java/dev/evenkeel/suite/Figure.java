@@ -3,17 +3,17 @@ package dev.evenkeel.suite;
 /// One line of the report.
 ///
 /// @param name what was measured
-/// @param value what came out
-/// @param target what it should be, or empty where there is none
+/// @param value the result
+/// @param target the target value, or empty if there is none
 /// @param met whether the target is met
-/// @param detail how the value came about
+/// @param detail how the result was obtained
 record Figure(String name, String value, String target, boolean met, String detail) {
-  /// A figure that only informs.
+  /// Creates an informational result that has no target.
   static Figure note(String name, String value, String detail) {
     return new Figure(name, value, "", true, detail);
   }
 
-  /// One word for the report.
+  /// Returns the one-word verdict for the report.
   String verdict() {
     return target.isEmpty() ? "" : met ? "met" : "**missed**";
   }

@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What an operation costs on few and on many items: two servers, in turns.
+/// Compares the cost of an operation on a small and a large table, alternating between two servers.
 final class Growth {
   private static final double DRIFT_MAX = 0.15;
 
   private Growth() {}
 
-  /// Measures on `few` and `many`, whose tables are loaded.
+  /// Measures the servers `few` and `many`, whose tables must already be loaded.
   static List<Figure> measure(Plan plan, Server few, Server many) throws IOException, BenchFailure {
     List<Figure> figures = new ArrayList<>();
     for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY)) {

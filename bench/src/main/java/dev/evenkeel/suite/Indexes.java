@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 
-/// What a global secondary index costs the writes of its table, how far it lags behind them, and
-/// how fast one is filled that is added to a table with items.
+/// Measures a global secondary index: its cost for writes, its propagation lag, and its backfill
+/// rate when it is added to a populated table.
 final class Indexes {
   private static final double THROUGHPUT_MIN = 0.6;
   private static final double LAG_MILLIS_MAX = 100;
@@ -19,7 +19,7 @@ final class Indexes {
   private static final double FOREGROUND_MAX = 2;
   private static final int SMALL_ITEM_BYTES = 100;
 
-  /// The foreground's share of the throughput that the table reaches alone.
+  /// The foreground write rate, as a fraction of the table's maximum throughput.
   private static final double FOREGROUND_SHARE = 0.25;
 
   private static final Duration SLICE = Duration.ofSeconds(2);
@@ -31,7 +31,7 @@ final class Indexes {
   private final Server server;
   private final List<Figure> figures = new ArrayList<>();
 
-  /// When the index that was added was seen as filled.
+  /// When the new index was first seen as active.
   private volatile long filledAt;
 
   private Indexes(Plan plan, Server server) {
@@ -39,7 +39,7 @@ final class Indexes {
     this.server = server;
   }
 
-  /// Measures on `server`, in whose table `few` the few items are.
+  /// Measures `server`, which must have the small table `few` loaded.
   static List<Figure> measure(Plan plan, Server server) throws IOException, BenchFailure {
     Indexes self = new Indexes(plan, server);
     self.writes();
@@ -72,7 +72,8 @@ final class Indexes {
     return Rounds.of(plan, load(Workload.WRITE_ONLY, "few"), load(Workload.WRITE_ONLY, table));
   }
 
-  /// How long after its answer a write is seen in the index, while others come at that rate.
+  /// Measures how long an acknowledged write takes to appear in the index, while other writes
+  /// arrive at `rate`.
   private Figure lag(double rate) throws IOException, BenchFailure {
     Load load = load(Workload.WRITE_ONLY, "still");
     CompletableFuture<Void> writes = inBackground(() -> load.run(plan.halfLoad(), rate));
@@ -136,14 +137,14 @@ final class Indexes {
     double meanwhile = Median.of(during, each -> each.millis(99));
     figures.add(
         new Figure(
-            "filling of a global index that is added, items of 100 bytes",
+            "backfill of a new global index, 100-byte items",
             Text.of("%,.0f items/s", perSecond),
             "≥ 20,000/s",
             perSecond >= FILLED_PER_SECOND_MIN,
             Text.of("%,d items in %.1f s, %,.0f PutItem/s due", plan.smallItems(), seconds, rate)));
     figures.add(
         new Figure(
-            "p99 of PutItem while an index is filled, against before",
+            "p99 of PutItem during a backfill, against before",
             Text.of("%.1f ×", meanwhile / before),
             "≤ 2 ×",
             meanwhile <= FOREGROUND_MAX * before,
@@ -156,7 +157,7 @@ final class Indexes {
         .call("DescribeTable", "{\"TableName\":\"filled\"}")
         .contains("\"IndexStatus\":\"ACTIVE\"")) {
       if (System.nanoTime() - deadline > 0) {
-        throw new BenchFailure("an index is not filled after %s", FILLING_MAX);
+        throw new BenchFailure("index backfill did not finish within %s", FILLING_MAX);
       }
       LockSupport.parkNanos(50 * POLL_NANOS);
     }
@@ -171,7 +172,7 @@ final class Indexes {
         + "}]}";
   }
 
-  /// A table with an index by that attribute.
+  /// Creates a table with an index on the given attribute.
   private void create(String table, String by) throws IOException, BenchFailure {
     server.call(
         "CreateTable",
@@ -200,7 +201,7 @@ final class Indexes {
     return Load.of(server.process(), server.port(), workload, table, plan.fewItems());
   }
 
-  /// What may fail as a measurement does.
+  /// A task that can throw the same exceptions as a measurement.
   private interface Work {
     void run() throws IOException, BenchFailure;
   }

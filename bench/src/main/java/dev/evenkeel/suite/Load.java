@@ -12,18 +12,18 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/// Load on one port, and what it cost the process behind it.
+/// Generates load on one port and measures the CPU cost for the process that serves it.
 ///
-/// @param process whose processor time is counted
-/// @param options of the load, but for its length
+/// @param process the process whose CPU time is measured
+/// @param options the load options; the duration is set per run
 record Load(ChildProcess process, BenchOptions options) {
   private static final PrintStream SILENT =
       new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
   private static final int CONNECTIONS = 64;
 
-  /// One run.
+  /// The result of one run.
   ///
-  /// @param cpuMicros processor time of the server per operation
+  /// @param cpuMicros the server's CPU time per operation
   record Sample(double cpuMicros, BenchResult result) {
     double throughput() {
       return result.throughput();
@@ -34,7 +34,7 @@ record Load(ChildProcess process, BenchOptions options) {
     }
   }
 
-  /// 64 connections, closed loop, 1 KB items, uniform keys, consistent reads.
+  /// Creates a closed-loop load with 64 connections, 1 KB items, uniform keys and consistent reads.
   static Load of(ChildProcess process, int port, Workload workload, String table, long items) {
     BenchOptions options =
         new BenchOptions(
@@ -51,7 +51,7 @@ record Load(ChildProcess process, BenchOptions options) {
     return new Load(process, options);
   }
 
-  /// The same with small items of one field.
+  /// Returns a copy that uses single-field items of the given size.
   Load withItemBytes(int itemBytes) {
     BenchOptions.Data data = options.data();
     return new Load(
@@ -60,7 +60,7 @@ record Load(ChildProcess process, BenchOptions options) {
             new BenchOptions.Data(data.items(), itemBytes, 1, 1, null, false, data.seed())));
   }
 
-  /// The same with so many items under a partition key.
+  /// Returns a copy with the given number of items per partition key.
   Load withCollection(int collection) {
     BenchOptions.Data data = options.data();
     return new Load(
@@ -76,12 +76,12 @@ record Load(ChildProcess process, BenchOptions options) {
                 data.seed())));
   }
 
-  /// The same with other operations.
+  /// Returns a copy with a different workload.
   Load withWorkload(Workload workload) {
     return new Load(process, options.withWorkload(workload));
   }
 
-  /// Runs as fast as answers come.
+  /// Runs at maximum throughput for the given time.
   Sample run(Duration length) throws BenchFailure, IOException {
     return run(pace(CONNECTIONS, 0, length));
   }
@@ -91,13 +91,13 @@ record Load(ChildProcess process, BenchOptions options) {
     return run(pace(CONNECTIONS, rate, length));
   }
 
-  /// Runs so many operations as fast as answers come.
+  /// Runs the given number of operations at maximum throughput.
   Sample run(long operations) throws BenchFailure, IOException {
     return run(
         new BenchOptions.Pace(CONNECTIONS, 1, 1, 0, Duration.ZERO, Duration.ZERO, operations));
   }
 
-  /// Runs a workload that ends by itself on a number of connections.
+  /// Runs a finite workload to completion on the given number of connections.
   Sample runToItsEnd(int connections) throws BenchFailure, IOException {
     return run(pace(connections, 0, Duration.ZERO));
   }
@@ -124,7 +124,8 @@ record Load(ChildProcess process, BenchOptions options) {
     return new Sample(used / 1e3 / Math.max(1, result.operations()), result);
   }
 
-  /// Transactions that met another one on the same item: that is no failure, and they do not count.
+  /// Returns the number of transactions canceled by conflicts. They count neither as failures nor
+  /// as operations.
   static long conflicts(BenchResult result) {
     return result.errors().getOrDefault("TransactionCanceledException", 0L);
   }

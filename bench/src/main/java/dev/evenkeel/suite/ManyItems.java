@@ -6,7 +6,7 @@ import dev.evenkeel.bench.Workload;
 import java.io.IOException;
 import java.util.List;
 
-/// Items per second of requests that write many, against those of PutItem.
+/// Compares the items per second written by batches and transactions with those written by PutItem.
 final class ManyItems {
   private static final String TABLE = "few";
   private static final double BATCH_MIN = 3;
@@ -21,7 +21,7 @@ final class ManyItems {
     this.server = server;
   }
 
-  /// Measures on `server`, in whose table the few items are.
+  /// Measures `server`, which must have the small table loaded.
   static List<Figure> measure(Plan plan, Server server) throws IOException, BenchFailure {
     ManyItems self = new ManyItems(plan, server);
     for (int i = 2; i <= Operation.TRANSACTED; i++) {
@@ -56,7 +56,7 @@ final class ManyItems {
   private static String conflicts(Rounds rounds) {
     long conflicts =
         rounds.second().stream().mapToLong(each -> Load.conflicts(each.result())).sum();
-    return conflicts == 0 ? "" : Text.of(", %,d refused by conflicts, not counted", conflicts);
+    return conflicts == 0 ? "" : Text.of(", %,d canceled by conflicts, not counted", conflicts);
   }
 
   private Load load(Workload workload, String table) {

@@ -4,29 +4,29 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.ToDoubleFunction;
 
-/// The middle of some values.
+/// Computes medians.
 final class Median {
   private Median() {}
 
-  /// Of the numbers that `value` makes of `things`, which must not be empty.
+  /// Returns the median of `value` over a non-empty collection.
   static <T> double of(Collection<T> things, ToDoubleFunction<T> value) {
     double[] sorted = things.stream().mapToDouble(value).sorted().toArray();
     int middle = sorted.length / 2;
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }
 
-  /// Of ratios, pair by pair: of `above[i] / below[i]`.
+  /// Returns the median of the pairwise ratios `above[i] / below[i]`.
   static double ofRatios(double[] above, double[] below) {
     return of(Arrays.stream(ratios(above, below)).boxed().toList(), Double::doubleValue);
   }
 
-  /// How far those ratios lie apart, for the report.
+  /// Formats the interquartile and full range of the pairwise ratios for the report.
   static String spread(double[] above, double[] below) {
     double[] ratios = ratios(above, below);
     Arrays.sort(ratios);
     int last = ratios.length - 1;
     return Text.of(
-        "%d pairs, the middle half %.2f–%.2f, all %.2f–%.2f",
+        "%d pairs, interquartile range %.2f–%.2f, range %.2f–%.2f",
         ratios.length,
         ratios[ratios.length / 4],
         ratios[last - ratios.length / 4],

@@ -3,18 +3,18 @@ package dev.evenkeel.suite;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// How long and how large: the full suite, or a quick look.
+/// The durations and table sizes of a benchmark run.
 ///
-/// @param root of the repository
-/// @param work where data, logs and the report go; on the disk that is to be measured
-/// @param starts of the server for the start-up figures
-/// @param warmup of each process and operation before it is measured
-/// @param rounds per comparison
-/// @param round length of a round
-/// @param halfLoad length of the runs at half load
-/// @param fewItems in the small table
-/// @param manyItems in the large one
-/// @param smallItems in the table that is scanned
+/// @param root the repository root
+/// @param work the directory for data, logs and the report; must be on the disk to be measured
+/// @param starts the number of server starts in the startup benchmark
+/// @param warmup the warm-up time for each process and operation
+/// @param rounds the number of rounds per comparison
+/// @param round the duration of a round
+/// @param halfLoad the duration of the runs at half load
+/// @param fewItems the number of items in the small table
+/// @param manyItems the number of items in the large table
+/// @param smallItems the number of items in the scanned table
 record Plan(
     Path root,
     Path work,
@@ -27,10 +27,10 @@ record Plan(
     long manyItems,
     long smallItems) {
 
-  /// Of a comparison whose rounds lie far apart.
+  /// The number of rounds for a comparison with high variance.
   static final int PAIRS = 15;
 
-  /// For figures that are published.
+  /// Returns the plan used for published results.
   static Plan full(Path root, Path work) {
     return new Plan(
         root,
@@ -45,7 +45,7 @@ record Plan(
         500_000);
   }
 
-  /// Less than three minutes, and figures to match.
+  /// Returns a plan that takes less than three minutes and is less accurate.
   static Plan quick(Path root, Path work) {
     return new Plan(
         root,
@@ -60,13 +60,13 @@ record Plan(
         100_000);
   }
 
-  /// The same with the program of another checkout.
+  /// Returns a copy that runs the executable of another checkout.
   Plan in(Path checkout) {
     return new Plan(
         checkout, work, starts, warmup, rounds, round, halfLoad, fewItems, manyItems, smallItems);
   }
 
-  /// The same with so many rounds a comparison.
+  /// Returns a copy with the given number of rounds per comparison.
   Plan withRounds(int more) {
     return new Plan(
         root, work, starts, warmup, more, round, halfLoad, fewItems, manyItems, smallItems);

@@ -12,21 +12,21 @@ import java.net.Socket;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Single requests.
+/// Sends individual requests over a plain socket.
 final class Probe {
   private static final Pattern LENGTH = Pattern.compile("(?i)\r\ncontent-length: *(\\d+)\r\n");
   private static final int TIMEOUT_MILLIS = 2_000;
 
   private Probe() {}
 
-  /// A port that nobody listens on.
+  /// Returns an unused port.
   static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     }
   }
 
-  /// Whether the endpoint answers a request with success.
+  /// Whether the endpoint responds to a request successfully.
   static boolean answers(int port) {
     try {
       return new String(exchange(port, "ListTables", "{}"), ISO_8859_1).startsWith("HTTP/1.1 200");
@@ -35,7 +35,7 @@ final class Probe {
     }
   }
 
-  /// One call on a connection of its own; the whole response as it was on the wire.
+  /// Sends one request on a new connection and returns the complete response in wire format.
   static byte[] exchange(int port, String operation, String body) throws IOException {
     try (Socket socket = new Socket()) {
       connect(socket, port);
@@ -43,14 +43,14 @@ final class Probe {
     }
   }
 
-  /// To a server of this machine, with a limit on every wait.
+  /// Connects to a local server, with connect and read timeouts.
   static void connect(Socket socket, int port) throws IOException {
     socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
     socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
   }
 
-  /// One call on a connection that may be used for more.
+  /// Sends one request on a reusable connection.
   static byte[] exchange(Socket socket, String operation, String body) throws IOException {
     String request = request(socket.getPort(), operation, body);
     socket.getOutputStream().write(request.getBytes(ISO_8859_1));

@@ -6,7 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Query of a collection of 1 KB items against a bare server that answers the same bytes.
+/// Compares a Query of a collection of 1 KB items with a minimal server that returns the same
+/// bytes.
 final class QueryPage {
   private static final int ITEMS = 50;
   private static final String TABLE = "collections";

@@ -13,7 +13,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// How much some counters of a region's nodes grow a second, over time. Begins at once.
+/// Samples the per-second rates of counters on a region's nodes over time. Sampling starts on
+/// construction.
 final class Rates {
   private final Region region;
   private final List<String> counters;
@@ -21,7 +22,7 @@ final class Rates {
   private final int steps;
   private final long begun = System.nanoTime();
 
-  /// What the counters said, by the time since the beginning. Nodes that are busy say it late.
+  /// Counter values by elapsed time. Samples can be late when the nodes are busy.
   private final NavigableMap<Long, double[]> seen = new TreeMap<>();
 
   private final CompletableFuture<Void> end;
@@ -48,12 +49,12 @@ final class Rates {
     }
   }
 
-  /// For each counter, step by step; waits for the end.
+  /// Waits for sampling to finish and returns each counter's rate per step.
   List<double[]> perSecond() throws IOException {
     try {
       end.join();
     } catch (CompletionException e) {
-      throw new IOException("a node does not tell its figures", e);
+      throw new IOException("failed to read a node's metrics", e);
     }
     return counters.stream().map(this::perSecond).toList();
   }
@@ -68,7 +69,7 @@ final class Rates {
     return rates;
   }
 
-  /// Between two looks it grew evenly.
+  /// Returns a counter's value at the given time, interpolating linearly between samples.
   private double at(long time, int which) {
     Map.Entry<Long, double[]> before = Objects.requireNonNull(seen.floorEntry(time));
     Map.@Nullable Entry<Long, double[]> after = seen.higherEntry(time);

@@ -11,9 +11,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// A region of real processes: nodes, and a router before them, through which a table was loaded.
+/// A region of real processes: several nodes behind a router, with one table loaded through that
+/// router.
 final class Region implements AutoCloseable {
-  /// Tables are not held to their throughput, as they are in a new region.
+  /// Flags that turn off throughput limits, which a new region enforces by default.
   static final List<String> COUNTING = List.of("--capacity", "count");
 
   private final Plan plan;
@@ -24,8 +25,8 @@ final class Region implements AutoCloseable {
   private final List<String> routerFlags;
   private Server router;
 
-  /// @param name of the table, and of the processes' directories
-  /// @param flags of all processes
+  /// @param name the name of the table and of the processes' directories
+  /// @param flags the flags passed to every process
   Region(Plan plan, String name, int size, List<String> flags) throws IOException, BenchFailure {
     this.plan = plan;
     this.name = name;
@@ -52,12 +53,12 @@ final class Region implements AutoCloseable {
     }
   }
 
-  /// Of its table.
+  /// Returns the table name.
   String name() {
     return name;
   }
 
-  /// How many its table has.
+  /// Returns the number of items in the table.
   long items() {
     return plan.fewItems();
   }
@@ -70,12 +71,12 @@ final class Region implements AutoCloseable {
     return router;
   }
 
-  /// On the region's table, through one of its processes.
+  /// Creates a load on the region's table through one of its processes.
   Load load(Server server, Workload workload) {
     return Load.of(server.process(), server.port(), workload, name, plan.fewItems());
   }
 
-  /// Processor time of all processes.
+  /// Returns the total CPU time of all processes.
   long cpuNanos() throws IOException {
     long nanos = router.process().cpuNanos();
     for (Server node : nodes) {
@@ -84,7 +85,7 @@ final class Region implements AutoCloseable {
     return nanos;
   }
 
-  /// The router goes on as if it had just started.
+  /// Clears the router's route cache, as if it had just started.
   void forgetRoutes() throws IOException {
     send(
         request(router, "/admin/v1/forget-routes")
@@ -92,18 +93,18 @@ final class Region implements AutoCloseable {
             .POST(HttpRequest.BodyPublishers.ofString("{}")));
   }
 
-  /// Ends the router, and starts another one in its place. Does not wait for its first answer.
+  /// Stops the router and starts a new one on the same port, without waiting for it to be ready.
   void replaceRouter() throws IOException {
     router.close();
     router = Server.begin(plan, name + "-router", router.port(), routerFlags);
   }
 
-  /// A counter without labels, of all nodes together; 0 where they do not have it.
+  /// Returns the sum of an unlabeled counter over all nodes, or 0 if they do not export it.
   double total(String counter) throws IOException {
     return totals(List.of(counter))[0];
   }
 
-  /// The same of several, which are asked for at once.
+  /// Returns the sums of several counters, using one request per node.
   double[] totals(List<String> counters) throws IOException {
     double[] totals = new double[counters.size()];
     for (Server node : nodes) {

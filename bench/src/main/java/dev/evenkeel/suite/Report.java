@@ -11,11 +11,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/// The figures as a Markdown table, under the date, the machine and the commit.
+/// Formats the results as a Markdown table, headed by the date, machine and commit.
 final class Report {
   private Report() {}
 
-  /// The whole report.
   static String of(Plan plan, String loadBefore, List<Figure> figures) throws IOException {
     StringBuilder text = new StringBuilder();
     text.append("Measured ")
@@ -31,7 +30,7 @@ final class Report {
         .append(".  \n")
         .append(Text.of("%d rounds of %d s", plan.rounds(), plan.round().toSeconds()))
         .append(Text.of(", %d s of warm-up each.\n\n", plan.warmup().toSeconds()))
-        .append("| What | Measured | Target | | How it came about |\n|---|---|---|---|---|\n");
+        .append("| What | Measured | Target | | Details |\n|---|---|---|---|---|\n");
     for (Figure figure : figures) {
       text.append(
           Text.of(
@@ -41,7 +40,7 @@ final class Report {
     return text.toString();
   }
 
-  /// The machine's load average of one minute.
+  /// Returns the machine's one-minute load average.
   static String loadAverage() throws IOException {
     return Files.readString(Path.of("/proc/loadavg"), UTF_8).split(" ", -1)[0];
   }

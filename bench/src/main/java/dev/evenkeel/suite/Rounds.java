@@ -5,14 +5,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Two loads in turns.
+/// The samples of two loads that were run alternately.
 ///
-/// @param first samples of the one
-/// @param second samples of the other, round by round
+/// @param first the samples of the first load, one per round
+/// @param second the samples of the second load, one per round
 record Rounds(List<Load.Sample> first, List<Load.Sample> second) {
 
-  /// Warms both up, then measures them in turns; neither is always the one that comes after the
-  /// other.
+  /// Warms up both loads, then measures them alternately, swapping their order every round.
   static Rounds of(Plan plan, Load one, Load other) throws BenchFailure, IOException {
     one.run(plan.warmup());
     other.run(plan.warmup());
@@ -29,7 +28,7 @@ record Rounds(List<Load.Sample> first, List<Load.Sample> second) {
     return rounds;
   }
 
-  /// How many times the second's processor time per operation is that of the first.
+  /// Returns the second load's CPU time per operation, relative to the first.
   double cpuRatio() {
     return Median.ofRatios(cpu(second), cpu(first));
   }
@@ -42,12 +41,12 @@ record Rounds(List<Load.Sample> first, List<Load.Sample> second) {
     return Median.spread(throughput(second), throughput(first));
   }
 
-  /// How many times the second's throughput is that of the first.
+  /// Returns the second load's throughput, relative to the first.
   double throughputRatio() {
     return Median.ofRatios(throughput(second), throughput(first));
   }
 
-  /// Processor time of both per operation, for the report.
+  /// Formats the CPU time per operation of both loads for the report.
   String cpuDetail(String nameOfFirst, String nameOfSecond) {
     return Text.of(
         "%s %.1f µs (%s), %s %.1f µs (%s)",
@@ -59,7 +58,7 @@ record Rounds(List<Load.Sample> first, List<Load.Sample> second) {
         Text.range(cpu(first)));
   }
 
-  /// Throughput of both, for the report.
+  /// Formats the throughput of both loads for the report.
   String throughputDetail(String nameOfFirst, String nameOfSecond) {
     return Text.of(
         "%s %,.0f/s, %s %,.0f/s",

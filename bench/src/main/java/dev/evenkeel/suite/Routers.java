@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a router in a process of its own costs, and what happens when it forgets where everything
-/// is: a region of three nodes and one router.
+/// Measures the cost of a separate router process, and the impact of clearing its route cache in a
+/// region of three nodes.
 final class Routers {
   private static final int NODES = 3;
   private static final double COST_MAX = 2.2;
@@ -16,7 +16,7 @@ final class Routers {
   private static final double QUESTIONS_APART = 0.05;
   private static final Duration LOOK = Duration.ofSeconds(1);
 
-  /// Counts what all MemDS servers have answered.
+  /// The counter of queries served by MemDS.
   static final String QUESTIONS = "evenkeel_memds_answers_total";
 
   private final Plan plan;
@@ -38,7 +38,7 @@ final class Routers {
     return figures;
   }
 
-  /// Of the same requests to the node itself and to the router before it, in turns.
+  /// Alternately sends the same requests directly to the node and through the router.
   private Figure cost() throws IOException, BenchFailure {
     Load direct = region.load(region.nodes().getFirst(), Workload.GET);
     Load routed = region.load(region.router(), Workload.GET);
@@ -67,7 +67,8 @@ final class Routers {
     return (region.cpuNanos() - before) / 1e3 / operations;
   }
 
-  /// A second of load, then one in which the router begins with nothing, and so on.
+  /// Alternates between one second of load with a warm route cache and one second that starts with
+  /// an empty cache.
   private List<Figure> forgetting() throws IOException, BenchFailure {
     Load load = region.load(region.router(), Workload.GET);
     load.run(plan.warmup());
@@ -91,13 +92,13 @@ final class Routers {
     double questions = Median.ofRatios(askedAfter, asked);
     return List.of(
         new Figure(
-            "throughput of GetItem in the second after its router has forgotten every route",
+            "throughput of GetItem in the second after the route cache is cleared",
             Text.of("%.2f ×", throughput),
             Text.of("≥ %.1f ×", THROUGHPUT_MIN),
             throughput >= THROUGHPUT_MIN,
             Text.of("before %s/s, after %s/s", Text.range(before), Text.range(after))),
         new Figure(
-            "questions to MemDS a request in that second, against before",
+            "MemDS queries per request in that second, against before",
             Text.of("%.3f ×", questions),
             "± 5 %",
             Math.abs(questions - 1) <= QUESTIONS_APART,

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Items per second of a Scan that follows its pages to the end of a table of small items.
+/// Measures the items per second of a full, paginated Scan of a table of small items.
 final class ScanRate {
   private static final int ITEM_BYTES = 100;
   private static final double ITEMS_PER_SECOND_MIN = 100_000;
@@ -15,8 +15,8 @@ final class ScanRate {
 
   private ScanRate() {}
 
-  /// Loads a table of small items into `server` and scans it, a page after the other and in
-  /// segments.
+  /// Loads a table of small items into `server` and scans it, first sequentially and then in
+  /// parallel segments.
   static List<Figure> measure(Plan plan, Server server) throws IOException, BenchFailure {
     Load load =
         Load.of(server.process(), server.port(), Workload.SCAN, "small", plan.smallItems())

@@ -13,24 +13,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/// The server as users start it: a child process of `./evenkeel start`.
+/// A server started as users start it: a child process running `./evenkeel start`.
 ///
-/// @param firstAnswer time from before `exec` to the first successful request
+/// @param firstAnswer the time from just before `exec` to the first successful request
 record Server(ChildProcess process, int port, Duration firstAnswer) implements AutoCloseable {
   private static final Duration START_MAX = Duration.ofMinutes(3);
   private static final long POLL_NANOS = 5_000_000;
 
-  /// Starts a region of one zone on `data` and waits for its first answer.
+  /// Starts a single-zone server on the data directory `data` and waits until it responds.
   static Server start(Plan plan, String data) throws IOException, BenchFailure {
     return start(plan, data, 1);
   }
 
-  /// The same with that many zones.
+  /// Starts a server with the given number of zones and waits until it responds.
   static Server start(Plan plan, String data, int zones) throws IOException, BenchFailure {
     return start(plan, data, List.of("--zones", Integer.toString(zones)));
   }
 
-  /// The same with flags of its own.
+  /// Starts a server with the given flags and waits until it responds.
   static Server start(Plan plan, String data, List<String> flags) throws IOException, BenchFailure {
     long from = System.nanoTime();
     Server server = begin(plan, data, flags);
@@ -38,12 +38,12 @@ record Server(ChildProcess process, int port, Duration firstAnswer) implements A
     return new Server(server.process, server.port, Duration.ofNanos(System.nanoTime() - from));
   }
 
-  /// Does not wait for its first answer.
+  /// Launches a server on a free port without waiting for it to respond.
   static Server begin(Plan plan, String data, List<String> flags) throws IOException {
     return begin(plan, data, Probe.freePort(), flags);
   }
 
-  /// The same on a port that clients know already.
+  /// Launches a server on the given port without waiting for it to respond.
   static Server begin(Plan plan, String data, int port, List<String> flags) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(plan.root().resolve("evenkeel").toString());
@@ -54,9 +54,9 @@ record Server(ChildProcess process, int port, Duration firstAnswer) implements A
     return new Server(process, port, Duration.ZERO);
   }
 
-  /// Starts the bare server with the server's answers and the server's JVM options.
+  /// Starts the ceiling server with recorded responses and the JVM options of `like`.
   ///
-  /// @param answers file for each of `ports`
+  /// @param portsAndAnswers pairs of a port and the file that contains its response
   static ChildProcess startCeiling(Plan plan, Server like, List<String> portsAndAnswers)
       throws IOException, BenchFailure {
     List<String> command = new ArrayList<>();
@@ -70,23 +70,24 @@ record Server(ChildProcess process, int port, Duration firstAnswer) implements A
     return process;
   }
 
-  /// What the server answers to a request, saved for the ceiling.
+  /// Saves the server's response to a request in a file, for the ceiling server to replay.
   Path answer(Plan plan, String operation, String body) throws IOException {
     Path file = plan.work().resolve(operation + ".http");
     Files.write(file, Probe.exchange(port, operation, body));
     return file;
   }
 
-  /// The response to a request that succeeds.
+  /// Sends a request that must succeed and returns the response.
   String call(String operation, String body) throws IOException, BenchFailure {
     String reply = new String(Probe.exchange(port, operation, body), UTF_8);
     if (!reply.startsWith("HTTP/1.1 200")) {
-      throw new BenchFailure("%s is answered: %s", operation, reply);
+      throw new BenchFailure("%s failed: %s", operation, reply);
     }
     return reply;
   }
 
-  /// Those without labels, in the order of their names; 0 for one that it does not have.
+  /// Returns the values of the named unlabeled metrics in the given order, with 0 for a missing
+  /// metric.
   double[] metrics(List<String> names) throws IOException {
     double[] figures = new double[names.size()];
     try (InputStream in =
@@ -107,7 +108,7 @@ record Server(ChildProcess process, int port, Duration firstAnswer) implements A
       if (!process.isAlive() || System.nanoTime() - deadline > 0) {
         String output = process.output();
         process.close();
-        throw new BenchFailure("%s", "a server does not start: " + output.strip());
+        throw new BenchFailure("%s", "server failed to start: " + output.strip());
       }
       LockSupport.parkNanos(POLL_NANOS);
     }

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// GetItem and PutItem of 1 KB items against a bare server that answers the same bytes, and the
-/// percentiles of both at half of the throughput that was reached.
+/// Compares GetItem and PutItem of 1 KB items with a minimal server that returns the same bytes,
+/// and measures their latency percentiles at half the maximum throughput.
 final class SingleItem {
   private static final String KEY = "{\"pk\":{\"S\":\"user000000000001\"}}";
   private static final String TABLE = "few";
@@ -26,7 +26,7 @@ final class SingleItem {
     this.server = server;
   }
 
-  /// Measures on `server`, in whose table the few items are.
+  /// Measures `server`, which must have the small table loaded.
   static List<Figure> measure(Plan plan, Server server) throws IOException, BenchFailure {
     SingleItem self = new SingleItem(plan, server);
     int getPort = Probe.freePort();
@@ -83,8 +83,7 @@ final class SingleItem {
     figures.add(halfLoad("the ceiling's PutItem", ceiling, rounds.first(), ""));
   }
 
-  /// Open loop at half of what `reached` says; the median over as many runs as there are rounds of
-  /// the length that fits into the plan.
+  /// Runs an open loop at half the throughput of `reached` and reports the median of three runs.
   private Figure halfLoad(String name, Load load, List<Load.Sample> reached, String target)
       throws IOException, BenchFailure {
     double rate = Median.of(reached, Load.Sample::throughput) / 2;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/// How soon the server answers, and how much memory it holds then.
+/// Measures the time to the server's first response and its resident memory after startup.
 final class StartUp {
   private static final double SECONDS_MAX = 1.5;
   private static final double MEGABYTES_MAX = 250;
@@ -15,7 +15,7 @@ final class StartUp {
 
   private StartUp() {}
 
-  /// Starts the server again and again, each time on an empty directory.
+  /// Starts the server repeatedly, each time on an empty directory.
   static List<Figure> measure(Plan plan) throws IOException, BenchFailure {
     List<Double> seconds = new ArrayList<>();
     List<Double> megabytes = new ArrayList<>();
@@ -40,7 +40,7 @@ final class StartUp {
             Text.of("%.0f MB", memory),
             "≤ 250 MB",
             memory <= MEGABYTES_MAX,
-            Text.of("one second after the first answer, %s MB", range(megabytes))));
+            Text.of("one second after the first response, %s MB", range(megabytes))));
   }
 
   private static String range(List<Double> values) {

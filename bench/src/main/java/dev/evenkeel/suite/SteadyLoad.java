@@ -11,8 +11,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 
-/// Consistent GetItems at a fixed pace, by clients who go on after every failure, and what became
-/// of them over time.
+/// Sends consistent GetItem requests at a fixed rate and records throughput and latency over time.
+/// The clients keep going after a failure.
 final class SteadyLoad {
   private static final int CLIENTS = 40;
 
@@ -20,7 +20,7 @@ final class SteadyLoad {
   private final String table;
   private final long items;
 
-  /// Between two requests of a client.
+  /// The interval between two requests of one client.
   private final long pauseNanos;
 
   private final long stepNanos;
@@ -29,10 +29,10 @@ final class SteadyLoad {
   private final AtomicLongArray slowestNanos;
   private final List<Thread> clients = new ArrayList<>();
 
-  /// Begins at once.
+  /// Starts the load immediately.
   ///
-  /// @param rate requests a second, of all clients
-  /// @param step what is counted together
+  /// @param rate the total requests per second
+  /// @param step the width of the time buckets in which results are counted
   SteadyLoad(Region region, int rate, Duration length, Duration step) {
     this.port = region.router().port();
     this.table = region.name();
@@ -63,11 +63,11 @@ final class SteadyLoad {
         }
         count(sent, new String(Probe.exchange(socket, "GetItem", request()), ISO_8859_1));
       } catch (IOException _) {
-        // The server has gone: the next request tries again. What was not answered is not counted.
+        // The server is down, so the next request reconnects. Failed requests are not counted.
         close(socket);
         socket = new Socket();
       }
-      // A client waits for its answer, and does not make up for the time.
+      // A client waits for each response and does not catch up on lost time.
       due = Math.max(due + pauseNanos, System.nanoTime());
     }
     close(socket);
@@ -92,11 +92,11 @@ final class SteadyLoad {
     try {
       socket.close();
     } catch (IOException _) {
-      // It is not used any more.
+      // The socket is no longer needed.
     }
   }
 
-  /// Waits until that time of the run.
+  /// Waits until the given time after the start of the run.
   void await(Duration time) {
     long until = begun + time.toNanos();
     for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
@@ -104,7 +104,7 @@ final class SteadyLoad {
     }
   }
 
-  /// Requests that were answered well, a second; waits for the end.
+  /// Waits for the run to finish and returns the successful requests per second for each step.
   double[] answeredPerSecond() throws IOException {
     end();
     double[] rates = new double[answered.length()];
@@ -114,7 +114,8 @@ final class SteadyLoad {
     return rates;
   }
 
-  /// The longest that a client waited for an answer that came then; waits for the end.
+  /// Waits for the run to finish and returns the highest latency among the responses received in
+  /// each step.
   double[] slowestMillis() throws IOException {
     end();
     double[] millis = new double[answered.length()];
@@ -124,7 +125,7 @@ final class SteadyLoad {
     return millis;
   }
 
-  /// Waits for it.
+  /// Waits for the run to finish.
   void end() throws IOException {
     try {
       for (Thread client : clients) {

@@ -3,7 +3,7 @@ package dev.evenkeel.suite;
 import java.util.Arrays;
 import java.util.Locale;
 
-/// Numbers for people, the same in every locale.
+/// Formats numbers for the report, independent of the locale.
 final class Text {
   private Text() {}
 
@@ -12,7 +12,7 @@ final class Text {
     return String.format(Locale.ROOT, format, values);
   }
 
-  /// The least and the greatest of some values.
+  /// Formats the minimum and maximum of the values.
   static String range(double[] values) {
     return of(
         "%.1f–%.1f",

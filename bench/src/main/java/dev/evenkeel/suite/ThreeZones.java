@@ -5,15 +5,15 @@ import dev.evenkeel.bench.Workload;
 import java.io.IOException;
 import java.util.List;
 
-/// What agreement costs: a region of three zones in one process, on one disk, against one of one
-/// zone, in turns.
+/// Measures the cost of consensus by comparing three zones with one. The three zones share a
+/// process and a disk.
 final class ThreeZones {
   private static final double WRITES_MIN = 0.5;
   private static final double READS_MIN = 0.9;
 
   private ThreeZones() {}
 
-  /// Measures on two servers with the same small table.
+  /// Measures two servers that have the same small table loaded.
   static List<Figure> measure(Plan plan, Server one, Server three)
       throws IOException, BenchFailure {
     return List.of(

@@ -1,30 +1,30 @@
-/// What `make bench` runs: the server as users start it, next to a bare one, measured from outside.
+/// The suite behind `make bench`. It starts the server as users do and measures it from the
+/// outside, next to a minimal baseline server (the ceiling).
 ///
-/// ```
-/// BenchSuite ─▶ StartUp      first answer after exec, resident memory      ┐
-///            ─▶ SingleItem   GetItem and PutItem against the ceiling,      │
-///                            and their percentiles at half load            ├─▶ Figure* ─▶ Report
-///            ─▶ Growth       the same costs on few and on many items       │
-///            ─▶ ScanRate     pages of small items                          │
-///            ─▶ QueryPage    a collection against the ceiling              │
-///            ─▶ ManyItems    batches and transactions against single items │
-///            ─▶ Indexes      what a global index costs, its lag, filling   │
-///            ─▶ Routers      what a router of its own costs                │
-///            ─▶ Emptied      what is noticed when a router forgets         │
-///            ─▶ Backups      a table restored against one written          │
-///            ─▶ Against      a GetItem here and at another commit          ┘
-/// ```
+/// [BenchSuite] runs these benchmarks. Each produces [Figure]s for the [Report].
 ///
-/// The measure is the **processor time of the server's process** (user and system, garbage
-/// collection, compilation, flushes and compactions included; from `/proc`) divided by the
-/// operations that it answered. The load generator runs in the process of the suite, so its own
-/// cost is never counted. Things that are compared run in turns, a few seconds each, and a figure
-/// is the median over rounds: a noisy neighbour then hits both sides alike.
+/// - [StartUp]: time to the first response, and resident memory
+/// - [SingleItem]: GetItem and PutItem against the ceiling, and their latency at half load
+/// - [Growth]: the same costs on a small and a large table
+/// - [ScanRate]: Scan throughput on small items
+/// - [QueryPage]: Query of an item collection against the ceiling
+/// - [ManyItems]: batches and transactions against single-item writes
+/// - [Indexes]: write cost, lag and backfill rate of a global index
+/// - [Routers]: the cost of a separate router process
+/// - [Emptied]: the impact of clearing a router's route cache
+/// - [Backups]: restoring a table against writing it
+/// - [Against]: GetItem in this checkout against another commit
 ///
-/// Every process is warmed up before it is measured. Child processes end with the suite.
+/// The main metric is the **CPU time of the server process** per operation. It is read from `/proc`
+/// and covers user and system time, including garbage collection, compilation, flushes and
+/// compactions. The load generator runs in the suite's process, so its cost is not counted. The two
+/// sides of a comparison alternate every few seconds and the median over all rounds is reported, so
+/// a noisy neighbor affects both equally.
 ///
-/// Needs Linux. Not here: the load generator itself (`dev.evenkeel.bench` of the server), and micro
-/// benchmarks.
+/// Every process is warmed up before it is measured. Child processes exit with the suite.
+///
+/// Requires Linux. The load generator is part of the server module. There are no microbenchmarks in
+/// this package.
 @NullMarked
 package dev.evenkeel.suite;
 

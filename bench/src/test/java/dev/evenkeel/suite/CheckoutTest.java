@@ -13,13 +13,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Another commit in a work tree of its own.
+/// Tests checking out another commit in a separate worktree.
 class CheckoutTest {
   @TempDir private Path folder;
   private Path repository;
   private Plan plan;
 
-  /// Its program, which would be built, is a script.
+  /// Creates a repository whose `evenkeel` launcher is a stub script, so that nothing is built.
   @BeforeEach
   void begin() throws IOException, InterruptedException {
     repository = folder.resolve("repository");
@@ -68,7 +68,7 @@ class CheckoutTest {
     assertThat(Checkout.isKnown(repository, "da35b56")).isFalse();
     assertThatThrownBy(() -> Checkout.of(plan, "da35b56"))
         .isInstanceOf(BenchFailure.class)
-        .hasMessageContaining("no commit in the history");
+        .hasMessageContaining("not found in this repository");
     commit("echo broken; exit 1");
     assertThatThrownBy(() -> Checkout.of(plan, "HEAD"))
         .isInstanceOf(BenchFailure.class)

@@ -3,10 +3,10 @@ package dev.evenkeel.chaos;
 import java.util.List;
 import java.util.Objects;
 
-/// An account of the bank. Accounts belong to sets, within which money moves; the accounts of a set
-/// lie in all partitions of two tables, so that a transfer is of one replication group or of two.
+/// A bank account. Money moves only between accounts of the same set. Each set is spread over all
+/// partitions of two tables, so a transfer involves either one or two replication groups.
 ///
-/// @param number in [0, [#ALL])
+/// @param number from 0 (inclusive) to [#ALL] (exclusive)
 record Account(int number) {
   static final int SETS = 20;
   static final int SET_SIZE = 50;
@@ -18,7 +18,7 @@ record Account(int number) {
     return new Account(set * SET_SIZE + member);
   }
 
-  /// Of an item's attributes.
+  /// Returns the account that an item represents.
   static Account of(Object item) {
     return new Account(Integer.parseInt((String) need(item, "name", "S")));
   }
@@ -35,7 +35,7 @@ record Account(int number) {
     return TABLES.get(number % TABLES.size());
   }
 
-  /// Table and key, as members of an action.
+  /// Returns the `TableName` and `Key` members of a request for this account.
   String place() {
     return "\"TableName\": \"%s\", \"Key\": %s".formatted(table(), Table.key(name(), name()));
   }
@@ -44,7 +44,7 @@ record Account(int number) {
     return Integer.toString(number);
   }
 
-  /// As it is at the beginning.
+  /// Returns the account's initial item as JSON.
   String item() {
     return "{\"owner\": {\"S\": \"%1$s\"}, \"name\": {\"S\": \"%1$s\"}, \"balance\": {\"N\": \"%2$d\"}}"
         .formatted(name(), BALANCE_FIRST);

@@ -2,13 +2,13 @@ package dev.evenkeel.chaos;
 
 import java.util.Map;
 
-/// An answer that arrived whole.
+/// A complete HTTP response.
 record Answer(int status, String body) {
   boolean isDone() {
     return status == 200;
   }
 
-  /// The server refused or failed: the write may or may not have been applied.
+  /// Whether the status is 5xx, in which case a write may or may not have been applied.
   boolean isServerError() {
     return status >= 500;
   }
@@ -17,14 +17,14 @@ record Answer(int status, String body) {
     return status == 400 && body.contains("ConditionalCheckFailedException");
   }
 
-  /// Whatever else it is has no excuse.
+  /// Fails the test unless this is a server error.
   void mustBeServerError() {
     if (!isServerError()) {
       throw new AssertionError("refused for no reason: " + this);
     }
   }
 
-  /// Whether it is an error of that name.
+  /// Whether this is an error with the given name.
   boolean isError(String name) {
     return status >= 400 && body.contains("#" + name + "\"");
   }

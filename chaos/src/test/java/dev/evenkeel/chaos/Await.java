@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
-/// Waiting for what another process does, which only looking again can tell.
+/// Waits for events in other processes by polling.
 final class Await {
   private static final long PAUSE_NANOS = 10_000_000;
 

@@ -9,11 +9,11 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Moves money, and looks at sets of accounts.
+/// A client that transfers money and audits sets of accounts.
 final class BankClient implements Runnable {
   private static final int AMOUNT_MAX = 60;
 
-  /// An outcome that is still not known by then fails the test.
+  /// The test fails if the outcome of a transfer is still unknown after this time.
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   private final BankLoad load;
@@ -68,7 +68,7 @@ final class BankClient implements Runnable {
     }
   }
 
-  /// Sends it once; false when nobody knows whether it happened.
+  /// Sends the transfer once. Returns false if its outcome is unknown.
   private boolean isDecided(String body, Account from, Account to, int amount) {
     Answer answer = sessions.open().call("TransactWriteItems", body);
     if (answer == null) {
@@ -92,7 +92,7 @@ final class BankClient implements Runnable {
     return false;
   }
 
-  /// The accounts of a set have the same sum at any moment.
+  /// Reads all accounts of a set in one transaction and checks that their sum is unchanged.
   private void look(int set) {
     String actions =
         IntStream.range(0, Account.SET_SIZE)

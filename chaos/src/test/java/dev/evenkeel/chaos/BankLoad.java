@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// A bank: clients of all nodes move money between accounts by transactions, and look at all
-/// accounts of a set at once. Every transfer is repeated with its token until its outcome is known,
-/// so the balance of each account is known at the end, to the unit.
+/// A bank workload. Clients on all nodes transfer money in transactions and read whole sets of
+/// accounts atomically. Each transfer is retried with its idempotency token until its outcome is
+/// known, so the final balance of every account is known exactly.
 final class BankLoad implements Workload {
   private static final int CLIENTS_PER_NODE = 3;
   private static final int BATCH = 25;
 
-  /// Whatever a dead coordinator left is settled by then.
+  /// The time within which the transactions of a crashed coordinator must be resolved.
   private static final Duration SETTLED = Duration.ofSeconds(60);
 
   private final long seed;
@@ -75,7 +75,7 @@ final class BankLoad implements Workload {
     return threads.isStopped();
   }
 
-  /// A transfer happened.
+  /// Records a committed transfer.
   void moved(Account from, Account to, int amount) {
     balances.addAndGet(from.number(), -amount);
     balances.addAndGet(to.number(), amount);
@@ -101,7 +101,7 @@ final class BankLoad implements Workload {
     }
   }
 
-  /// An account that a transaction has locked refuses every other write.
+  /// Waits until every account accepts a write, which shows that no transaction has it locked.
   private static void awaitNoLocks(Connection connection) throws Exception {
     Deque<Account> locked = new ArrayDeque<>();
     IntStream.range(0, Account.ALL).mapToObj(Account::new).forEach(locked::add);
@@ -134,7 +134,7 @@ final class BankLoad implements Workload {
     }
   }
 
-  /// The sum of a table's balances, each of which must be what was acknowledged.
+  /// Checks each balance in a table against the acknowledged transfers and returns their sum.
   private long verify(Connection connection, String table) throws IOException {
     List<?> items = Table.scan(connection, table);
     assertThat(items).hasSize(Account.ALL / Account.TABLES.size());

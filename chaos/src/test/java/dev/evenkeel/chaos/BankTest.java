@@ -5,8 +5,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Transactions of one and of two replication groups while their coordinators, the groups' leaders
-/// and the ledger's leader are killed and stand still.
+/// Runs transactions over one and two replication groups while their coordinators, the groups'
+/// leaders and the ledger's leader are killed or paused.
 @Tag("chaos")
 class BankTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");

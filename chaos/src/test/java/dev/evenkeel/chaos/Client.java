@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// One writer of items that nobody else writes: it knows what each request must answer.
+/// A client that is the only writer of its items, so it can predict the response to every request.
 final class Client {
   private static final int ITEMS = 24;
 
@@ -28,10 +28,10 @@ final class Client {
   private int uncertainIncrements;
   private long sentAt;
 
-  /// Items are small, but for some.
+  /// The distribution of item sizes. Most items are small.
   ///
-  /// @param largeMax characters of the large ones, at most
-  /// @param largeOneIn which share is large
+  /// @param largeMax the maximum padding of a large item, in characters
+  /// @param largeOneIn one in this many items is large
   record Paddings(int largeMax, int largeOneIn) {}
 
   Client(int number, long seed, Paddings paddings) {
@@ -43,9 +43,9 @@ final class Client {
     }
   }
 
-  /// Sends requests until told to stop or the connection breaks.
+  /// Sends requests until it is stopped or the connection breaks.
   ///
-  /// @throws IOException when a request got no answer; what it may have done is accounted for
+  /// @throws IOException if a request got no response; its possible effect has been recorded
   void run(int port, BooleanSupplier stopped) throws IOException {
     try (Connection connection = Connection.open(port)) {
       while (!stopped.getAsBoolean()) {
@@ -109,7 +109,7 @@ final class Client {
     return condition + "\"Key\": " + Table.key(owner, register.name());
   }
 
-  /// Sends a write that must succeed, or must fail its condition.
+  /// Sends a write that must either succeed or fail its condition, as `succeeds` specifies.
   private void write(
       Connection connection,
       Register register,
@@ -168,7 +168,7 @@ final class Client {
     register.becomes(found);
   }
 
-  /// Compares all items of this client with what they may be.
+  /// Checks that each of this client's items has one of its possible values.
   void verify(Connection connection) throws IOException {
     Map<String, String> found = Table.query(connection, owner);
     for (Register register : registers) {
@@ -179,7 +179,7 @@ final class Client {
     }
   }
 
-  /// Reads the shared counter; 0 when it is not there.
+  /// Reads the shared counter. Returns 0 if it does not exist.
   static long counter(Connection connection) throws IOException {
     Answer answer =
         connection.call(
@@ -214,7 +214,7 @@ final class Client {
     return uncertainIncrements;
   }
 
-  /// When the request under way had been sent; the greatest long while it is being sent.
+  /// Returns when the current request was sent, or `Long.MAX_VALUE` while it is still being sent.
   long sentAt() {
     return sentAt;
   }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// Clients at work, each on a thread of its own, until they are told to stop.
+/// Runs clients, each on its own thread, until they are stopped.
 final class ClientThreads {
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
   private volatile boolean stopped;
 
-  /// @param client ends soon after it [#isStopped]; what it throws fails the test
+  /// @param client must return soon after [#isStopped] becomes true; any exception fails the test
   void start(String name, Runnable client) {
     threads.add(
         Thread.ofPlatform()
@@ -25,7 +25,7 @@ final class ClientThreads {
     return stopped;
   }
 
-  /// Tells all to stop, and waits for it.
+  /// Stops all clients and waits for them to finish.
   void stop() throws InterruptedException {
     stopped = true;
     for (Thread thread : threads) {

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 
-/// One connection that is kept alive, with one request at a time. Plain on purpose: a client that
-/// repeats a request by itself would hide what the test is after.
+/// A keep-alive HTTP connection that carries one request at a time. It is deliberately minimal,
+/// because automatic retries would hide the failures that the tests look for.
 final class Connection implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Set<String> STREAM_OPERATIONS =
@@ -45,7 +45,7 @@ final class Connection implements AutoCloseable {
     return open(Place.HERE, port, PATIENCE);
   }
 
-  /// @param patience how long to wait for the connection, and for each answer
+  /// @param patience the timeout for connecting and for each response
   static Connection open(Place place, int port, Duration patience) throws IOException {
     Socket socket = place.socket();
     try {
@@ -64,17 +64,17 @@ final class Connection implements AutoCloseable {
     return open(place, port, PATIENCE);
   }
 
-  /// Asks for a page.
+  /// Sends a GET request.
   Answer get(String path) throws IOException {
     String head = String.join("\r\n", "GET " + path + " HTTP/1.1", "Host: localhost", "", "");
     socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
     return receive();
   }
 
-  /// Sends a request and waits for its answer.
+  /// Sends a request and waits for the response.
   ///
-  /// @throws CutAnswerException when the answer began and did not end
-  /// @throws IOException when there was no answer
+  /// @throws CutAnswerException if the response was truncated
+  /// @throws IOException if there was no response
   Answer call(String operation, String body) throws IOException {
     send(operation, body);
     return receive();
@@ -126,7 +126,7 @@ final class Connection implements AutoCloseable {
     }
   }
 
-  /// Whether the server has said that its last answer was the last.
+  /// Whether the server has sent `Connection: close`.
   boolean isClosing() {
     return closing;
   }
@@ -165,7 +165,7 @@ final class Connection implements AutoCloseable {
     }
   }
 
-  /// An answer that began and did not end.
+  /// Thrown when a response is truncated.
   static final class CutAnswerException extends IOException {
     private static final long serialVersionUID = 1;
 

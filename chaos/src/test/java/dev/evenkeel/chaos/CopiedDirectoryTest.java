@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Copies of a running node's directory, which have forgotten what it promised since: a process
-/// that is started on one must not take part.
+/// Tests that a process started on a copy of a running node's data directory does not join the
+/// cluster. The copy is missing the promises that the node has made since.
 @Tag("chaos")
 class CopiedDirectoryTest {
-  /// A refused node is patient for eight seconds; the rest is for its start.
+  /// A rejected node waits eight seconds before it exits. The remainder allows for startup.
   private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
-  /// So that the copy is of an older life, whatever its own start adds.
+  /// Enough restarts that the copy has an older incarnation even after its own start increments it.
   private static final int LIVES = 2;
 
   @TempDir private Path folder;
@@ -82,7 +82,7 @@ class CopiedDirectoryTest {
     assertThat(said.lines().toList().getLast()).as("the last line").contains(reason);
   }
 
-  /// While the process stands still, so that no file changes under the copy's hands.
+  /// Copies a directory. The process must be paused, so that no file changes during the copy.
   private static void copy(Path directory, Path copy) throws Exception {
     List<String> command = List.of("cp", "-r", directory.toString(), copy.toString());
     assertThat(new ProcessBuilder(command).start().waitFor()).isZero();

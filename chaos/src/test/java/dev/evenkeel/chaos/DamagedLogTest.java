@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Files of a stopped server, damaged. The place of a record is found by the value it carries, so
-/// that the tests know nothing of the log's format.
+/// Corrupts the files of a stopped server. Records are located by the values they contain, so the
+/// tests do not depend on the log format.
 @Tag("chaos")
 class DamagedLogTest {
   private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -62,7 +62,7 @@ class DamagedLogTest {
     verify(1);
   }
 
-  /// The log of one zone is damaged: its node is rebuilt from the others.
+  /// When one zone's log is corrupted, its node is rebuilt from its peers.
   @Test
   void aZoneWithADamagedRecordIsHealed() throws Exception {
     writeAndKill(3);
@@ -79,7 +79,7 @@ class DamagedLogTest {
     verify(3);
   }
 
-  /// Whether every node has as many groups as the others, and none is being rebuilt.
+  /// Whether all nodes have the same number of groups and none is being rebuilt.
   private static boolean isWhole(Connection connection) throws IOException {
     String status = connection.get("/status").body();
     Set<String> groups =
@@ -91,7 +91,7 @@ class DamagedLogTest {
     return groups.size() == 1 && !status.matches(".*\"(repairs|restores)\":\\[\\{.*");
   }
 
-  /// What a start says that is refused.
+  /// Starts a server that must fail to start, and returns its error output.
   private String refusal(int zones, Spot spot) throws Exception {
     try (ServerProcess server = launch(zones)) {
       assertThat(server.endsWithin(LIMIT)).as("the start is refused").isTrue();

@@ -9,12 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/// Does to files what its arguments say, each an operation, and ends as a killed process does.
-///
-/// ```
-/// write PATH POSITION TEXT    cut PATH SIZE    sync PATH    map PATH
-/// make PATH    rename PATH PATH    delete PATH    sync-folder PATH
-/// ```
+/// Performs the file operations given as arguments, then halts as if it had been killed. The
+/// operations are `write PATH POSITION TEXT`, `cut PATH SIZE`, `sync PATH`, `map PATH`, `make
+/// PATH`, `rename PATH PATH`, `delete PATH` and `sync-folder PATH`.
 final class DiskProgram {
   private DiskProgram() {}
 

@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/// The load of a region, and somebody who has the largest partition of the table, or of its index,
-/// split again and again.
+/// Wraps a workload with a client that repeatedly splits the largest partition of the table or its
+/// index.
 final class DividedLoad implements Workload {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  /// Each one leaves a group more.
+  /// The maximum number of splits, since each one adds a replication group.
   static final int SPLITS_MAX = 100;
 
   private static final int SPLITS_MIN = 3;
@@ -21,7 +21,7 @@ final class DividedLoad implements Workload {
   private final ClientThreads threads = new ClientThreads();
   private final Random random;
 
-  /// @param targets requests that say what is split
+  /// @param targets request bodies that name the table or index to split
   DividedLoad(long seed, Workload load, List<String> targets) {
     this.load = load;
     this.targets = targets;

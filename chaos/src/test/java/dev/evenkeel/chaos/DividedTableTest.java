@@ -6,10 +6,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A table whose partitions are split over and over, under load, while processes die and its leader
-/// stands still. The long form (`-Dchaos.long=true`) goes on until 200,000 operations are
-/// acknowledged and judged; that with an index and a stream also until partitions were split a
-/// hundred times.
+/// Repeatedly splits a table's partitions under load while processes are killed and the leader is
+/// paused. With `-Dchaos.long=true`, the tests run until 200,000 operations have been acknowledged
+/// and checked. The test with an index and a stream also waits for 100 splits.
 @Tag("chaos")
 class DividedTableTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");

@@ -5,8 +5,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// How long a region under load goes without writes when its leader dies or stands still: two
-/// leases at most, each time. The long form (`-Dchaos.long=true`) does it more often.
+/// Tests that a cluster under load resumes writes within two lease durations each time its leader
+/// is killed or paused. `-Dchaos.long=true` runs more rounds.
 @Tag("chaos")
 class FailOverTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");

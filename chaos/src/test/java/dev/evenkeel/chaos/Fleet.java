@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// What a region says of its nodes.
+/// Reads node information through the `ListNodes` operation.
 final class Fleet {
   private Fleet() {}
 
-  /// A member of what is said of a node; empty where the region has none of that number.
+  /// Returns one JSON member of a node's description, or an empty string if there is no such node.
   static String of(Connection connection, int node, String member) throws Exception {
     Object nodes = connection.call("ListNodes", "{}").json().get("Nodes");
     return ((List<?>) Objects.requireNonNull(nodes))

@@ -12,11 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Nine processes, three in each zone, and a table of 30 partitions under load that are split
-/// meanwhile: a node leaves for good and another joins, processes are killed at random, and a whole
-/// zone is killed and comes back. The long form (`-Dchaos.long=true`) goes on until 200,000
-/// operations are acknowledged and judged, and has the same load on the same region without faults
-/// beside it.
+/// Runs nine processes, three per zone, with a table of 30 partitions that are split under load.
+/// One node is decommissioned and another joins, processes are killed at random, and a whole zone
+/// is killed and restarted. With `-Dchaos.long=true`, the test runs until 200,000 operations have
+/// been acknowledged and checked, and measures a longer fault-free baseline.
 @Tag("chaos")
 class FleetTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
@@ -31,7 +30,7 @@ class FleetTest {
 
   @TempDir private Path folder;
 
-  /// Those that belong to the region, of the nine with which it began.
+  /// Which of the nine initial nodes are still members of the cluster.
   private final List<Integer> members = new ArrayList<>(IntStream.range(0, NODES).boxed().toList());
 
   @Test
@@ -78,7 +77,7 @@ class FleetTest {
     faults.counts().say("sound after %d ms", (System.nanoTime() - begun) / 1_000_000);
   }
 
-  /// The ninth node, whose place others take.
+  /// Drains and decommissions the ninth node.
   private void removeLast(RegionProcesses region) throws Exception {
     int last = members.removeLast();
     String node = "{\"Node\":" + (last + 1) + "}";
@@ -88,7 +87,7 @@ class FleetTest {
           SOUND_LIMIT,
           "an empty node",
           () -> Fleet.of(connection, last + 1, "replicas").equals("0"));
-      // Ten processes share the machine: it may take longer than a node alone does.
+      // Ten processes share the machine, so shutdown may take longer than usual.
       region.node(last).terminate();
       assertThat(region.node(last).endsWithin(SOUND_LIMIT)).isTrue();
       assertThat(region.node(last).exitCode()).isZero();

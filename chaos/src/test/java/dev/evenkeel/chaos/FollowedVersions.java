@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A table that is written all the time, and one consumer after the other of its stream.
+/// A continuously written table whose stream is read by a succession of consumers.
 final class FollowedVersions implements AutoCloseable {
   private static final Duration WRITE_LIMIT = Duration.ofSeconds(60);
   private static final Duration FOLLOW_LIMIT = Duration.ofMinutes(4);
@@ -21,8 +21,8 @@ final class FollowedVersions implements AutoCloseable {
   private final List<StreamConsumer.Line> earlier = new ArrayList<>();
   private StreamConsumer consumer;
 
-  /// @param folder for what consumers print
-  /// @param ports of the nodes' endpoints; the consumers use the first
+  /// @param folder the directory for the consumers' output
+  /// @param ports the nodes' HTTP ports; the consumers use the first
   FollowedVersions(Path folder, int[] ports, String streamArn) throws IOException {
     this.folder = folder;
     this.port = ports[0];
@@ -32,14 +32,14 @@ final class FollowedVersions implements AutoCloseable {
     this.writer = Thread.ofPlatform().name("versions").start(versions);
   }
 
-  /// Kills the consumer; another goes on at its last checkpoint.
+  /// Kills the consumer and starts another, which resumes from the last checkpoint.
   void replaceConsumer(String name) throws IOException {
     consumer.close();
     earlier.addAll(consumer.lines());
     consumer = StreamConsumer.start(folder, port, streamArn, name);
   }
 
-  /// More is written, and all of it comes to the consumer.
+  /// Waits until more items have been written and the consumer has received all of them.
   void awaitProgress() throws Exception {
     long before = versions.written();
     Await.until(WRITE_LIMIT, "writes", () -> versions.written() > before + PROGRESS);
@@ -64,7 +64,7 @@ final class FollowedVersions implements AutoCloseable {
     }
   }
 
-  /// Ends both in order, and judges what came.
+  /// Stops the writer and the consumer gracefully, and verifies the received records.
   void finish() throws Exception {
     versions.stop();
     writer.join();

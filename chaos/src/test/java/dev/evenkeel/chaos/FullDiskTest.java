@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("chaos")
 class FullDiskTest {
-  /// It carries the three nodes of a region.
+  /// The size of the disk, which holds all three nodes of the region.
   private static final int DISK_MEGABYTES = 1_024;
 
-  /// Each node that starts writes what it finds in its log into new segments.
+  /// The space freed for recovery. On startup, each node rewrites its log into new segments.
   private static final int BALLAST_MEGABYTES = 512;
 
   private static final int WRITES_MAX = 10_000;
@@ -73,8 +73,8 @@ class FullDiskTest {
     return disk.root().resolve("data");
   }
 
-  /// Of a write that is under way as the leader stands down the outcome is unknown; the next one
-  /// hears why.
+  /// Writes until a write is rejected, and returns that response. A write in flight when the leader
+  /// steps down has an unknown outcome, so only the next one reports the reason.
   private Answer writeUntilRefused(Connection connection) throws IOException {
     for (int i = 0; i < WRITES_MAX; i++) {
       Answer answer = write(connection);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A region that begins with one node in one zone, and is joined by two others.
+/// Tests a cluster that starts as a single node and is then joined by two more.
 @Tag("chaos")
 class GrowingRegionTest {
   private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -69,8 +69,7 @@ class GrowingRegionTest {
     }
   }
 
-  /// A key that is added in the directory of one node is asked for by all, and its removal is
-  /// heard.
+  /// Adding or removing an access key in one node's directory takes effect on all nodes.
   @Test
   void accessKeysAreTheRegions() throws Exception {
     try (RegionProcesses region = new RegionProcesses(folder, RegionSetup.of(1, List.of()))) {

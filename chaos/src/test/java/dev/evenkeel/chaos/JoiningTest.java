@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A fourth process joins a region of three under load, takes over what one of them has, and that
-/// one leaves for good.
+/// A fourth node joins a three-node cluster under load and takes over the replicas of one node,
+/// which is then decommissioned.
 @Tag("chaos")
 class JoiningTest {
   private static final Duration MOVED = Duration.ofMinutes(2);
 
-  /// So that there is something to even out.
+  /// Extra tables, so that there are replicas to rebalance.
   private static final int OTHER_TABLES = 4;
 
   @TempDir private Path folder;
@@ -37,7 +37,7 @@ class JoiningTest {
             try (Connection connection = region.connect(1)) {
               replace(region, connection, faults);
             }
-            // It was never told of the fourth but by the others.
+            // After a restart, node 2 knows about the fourth node only through its peers.
             region.stopInOrder(1);
             region.restart(1);
             Await.until(MOVED, "node 2 is back", () -> region.peers(1).size() == 2);
@@ -47,11 +47,11 @@ class JoiningTest {
         });
   }
 
-  /// The fourth node, which was in zone c.
+  /// Checks that the fourth node, which joined in zone c, cannot restart in another zone.
   private static void mustStayInItsZone(RegionProcesses region) throws Exception {
     try (ServerProcess fourth = region.join(4, 'b')) {
       assertThat(fourth.endsWithin(MOVED)).as("refused").isTrue();
-      assertThat(fourth.errors()).contains("node 4 is in zone c as the region knows it");
+      assertThat(fourth.errors()).contains("node 4 is registered in zone c");
     }
   }
 

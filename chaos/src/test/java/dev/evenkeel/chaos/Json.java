@@ -10,7 +10,8 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Reads answers. Objects become maps, arrays lists, everything else its text.
+/// Parses JSON responses. Objects become maps, arrays become lists, and all other values become
+/// strings.
 final class Json {
   private static final JsonFactory FACTORY = new JsonFactory();
 
@@ -49,7 +50,7 @@ final class Json {
     return elements;
   }
 
-  /// What lies at that path of member names; null where a step is missing.
+  /// Returns the value at a path of member names, or null if any member is missing.
   static @Nullable Object at(Object root, String... path) {
     Object here = root;
     for (String name : path) {

@@ -61,7 +61,7 @@ class KillTest {
     return Duration.ofMillis(random.nextInt(millisMax));
   }
 
-  /// Recovery must bear being cut off and done again.
+  /// Kills the server during startup, to check that recovery can be interrupted and repeated.
   private void killWhileStarting(int port, Duration time) throws IOException {
     try (ServerProcess server = ServerProcess.launch(data, port)) {
       Await.pass(time);
@@ -69,7 +69,7 @@ class KillTest {
     }
   }
 
-  /// Verifies what the kill before left, then loads the server and kills it.
+  /// Verifies the data left by the previous kill, then puts the server under load and kills it.
   private void killUnderLoad(Load load, int port, Duration time) throws Exception {
     try (ServerProcess server = ServerProcess.start(data, port)) {
       load.verify(server);

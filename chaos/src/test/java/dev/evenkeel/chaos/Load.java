@@ -10,7 +10,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.ToIntFunction;
 
-/// Many clients at once, each on a connection of its own, over any number of runs.
+/// Runs many clients concurrently, each on its own connection. Can be started and stopped
+/// repeatedly.
 final class Load {
   private static final Duration WARM_LIMIT = Duration.ofSeconds(60);
 
@@ -20,7 +21,7 @@ final class Load {
   private final Queue<Break> breaks = new ConcurrentLinkedQueue<>();
   private volatile boolean stopped;
 
-  /// Enough large items that the log goes through its segments.
+  /// Creates a load with enough large items to make the log roll over its segments.
   Load(int clients, long seed) {
     this(clients, seed, new Client.Paddings(100_000, 8));
   }
@@ -31,7 +32,8 @@ final class Load {
     }
   }
 
-  /// So many and large items that the log becomes too long for what is kept, within seconds.
+  /// Creates a load with so many large items that the log exceeds its retention limit within
+  /// seconds.
   static Load heavy(int clients, long seed) {
     return new Load(clients, seed, new Client.Paddings(380_000, 2));
   }
@@ -54,7 +56,7 @@ final class Load {
     }
   }
 
-  /// Waits until every client has had that many writes acknowledged.
+  /// Waits until every client has had at least the given number of writes acknowledged.
   void awaitWrites(int each) throws Exception {
     Await.until(
         WARM_LIMIT,
@@ -62,7 +64,8 @@ final class Load {
         () -> clients.stream().allMatch(client -> client.acknowledged() >= each));
   }
 
-  /// Waits for all clients to end, by [#stop] or for want of a server, and reports what was wrong.
+  /// Waits until all clients have finished, because of [#stop] or a lost connection, and fails if
+  /// any found a violation.
   void join() throws InterruptedException {
     for (Thread thread : threads) {
       thread.join();
@@ -75,12 +78,12 @@ final class Load {
     stopped = true;
   }
 
-  /// Requests that got no answer in the last run.
+  /// Returns the requests of the last run that got no response.
   List<Break> breaks() {
     return List.copyOf(breaks);
   }
 
-  /// Compares everything in the table with what it may be.
+  /// Checks that every item in the table has one of its possible values.
   void verify(ServerProcess server) throws IOException {
     try (Connection connection = server.connect()) {
       for (Client client : clients) {
@@ -105,8 +108,8 @@ final class Load {
     return clients.stream().mapToInt(figure).sum();
   }
 
-  /// A request without an answer.
+  /// A request that got no response.
   ///
-  /// @param sentAt when it had been sent, in nanoseconds of the monotonic clock
+  /// @param sentAt when the request was sent, in monotonic nanoseconds
   record Break(long sentAt, IOException cause) {}
 }

@@ -5,8 +5,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A region that loses more than a process: the directory of one, a bit of another's log, or two at
-/// once.
+/// Tests failures worse than a single crash: a lost data directory, a corrupted log, and two nodes
+/// down at once.
 @Tag("chaos")
 class LossTest {
   @TempDir private Path folder;

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A disk whose syncs do nothing, all of them or some: writes that were acknowledged are lost then,
-/// and that is seen. Without this [PowerCutTest] would prove nothing.
+/// Tests that lost writes are detected on a disk that ignores some or all syncs. Without this
+/// check, [PowerCutTest] would prove nothing.
 @Tag("chaos")
 class LyingDiskTest {
   private static final int CLIENTS = 32;
   private static final Duration CHECKPOINT_LIMIT = Duration.ofSeconds(60);
 
-  /// Of each client, after the store was flushed: they are in the log alone.
+  /// The writes per client after the store is flushed. They exist only in the log.
   private static final int WRITES_AFTER = 5;
 
   private static final String SEGMENT = "segment-";
@@ -50,7 +50,7 @@ class LyingDiskTest {
         .hasMessageContaining(" reads as ");
   }
 
-  /// By the check, or by the log or the store already, which end the start.
+  /// The loss is detected either by verification, or by the log or the store failing at startup.
   @ParameterizedTest
   @ValueSource(strings = {"data/log/*", "data/log", "data/store/*", "data/store"})
   void lostFilesAreSeen(String lies) throws Exception {
@@ -91,7 +91,7 @@ class LyingDiskTest {
     disk.cut(CrashLoss.EVERYTHING, CHANCE);
   }
 
-  /// Number of the oldest segment.
+  /// Returns the number of the oldest log segment.
   private long logBegin() throws IOException {
     try (Stream<Path> files = Files.list(disk.root().resolve("data/log"))) {
       return files

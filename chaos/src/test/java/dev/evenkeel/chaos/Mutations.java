@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The mutations of one item by its only writer, in their order. A mutation is the value that it
-/// left; the empty one is a removal. After a mutation of which nobody knows whether it happened the
-/// item is left alone, so it is the last.
+/// The ordered mutations of one item by its only writer. Each mutation is recorded as the resulting
+/// value, with an empty string for a delete. An item is not written again after a mutation with an
+/// unknown outcome, so such a mutation is always the last.
 final class Mutations {
   private final List<String> acknowledged = new ArrayList<>();
   private @Nullable String unknown;
 
-  /// What the item holds, as long as that is certain.
+  /// Returns the item's value. Valid only while no outcome is unknown.
   String value() {
     return acknowledged.isEmpty() ? "" : acknowledged.getLast();
   }
@@ -32,7 +32,7 @@ final class Mutations {
     unknown = value;
   }
 
-  /// Whether these are all of them, each once, in their order.
+  /// Whether `found` contains exactly these mutations, once each and in order.
   boolean areExactly(List<String> found) {
     if (found.equals(acknowledged)) {
       return true;

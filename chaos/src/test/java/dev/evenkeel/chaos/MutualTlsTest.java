@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three processes that talk over TLS.
+/// Tests a three-node cluster that uses mutual TLS between nodes.
 @Tag("chaos")
 class MutualTlsTest {
-  /// A node that connects in vain tries again every two seconds at least.
+  /// A node retries a failed connection at least every two seconds.
   private static final Duration SEVERAL_ATTEMPTS = Duration.ofSeconds(6);
 
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
@@ -53,7 +53,7 @@ class MutualTlsTest {
         });
   }
 
-  /// Arguments for each node, with certificates of one authority.
+  /// Returns each node's TLS arguments, with certificates from one CA.
   private static List<List<String>> nodes(Path folder) throws Exception {
     Certificates authority = Certificates.in(folder);
     List<List<String>> nodes = new ArrayList<>();

@@ -15,20 +15,20 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The changes of names on a [VolatileDisk] that no sync of their folder covers, as the library
-/// wrote them down; `volatile-disk.c` tells how.
+/// The directory entry changes on a [VolatileDisk] that are not covered by a sync of their
+/// directory. See `volatile-disk.c` for the log format.
 ///
-/// @param changes in their order
+/// @param changes the changes in order
 record NameLog(List<Change> changes) {
   private static final String NONE = "0";
 
-  /// A created, renamed or deleted name.
+  /// The creation, renaming or deletion of a directory entry.
   ///
-  /// @param position in the log
-  /// @param kind the first word of its line
-  /// @param inode of the file that lost this name, or `0`
-  /// @param path relative to the disk
-  /// @param renamed what a rename made of it; else empty
+  /// @param position the offset in the log
+  /// @param kind the first word of the log line
+  /// @param inode the inode of the file that lost this name, or `0`
+  /// @param path the path relative to the disk's root
+  /// @param renamed the new path for a rename, otherwise empty
   record Change(int position, String kind, String inode, String path, String renamed) {
     String folder() {
       return folderOf(path);
@@ -64,10 +64,10 @@ record NameLog(List<Change> changes) {
     return slash < 0 ? "." : path.substring(0, slash);
   }
 
-  /// Undoes of each folder's changes as many as a power loss may, the last ones.
+  /// Simulates a power loss by undoing a suffix of each directory's changes.
   ///
-  /// @param kept where a file is, by its inode
-  /// @return how many those are
+  /// @param kept maps an inode to the preserved file
+  /// @return the number of changes undone
   int undo(Path root, Function<String, Path> kept, CrashLoss loss, RandomGenerator random)
       throws IOException {
     Map<String, Integer> survivors = new TreeMap<>();
@@ -87,7 +87,7 @@ record NameLog(List<Change> changes) {
     return lost.size();
   }
 
-  /// The last change of all may not have been made before the process was killed.
+  /// Undoes one change. The process may have been killed before it applied the last logged change.
   private static void undo(Change change, Path root, Function<String, Path> kept)
       throws IOException {
     Path path = root.resolve(change.path);

@@ -14,16 +14,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/// A network namespace of Linux: a network stack of its own, with its own loopback interface. A
-/// socket belongs for ever to the namespace of the thread that made it, so one made by a thread
-/// within can be used by all.
+/// A Linux network namespace, which has its own network stack and loopback interface. A socket
+/// stays in the namespace of the thread that created it, so any thread can use it afterwards.
 ///
-/// @param name as `ip netns` knows it
-/// @param host its address towards others
+/// @param name the name used by `ip netns`
+/// @param host the address at which other namespaces reach this one
 record NetworkNamespace(String name, String host) implements Place {
   private static final int READ_ONLY = 0;
 
-  /// `CLONE_NEWNET` of `sched.h`.
+  /// `CLONE_NEWNET` from `sched.h`.
   private static final int NETWORK = 0x40000000;
 
   private static final Linker LINKER = Linker.nativeLinker();
@@ -72,7 +71,7 @@ record NetworkNamespace(String name, String host) implements Place {
     }
   }
 
-  /// Takes the calling thread there, for the rest of its life.
+  /// Moves the calling thread into this namespace permanently.
   private void enter() throws Throwable {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment path = arena.allocateFrom("/var/run/netns/" + name);

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Valid requests and the procedures of the manual must neither end a process nor lose data. These
-/// tests inject no failure.
+/// Tests that valid requests and documented procedures neither crash a process nor lose data. No
+/// faults are injected.
 @Tag("chaos")
 class OrdinaryUseTest {
   private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -26,14 +26,14 @@ class OrdinaryUseTest {
 
   private static final int ITEMS = 100;
 
-  /// [#ITEMS] of these exceed the 16 MB of a message between processes.
+  /// [#ITEMS] values of this size exceed the 16 MB limit for a message between processes.
   private static final String LARGE = "x".repeat(180_000);
 
   private static final int RECREATIONS = 10;
 
   @TempDir private Path folder;
 
-  /// Runs against a cluster that has the table.
+  /// A test body that runs against a cluster in which the table already exists.
   private interface Scenario {
     void run(RegionProcesses region, ServerProcess router) throws Exception;
   }
@@ -72,7 +72,7 @@ class OrdinaryUseTest {
         });
   }
 
-  /// A request with the same action on every item.
+  /// Builds a transaction that applies the same action to every item.
   private static String transaction(String action, String members) {
     return IntStream.range(0, ITEMS)
         .mapToObj(item -> Table.key(OWNER, Integer.toString(item)))

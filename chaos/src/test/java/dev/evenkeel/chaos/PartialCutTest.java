@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three nodes and a router, each in its own network namespace, while a part of the network fails.
-/// Skipped where this process may not create namespaces.
+/// Tests partial network partitions among three nodes and a router, each in its own network
+/// namespace. Skipped if this process is not allowed to create namespaces.
 @Tag("chaos")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PartialCutTest {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
 
-/// A network that processes run in, and how to get there.
+/// A network in which processes can run and sockets can be opened.
 interface Place {
-  /// This machine's own.
+  /// The host's own network.
   Place HERE =
       new Place() {
         @Override
@@ -25,12 +25,12 @@ interface Place {
         }
       };
 
-  /// The address at which processes in other places reach those in this one.
+  /// Returns the address at which processes in other networks reach this one.
   String host();
 
-  /// What to put before a command so that it runs there, in the process that was started.
+  /// Returns the prefix that runs a command in this network without forking another process.
   List<String> prefix();
 
-  /// A socket of that network, connected to nobody.
+  /// Creates an unconnected socket in this network.
   Socket socket() throws IOException;
 }

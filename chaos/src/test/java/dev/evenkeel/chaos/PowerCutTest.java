@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A server in one process whose power is cut again and again, under load and while it starts: what
-/// it did not sync is gone. Sometimes it is only killed, and the next process finds in memory what
-/// the one before did not sync. The long form (`-Dchaos.long=true`) does it more often.
+/// Repeatedly cuts the power of a single-process server, under load and during startup, so that
+/// unsynced data is lost. Sometimes the server is only killed, and the next process finds the
+/// unsynced data in the page cache. `-Dchaos.long=true` runs more rounds.
 @Tag("chaos")
 class PowerCutTest {
   private static final int CUTS = Boolean.getBoolean("chaos.long") ? 100 : 12;
@@ -28,7 +28,7 @@ class PowerCutTest {
   private static final int LOAD_MILLIS_MAX = 4_000;
   private static final int START_MILLIS_MAX = 2_500;
 
-  /// One start in so many is cut off, one load in so many ends with a kill.
+  /// One in this many starts is interrupted, and one in this many loads ends with a plain kill.
   private static final int SOMETIMES = 4;
 
   @TempDir private Path folder;
@@ -109,7 +109,7 @@ class PowerCutTest {
             undone));
   }
 
-  /// Recovery must bear being cut off and done again.
+  /// Cuts the power during startup, to check that recovery can be interrupted and repeated.
   private void cutWhileStarting(int zones) throws IOException {
     try (ServerProcess server = ServerProcess.launch(disk, port, zones)) {
       Await.pass(Duration.ofMillis(random.nextInt(START_MILLIS_MAX)));
@@ -118,7 +118,8 @@ class PowerCutTest {
     }
   }
 
-  /// Verifies what the cut before left, then loads the server and cuts its power.
+  /// Verifies the data left by the previous power cut, then puts the server under load and cuts the
+  /// power.
   private void cutUnderLoad(int zones) throws Exception {
     try (ServerProcess server = ServerProcess.start(disk, port, zones)) {
       verify(server);

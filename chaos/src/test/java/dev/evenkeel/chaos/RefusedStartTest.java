@@ -75,7 +75,7 @@ class RefusedStartTest {
     }
   }
 
-  /// The line with which a start is refused.
+  /// Starts a server that must fail to start, and returns its one-line error message.
   private static String refusal(Path data, int port) throws IOException, InterruptedException {
     try (ServerProcess server = ServerProcess.launch(data, port)) {
       assertThat(server.endsWithin(LIMIT)).as("the start is refused").isTrue();

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/// One client of one node: conditional and plain writes, reads of both kinds, one at a time, never
-/// repeated.
+/// A client of one node. It sends conditional and unconditional writes and both kinds of reads, one
+/// at a time and without retries.
 final class RegionClient implements Runnable {
   private static final Duration AWAY = Duration.ofMillis(50);
 
@@ -16,7 +16,7 @@ final class RegionClient implements Runnable {
   private final long number;
   private long values;
 
-  /// @param session with the node whose client this is
+  /// @param session the session with this client's node
   RegionClient(RegionLoad load, Session session, long seed) {
     this.load = load;
     this.session = session;
@@ -47,7 +47,7 @@ final class RegionClient implements Runnable {
     }
   }
 
-  /// @param expected the value that the condition asks for; null: no condition
+  /// @param expected the value that the condition requires, or null for an unconditional write
   private void write(SharedKey key, @Nullable String expected) {
     String value = number + "-" + values++;
     Operation.Step step = state -> expected == null || state.equals(expected) ? value : null;
@@ -114,7 +114,7 @@ final class RegionClient implements Runnable {
     }
   }
 
-  /// The value, empty for none; null when there was no answer.
+  /// Returns the item's value, an empty string if it does not exist, or null if the read failed.
   private @Nullable String get(SharedKey key, boolean consistent) {
     long sentAt = System.nanoTime();
     Answer answer =

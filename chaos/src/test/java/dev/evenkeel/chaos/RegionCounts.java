@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What clients of a region met.
+/// The request outcomes and latencies observed by a cluster's clients.
 final class RegionCounts {
   final AtomicLong operations = new AtomicLong();
   final AtomicLong writes = new AtomicLong();
@@ -15,26 +15,26 @@ final class RegionCounts {
   final AtomicLong reads = new AtomicLong();
   final AtomicLong eventualReads = new AtomicLong();
 
-  /// Partitions that were split.
+  /// The number of partition splits.
   final AtomicLong splits = new AtomicLong();
 
-  /// Writes that were answered by an error or not at all, and may have happened.
+  /// Writes that got an error or no response, and may have been applied.
   final AtomicLong unknown = new AtomicLong();
 
-  /// Requests answered by an error of the server.
+  /// Requests that got a server error.
   final AtomicLong errors = new AtomicLong();
 
-  /// Requests whose connection broke before their answer.
+  /// Requests whose connection broke before the response arrived.
   final AtomicLong broken = new AtomicLong();
 
   private final AtomicLong lateErrorNanos = new AtomicLong();
 
   final AtomicLong errorNanosMax = new AtomicLong();
 
-  /// How long answers took since this was asked last.
+  /// Response latencies since the last call to [#p99Millis].
   private List<Long> latencies = new ArrayList<>();
 
-  /// When items of each owner were written last. Those of one owner are in one partition.
+  /// The time of the last write to each owner's items. An owner's items are all in one partition.
   private final Map<String, Long> lastWrites = new HashMap<>();
 
   private long gapNanosMax;
@@ -43,18 +43,20 @@ final class RegionCounts {
     return writes.get() + conditionsFailed.get() + reads.get() + eventualReads.get();
   }
 
-  /// Of those, what the checker of linearizability judges: all but eventual reads.
+  /// Returns the number of operations checked for linearizability: all acknowledged operations
+  /// except eventually consistent reads.
   long judged() {
     return acknowledged() - eventualReads.get();
   }
 
-  /// The share of requests that were answered without an error of the server, in percent.
+  /// Returns the percentage of requests that completed without a server error or a broken
+  /// connection.
   double availability() {
     long failed = errors.get() + broken.get();
     return 100.0 * (operations.get() - failed) / Math.max(1, operations.get());
   }
 
-  /// An item of that owner was written.
+  /// Records a write to one of the owner's items.
   synchronized void wrote(String owner) {
     long now = System.nanoTime();
     gapNanosMax = Math.max(gapNanosMax, now - lastWrites.getOrDefault(owner, now));
@@ -69,29 +71,30 @@ final class RegionCounts {
     lateErrorNanos.accumulateAndGet(nanos, Math::max);
   }
 
-  /// The slowest error since this was asked last.
+  /// Returns the highest latency of an error response since the previous call.
   long slowestErrorMillis() {
     return lateErrorNanos.getAndSet(0) / 1_000_000;
   }
 
-  /// A request was answered.
+  /// Records the latency of a completed request.
   synchronized void took(long sentAt) {
     latencies.add(System.nanoTime() - sentAt);
   }
 
-  /// The 99th percentile of the answers since this was asked last, in milliseconds.
+  /// Returns the 99th percentile latency since the previous call, in milliseconds.
   synchronized double p99Millis() {
     List<Long> sorted = latencies.stream().sorted().toList();
     latencies = new ArrayList<>();
     return sorted.isEmpty() ? 0 : sorted.get(sorted.size() * 99 / 100) / 1e6;
   }
 
-  /// Whether items of every owner were written since that moment of the monotonic clock.
+  /// Whether every owner's items have been written since the given monotonic time.
   synchronized boolean areAllWrittenSince(long nanos) {
     return lastWrites.values().stream().allMatch(last -> last - nanos > 0);
   }
 
-  /// The longest time without an acknowledged write of an owner's items since this was asked last.
+  /// Returns the longest time that any owner went without an acknowledged write since the previous
+  /// call.
   synchronized long gapMillis() {
     long now = System.nanoTime();
     long gap =

@@ -10,51 +10,51 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.Callable;
 
-/// What happens to a region under load; each prints what clients met meanwhile.
+/// Injects faults into a cluster under load. Each fault prints its impact on clients.
 final class RegionFaults {
   private static final Duration REFUSAL_LIMIT = Duration.ofSeconds(30);
   private static final Duration WHOLE_LIMIT = Duration.ofSeconds(90);
   private static final Duration WRITES_LIMIT = Duration.ofSeconds(30);
   private static final Duration LEASE = Duration.ofSeconds(2);
 
-  /// How long a whole region is loaded before its power is cut.
+  /// The maximum time that a healthy cluster runs under load before its power is cut.
   private static final int LOAD_MILLIS_MAX = 4_000;
 
-  /// How long latencies are looked at before a planned stop, and after it.
+  /// How long latencies are measured before and after a planned stop.
   private static final Duration NORMAL = Duration.ofSeconds(3);
 
   private static final Duration AFTER = Duration.ofSeconds(2);
 
-  /// How much slower the slowest answers may be while the leader stops.
+  /// The maximum factor by which p99 latency may rise while the leader stops.
   private static final double STOP_RATIO_MAX = 3;
 
-  /// What is faster counts as this: a pause of the machine is no less.
+  /// The lower bound for the baseline latency, since a machine pause alone can take this long.
   private static final double NORMAL_MILLIS_MIN = 10;
 
-  /// A request is given up after five seconds; the rest is for a busy machine.
+  /// Requests time out after five seconds. The remainder allows for a busy machine.
   private static final long ANSWER_MILLIS_MAX = 6_000;
 
   private final RegionProcesses region;
   private final RegionCounts counts;
   private final Random random;
 
-  /// Milliseconds without writes, each time the leader was killed.
+  /// The write outage after each leader kill, in milliseconds.
   private final List<Long> kills = new ArrayList<>();
 
   private final List<Long> pauses = new ArrayList<>();
   private final List<Stop> stops = new ArrayList<>();
 
-  /// The leader's process was told to stop.
+  /// The latencies around a graceful stop of the leader.
   ///
-  /// @param during 99th percentile of the answers meanwhile, in milliseconds
-  /// @param normal the same before
+  /// @param during the p99 latency during the stop, in milliseconds
+  /// @param normal the p99 latency before the stop, in milliseconds
   private record Stop(double during, double normal) {
     double ratio() {
       return during / Math.max(normal, NORMAL_MILLIS_MIN);
     }
   }
 
-  /// How often a process was killed.
+  /// The number of processes killed.
   private int killed;
 
   private int cuts;
@@ -70,7 +70,7 @@ final class RegionFaults {
     counts.say("%s", text);
   }
 
-  /// In every partition that clients write to.
+  /// Waits until writes succeed in every partition that clients write to.
   void awaitWrites() throws Exception {
     long begun = System.nanoTime();
     long before = counts.writes.get();
@@ -92,27 +92,27 @@ final class RegionFaults {
     return counts;
   }
 
-  /// What cuts of the power have undone.
+  /// Returns the total changes undone by power cuts.
   VolatileDisk.Cut undone() {
     return undone;
   }
 
-  /// How often the power was cut, of one process or more.
+  /// Returns the number of power cuts, each affecting one or more processes.
   int cuts() {
     return cuts;
   }
 
-  /// How often a process was killed.
+  /// Returns the number of processes killed.
   int kills() {
     return killed;
   }
 
-  /// How often that was the leader.
+  /// Returns how many of the killed processes were leaders.
   int leadersKilled() {
     return kills.size();
   }
 
-  /// In turn, and each as soon as the one before takes requests again.
+  /// Kills and restarts each node in turn, as soon as the previous one accepts requests again.
   void killEach() throws Exception {
     for (int i = 0; i < region.count(); i++) {
       kill(i);
@@ -148,7 +148,7 @@ final class RegionFaults {
     killed++;
   }
 
-  /// Of these at once.
+  /// Cuts the power of the given nodes simultaneously, then restarts them.
   void cutPower(List<Integer> nodes) throws Exception {
     awaitWhole();
     Await.pass(Duration.ofMillis(random.nextInt(LOAD_MILLIS_MAX)));
@@ -182,7 +182,7 @@ final class RegionFaults {
       gap = counts.gapMillis();
       Await.pass(Duration.ofSeconds(1));
     } finally {
-      // Later ones may be of clients that were waiting for the process that stood still.
+      // Later errors may come from clients that were waiting for the paused process.
       slowest = counts.slowestErrorMillis();
       region.node(leader).pause(false);
     }
@@ -192,7 +192,7 @@ final class RegionFaults {
     mustBeInTime(slowest);
   }
 
-  /// Whether writes resumed in time whenever the leader died or stood still.
+  /// Checks that writes resumed in time whenever the leader was killed or paused.
   void verifyGaps() {
     say("milliseconds without writes: leaders killed " + kills + ", standing still " + pauses);
     assertThat(kills).allMatch(gap -> gap < 2 * LEASE.toMillis());
@@ -203,7 +203,8 @@ final class RegionFaults {
     assertThat(errorMillis).as("milliseconds until an error").isLessThan(ANSWER_MILLIS_MAX);
   }
 
-  /// The leader first, each time; no request may fail, nor may clients notice much of it.
+  /// Gracefully restarts every node, preferring the current leader. No request may fail, and
+  /// latency may rise only slightly.
   void stopEachInOrder() throws Exception {
     boolean[] stopped = new boolean[region.count()];
     for (int i = 0; i < region.count(); i++) {
@@ -216,8 +217,8 @@ final class RegionFaults {
     verifyStops();
   }
 
-  /// Clients notice a stop in their slowest answers, but not much. What else the machine does in
-  /// those seconds blurs one stop, and so of the leaders' stops the median counts.
+  /// Checks that stopping a leader raises p99 latency only slightly. Uses the median over all
+  /// stops, because other activity on the machine can distort a single one.
   private void verifyStops() {
     List<Double> ratios = stops.stream().map(Stop::ratio).sorted().toList();
     say("p99 while the leader stops, over p99 before: " + ratios);
@@ -280,8 +281,8 @@ final class RegionFaults {
     say("node " + (node + 1) + " lost its directory: whole again after " + millis + " ms");
   }
 
-  /// A record in the middle of a node's log rots: its start is refused once, and then it is rebuilt
-  /// by the others.
+  /// Corrupts a record in the middle of a node's log. The node fails to start once, and is then
+  /// rebuilt from its peers.
   void damageLog() throws Exception {
     awaitWhole();
     int node = random.nextInt(region.count());
@@ -298,7 +299,8 @@ final class RegionFaults {
     say("node " + (node + 1) + " had a damaged log: whole again after " + millis + " ms");
   }
 
-  /// What is left answers eventual reads, and everything else with an error, in time.
+  /// Kills two nodes. The remaining node must serve eventually consistent reads and fail all other
+  /// requests in time.
   void loseTwo() throws Exception {
     awaitWhole();
     int left = random.nextInt(region.count());
@@ -328,9 +330,9 @@ final class RegionFaults {
     awaitWhole();
   }
 
-  /// Without a quorum the client is told to try again, in time.
+  /// Checks that a request without a quorum fails in time with a retryable error.
   ///
-  /// @return milliseconds until the error
+  /// @return the milliseconds until the error
   private static long refuses(String what, Callable<Answer> call) throws Exception {
     long sentAt = System.nanoTime();
     Answer answer = call.call();

@@ -7,11 +7,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/// Clients of all nodes of a region at once, on keys that they share, and the histories of it.
+/// A workload in which clients of all nodes operate concurrently on shared keys and record their
+/// histories.
 final class RegionLoad implements Workload {
   private static final int KEYS = 24;
 
-  /// Partition keys: `all-0` and so on. Each of three partitions, and each of four, has some.
+  /// The number of partition keys (`all-0` and so on). Enough to cover every partition of a table
+  /// with three or four.
   private static final int OWNERS = 6;
 
   private static final int CLIENTS = 18;
@@ -37,7 +39,7 @@ final class RegionLoad implements Workload {
     return key;
   }
 
-  /// A number for this moment.
+  /// Returns the next logical timestamp.
   long now() {
     return moments.incrementAndGet();
   }
@@ -56,7 +58,7 @@ final class RegionLoad implements Workload {
     return threads.isStopped();
   }
 
-  /// A key for the next operation; one that is full gives its place to a fresh one.
+  /// Returns a key for the next operation. A key whose history is full is replaced by a new one.
   SharedKey key(int number) {
     int place = Math.floorMod(number, KEYS);
     SharedKey key = live.get(place);
@@ -83,7 +85,7 @@ final class RegionLoad implements Workload {
 
   /// Reads every key once more and checks all histories.
   ///
-  /// @throws AssertionError when one cannot be explained
+  /// @throws AssertionError if a history is not linearizable
   @Override
   public void verify(RegionProcesses region) throws IOException {
     int lost = 0;

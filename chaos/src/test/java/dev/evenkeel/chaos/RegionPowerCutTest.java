@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A region of three processes under load, whose power is cut: of each, of two, of all at once.
-/// What they did not sync is gone. The long form (`-Dchaos.long=true`) does it more often.
+/// Cuts the power of one, two or all three nodes of a cluster under load, so that their unsynced
+/// data is lost. `-Dchaos.long=true` runs more rounds.
 @Tag("chaos")
 class RegionPowerCutTest {
   private static final int ROUNDS = Boolean.getBoolean("chaos.long") ? 10 : 1;
@@ -37,7 +37,7 @@ class RegionPowerCutTest {
     cut(RegionSetup.plain(), StreamLoad::new, List.of(ALL, List.of(1, 2), ALL));
   }
 
-  /// @param cuts the nodes that each strikes
+  /// @param cuts the nodes affected by each power cut
   private void cut(
       RegionSetup setup, LongFunction<? extends Workload> load, List<List<Integer>> cuts)
       throws Exception {

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A region of processes, mostly three, by turns in the zones a, b and c. Nodes are counted from 0
-/// here.
+/// A cluster of server processes, usually three, assigned round-robin to zones a, b and c. Node
+/// indexes in this class start at 0.
 final class RegionProcesses implements AutoCloseable {
   static final int NODES = 3;
 
@@ -33,19 +33,19 @@ final class RegionProcesses implements AutoCloseable {
   private static final int BLOCK_BYTES = 4_096;
   private static final int DAMAGED_BLOCKS = 4;
 
-  /// In a batch's head.
+  /// The offset of the corrupted byte within a block. It falls in the header of a batch.
   private static final int DAMAGED_AT = 20;
 
   private final Path folder;
   private final RegionSetup setup;
   private final int[] ports;
 
-  /// Where the nodes talk with each other.
+  /// The ports for node-to-node traffic.
   private final int[] between;
 
   private final @Nullable ServerProcess[] nodes;
 
-  /// One for each node, or none at all.
+  /// One disk per node, or empty if the cluster does not use volatile disks.
   private final List<VolatileDisk> disks = new ArrayList<>();
 
   RegionProcesses(Path folder) throws IOException {
@@ -67,12 +67,12 @@ final class RegionProcesses implements AutoCloseable {
     }
   }
 
-  /// How many nodes it is founded with.
+  /// Returns the number of nodes that the cluster is bootstrapped with.
   int count() {
     return setup.places().size();
   }
 
-  /// The list of nodes that all are told.
+  /// Returns the value of `--nodes` for the given peer ports.
   private String list(int[] at) {
     return IntStream.range(0, count())
         .mapToObj(i ->
@@ -90,7 +90,7 @@ final class RegionProcesses implements AutoCloseable {
     return ports.clone();
   }
 
-  /// Connects to a node, whichever process it is at the time.
+  /// Connects to a node's current process.
   Connection connect(int node) throws IOException {
     return Connection.open(setup.places().get(node), ports[node]);
   }
@@ -108,12 +108,12 @@ final class RegionProcesses implements AutoCloseable {
     return process;
   }
 
-  /// Starts a node and does not wait.
+  /// Starts a node without waiting for it.
   ServerProcess launch(int node) throws IOException {
     return launch(node, setup.arguments().get(node));
   }
 
-  /// The same with other arguments than its own.
+  /// Starts a node with the given arguments instead of its configured ones, without waiting for it.
   ServerProcess launch(int node, List<String> arguments) throws IOException {
     List<String> more = arguments(node, between);
     more.addAll(arguments);
@@ -134,8 +134,8 @@ final class RegionProcesses implements AutoCloseable {
     return arguments;
   }
 
-  /// Starts another process as that node, beside it, on that directory, and does not wait. The
-  /// others do not know where it listens, and hear of it when it connects.
+  /// Starts a second process with the same node ID on the given directory, without waiting for it.
+  /// It listens on a new port, so the other nodes learn of it only when it connects to them.
   ServerProcess launchBeside(int node, Path directory) throws IOException {
     int[] at = between.clone();
     at[node] = ServerProcess.freePort();
@@ -147,8 +147,8 @@ final class RegionProcesses implements AutoCloseable {
         Map.of());
   }
 
-  /// Starts a process more, which knows none of the others but where the last two of them listen,
-  /// and does not wait.
+  /// Starts an additional node that joins through the last two initial nodes, without waiting for
+  /// it.
   ServerProcess join(int number, char zone) throws IOException {
     String host = "127.0.0.1:";
     String doors =
@@ -172,7 +172,7 @@ final class RegionProcesses implements AutoCloseable {
         Map.of());
   }
 
-  /// Starts a process in that place that only routes, and does not wait.
+  /// Starts a router-only process in the given network, without waiting for it.
   ServerProcess launchRouter(Place place) throws IOException {
     String nodes =
         IntStream.range(0, count())
@@ -199,7 +199,8 @@ final class RegionProcesses implements AutoCloseable {
     node(node).close();
   }
 
-  /// Kills those at once, and has their disks forget. All nodes must be on such disks.
+  /// Kills the given nodes simultaneously and discards their unsynced data. Requires volatile
+  /// disks.
   VolatileDisk.Cut cutPower(List<Integer> which, Random random) throws IOException {
     which.forEach(node -> node(node).strike());
     VolatileDisk.Cut all = VolatileDisk.Cut.NOTHING;
@@ -214,7 +215,7 @@ final class RegionProcesses implements AutoCloseable {
     launch(node).awaitAnswer();
   }
 
-  /// SIGTERM, which must end it in time.
+  /// Sends SIGTERM and checks that the process exits cleanly in time.
   void stopInOrder(int node) throws Exception {
     ServerProcess process = node(node);
     process.terminate();
@@ -232,8 +233,8 @@ final class RegionProcesses implements AutoCloseable {
     }
   }
 
-  /// Flips a bit near the beginning of some blocks of a node's log: a batch begins at one or
-  /// another of them, and zeros fill what a batch leaves of its last one.
+  /// Flips a bit near the start of several blocks of a node's log. Batches are zero-padded to a
+  /// block boundary, so at least one of these blocks begins with a batch header.
   void damageLog(int node) throws IOException {
     try (Stream<Path> files = Files.list(directory(node).resolve("log"))) {
       Path oldest =
@@ -253,7 +254,8 @@ final class RegionProcesses implements AutoCloseable {
     }
   }
 
-  /// The first node that leads a group of a table; negative when nobody does at this moment.
+  /// Returns the first node that leads a partition of a user table, or -1 if there is currently
+  /// none.
   int leader() {
     for (int i = 0; i < count(); i++) {
       if (leads(i)) {
@@ -263,13 +265,13 @@ final class RegionProcesses implements AutoCloseable {
     return -1;
   }
 
-  /// Whether that node leads a group of a table.
+  /// Whether the node leads a partition of a user table.
   boolean leads(int node) {
     Map<?, ?> status = status(node);
     return status != null && ((List<?>) at(status, "leading")).size() > systemGroups(status);
   }
 
-  /// The node that leads that group; negative when nobody does at this moment.
+  /// Returns the node that leads the group, or -1 if it currently has no leader.
   int leader(String group) {
     for (int i = 0; i < count(); i++) {
       Map<?, ?> status = status(i);
@@ -280,7 +282,7 @@ final class RegionProcesses implements AutoCloseable {
     return -1;
   }
 
-  /// A group of the only table.
+  /// Returns the ID of one replication group of the only user table.
   String groupOfTable() throws Exception {
     Await.until(LEADER_LIMIT, "a leader of the table", () -> leader() >= 0);
     return ((List<?>) at(Objects.requireNonNull(status(leader())), "leading"))
@@ -296,12 +298,12 @@ final class RegionProcesses implements AutoCloseable {
         .stream().map(String.class::cast).filter(RegionProcesses::isOfSystem).count();
   }
 
-  /// Of the catalogue, or of the ledger of transactions.
+  /// Whether the group belongs to the catalogue or the transaction ledger.
   private static boolean isOfSystem(String group) {
     return group.equals("1") || Long.parseLong(group) >= 1L << 62;
   }
 
-  /// Whether all groups have all their members, as their leaders say.
+  /// Whether all nodes are connected and all groups are fully replicated, according to `/status`.
   boolean isWhole() {
     for (int i = 0; i < count(); i++) {
       Map<?, ?> status = status(i);
@@ -327,12 +329,12 @@ final class RegionProcesses implements AutoCloseable {
     return value;
   }
 
-  /// The nodes that one is connected to, as it says.
+  /// Returns the peers that a node reports as connected.
   List<?> peers(int node) {
     return (List<?>) at(Objects.requireNonNull(status(node), "no status"), "peers");
   }
 
-  /// The nodes to which one has no direct connection, as it reports.
+  /// Returns the peers to which a node reports no direct connection.
   List<?> away(int node) {
     return (List<?>) at(Objects.requireNonNull(status(node), "no status"), "away");
   }
@@ -347,7 +349,7 @@ final class RegionProcesses implements AutoCloseable {
     }
   }
 
-  /// What a node says of itself; null when it does not.
+  /// Returns a node's own entry in `/status`, or null if the node does not respond.
   @Nullable Map<?, ?> status(int node) {
     try {
       Answer answer = node(node).get("/status", STATUS_LIMIT);

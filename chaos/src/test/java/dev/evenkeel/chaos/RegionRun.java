@@ -3,18 +3,18 @@ package dev.evenkeel.chaos;
 import java.util.Random;
 import java.util.function.LongFunction;
 
-/// A region under load, from its start to the verdict.
+/// Starts a cluster, runs a workload and a fault scenario against it, and verifies the result.
 final class RegionRun {
   private RegionRun() {}
 
-  /// What happens to the region meanwhile.
+  /// The faults to inject while the workload runs.
   @FunctionalInterface
   interface Course {
     void take(RegionFaults faults) throws Exception;
   }
 
-  /// @param test for the command that repeats a failure
-  /// @param workload from a seed
+  /// @param test the test class, used in the command that reproduces a failure
+  /// @param workload creates the workload from a seed
   static void of(
       Class<?> test,
       RegionProcesses region,
@@ -49,7 +49,7 @@ final class RegionRun {
     }
   }
 
-  /// What clients met may be the cause of the failure.
+  /// Stops the workload and attaches any client failure to `failure`, which it may have caused.
   private static void stopAfter(Throwable failure, Workload load) {
     try {
       load.stop();

@@ -3,12 +3,12 @@ package dev.evenkeel.chaos;
 import java.util.Collections;
 import java.util.List;
 
-/// What a region of processes is made of.
+/// The configuration of a test cluster.
 ///
-/// @param tables that tests will make, without indexes
-/// @param places of its nodes
-/// @param arguments of each node, besides those that every region needs
-/// @param forgets whether each node is on a [VolatileDisk]
+/// @param tables the number of tables that the test will create, not counting indexes
+/// @param places the network of each node
+/// @param arguments the extra command-line arguments of each node
+/// @param forgets whether each node runs on a [VolatileDisk]
 record RegionSetup(
     int tables, List<? extends Place> places, List<List<String>> arguments, boolean forgets) {
   static RegionSetup plain() {
@@ -17,7 +17,8 @@ record RegionSetup(
         1, Collections.nCopies(nodes, Place.HERE), Collections.nCopies(nodes, List.of()), false);
   }
 
-  /// So many nodes on this machine, each with these arguments.
+  /// Returns a setup with the given number of nodes on the host network, all with the same
+  /// arguments.
   static RegionSetup of(int nodes, List<String> arguments) {
     return new RegionSetup(
         1, Collections.nCopies(nodes, Place.HERE), Collections.nCopies(nodes, arguments), false);
@@ -43,7 +44,8 @@ record RegionSetup(
     return new RegionSetup(tables, places, arguments, true);
   }
 
-  /// As many as each node has replicas: of the catalogue, the ledger of transactions, the tables.
+  /// Returns the number of replicas per node, covering the catalogue, the transaction ledger and
+  /// the tables.
   int groups() {
     return 1 + (1 + tables) * ServerProcess.PARTITIONS;
   }

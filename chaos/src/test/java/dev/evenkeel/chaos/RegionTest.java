@@ -5,9 +5,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A region of three processes under load, each of which is killed in turn, and whose leader stands
-/// still. The long form (`-Dchaos.long=true`) goes on until 100,000 operations are acknowledged and
-/// judged, and 40 kills are done.
+/// Kills each node of a three-node cluster in turn, and kills and pauses its leader, all under
+/// load. With `-Dchaos.long=true`, the test runs until it has checked 100,000 acknowledged
+/// operations and performed 40 kills.
 @Tag("chaos")
 class RegionTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");

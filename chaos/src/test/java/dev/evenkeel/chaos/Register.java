@@ -4,7 +4,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// One item as its only writer knows it: the values that it may hold. Absence is the value null.
+/// The possible values of one item, as tracked by its only writer. Null means that the item does
+/// not exist.
 final class Register {
   private final String name;
   private final Set<@Nullable String> possible = new LinkedHashSet<>();
@@ -22,18 +23,18 @@ final class Register {
     return possible.size() == 1;
   }
 
-  /// The value; only where it [#isCertain].
+  /// Returns the value. Valid only if [#isCertain].
   @Nullable String value() {
     return possible.iterator().next();
   }
 
-  /// A write was acknowledged, or a read answered.
+  /// Records a value confirmed by an acknowledged write or a read.
   void becomes(@Nullable String value) {
     possible.clear();
     possible.add(value);
   }
 
-  /// A write was sent and its outcome is unknown.
+  /// Records a write whose outcome is unknown.
   void mayBecome(@Nullable String value) {
     possible.add(value);
   }
@@ -42,7 +43,7 @@ final class Register {
     return possible.contains(value);
   }
 
-  /// A value without its padding.
+  /// Returns a value without its padding.
   static String brief(@Nullable String value) {
     return value == null ? "absent" : value.replaceFirst("x+$", "x…");
   }

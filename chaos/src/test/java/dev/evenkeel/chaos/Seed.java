@@ -1,6 +1,6 @@
 package dev.evenkeel.chaos;
 
-/// Where the chance of a test comes from: fresh in each run, or given.
+/// The random seed of a test: the `chaos.seed` property if set, otherwise a new seed for each run.
 final class Seed {
   private static final String PROPERTY = "chaos.seed";
 
@@ -11,7 +11,7 @@ final class Seed {
     return given != null ? given : System.nanoTime() & 0xffff_ffffL;
   }
 
-  /// For the description of an assertion.
+  /// Returns the command that reruns a test with this seed, for use in failure messages.
   static String repeat(Class<?> test, long seed) {
     return "to repeat: mvn test -pl chaos -am -Dtests.excluded=none -Dtest="
         + test.getSimpleName()

@@ -12,21 +12,21 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// A server in a process of its own.
+/// A server running in a separate process.
 final class ServerProcess implements AutoCloseable {
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
   private static final Duration KILL_LIMIT = Duration.ofSeconds(30);
   static final String MAIN = "dev.evenkeel.node.Main";
 
-  /// Of each table, and of the ledger of transactions.
+  /// The number of partitions of each table and of the transaction ledger.
   static final int PARTITIONS = Integer.getInteger("chaos.partitions", 3);
 
   private final Process process;
   private final Place place;
   private final int port;
 
-  /// Working directory, where no settings file is found, and place for its temporary files, which a
-  /// killed process leaves behind.
+  /// The working directory, which contains no configuration file. It also holds the temporary files
+  /// that a killed process leaves behind.
   private final Path folder;
 
   private final Path errors;
@@ -39,17 +39,17 @@ final class ServerProcess implements AutoCloseable {
     this.errors = errors;
   }
 
-  /// Starts a server and waits until it answers.
+  /// Starts a server and waits until it responds.
   static ServerProcess start(Path dataDirectory, int port) throws Exception {
     return launch(dataDirectory, port).started();
   }
 
-  /// The same on a disk that forgets, of a region in this one process.
+  /// Starts a single-process region on a volatile disk and waits until it responds.
   static ServerProcess start(VolatileDisk disk, int port, int zones) throws Exception {
     return launch(disk, port, zones).started();
   }
 
-  /// Once it answers; closed where it does not.
+  /// Waits until the server responds and returns it. Closes it if startup fails.
   ServerProcess started() throws Exception {
     try {
       awaitAnswer();
@@ -60,7 +60,7 @@ final class ServerProcess implements AutoCloseable {
     }
   }
 
-  /// Waits until it answers.
+  /// Waits until the server responds.
   void awaitAnswer() throws Exception {
     try {
       Await.until(START_LIMIT, "an answer of the server", this::answersOrEnded);
@@ -72,7 +72,7 @@ final class ServerProcess implements AutoCloseable {
     }
   }
 
-  /// Starts a server and does not wait.
+  /// Starts a server without waiting for it.
   static ServerProcess launch(Path dataDirectory, int port) throws IOException {
     return launch(Place.HERE, dataDirectory, port, List.of(), Map.of());
   }
@@ -82,7 +82,8 @@ final class ServerProcess implements AutoCloseable {
     return launch(Place.HERE, disk.root().resolve("data"), port, more, disk.environment());
   }
 
-  /// The same somewhere, with more arguments and variables.
+  /// Starts a server in the given network with extra arguments and environment variables, without
+  /// waiting for it.
   static ServerProcess launch(
       Place place, Path dataDirectory, int port, List<String> more, Map<String, String> environment)
       throws IOException {
@@ -96,7 +97,7 @@ final class ServerProcess implements AutoCloseable {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(errors.toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("EVENKEEL_"));
-    // What is tried here is tried as fast as the machine goes.
+    // Turn off throughput limits, so that tests run as fast as the machine allows.
     builder.environment().put("EVENKEEL_CAPACITY", "count");
     builder.environment().putAll(environment);
     return new ServerProcess(builder.start(), place, port, folder, errors);
@@ -129,12 +130,13 @@ final class ServerProcess implements AutoCloseable {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
-  /// The test runner hides the real class path behind one jar, and tells it here.
+  /// Returns the real class path. Surefire hides it behind a single jar and exposes it in a
+  /// property.
   static String classPath() {
     return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 
-  /// A port that nobody listens on at this moment.
+  /// Returns a port that is currently unused.
   static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
@@ -152,7 +154,7 @@ final class ServerProcess implements AutoCloseable {
     }
   }
 
-  /// What it says of itself at that path; waits no longer than `patience`.
+  /// Sends a GET request for the path, with the given timeout.
   Answer get(String path, Duration patience) throws IOException {
     try (Connection connection = Connection.open(place, port, patience)) {
       return connection.get(path);
@@ -163,22 +165,22 @@ final class ServerProcess implements AutoCloseable {
     return Connection.open(place, port);
   }
 
-  /// SIGKILL: no code of the server runs after it.
+  /// Sends SIGKILL and waits for the process to exit.
   void kill() {
     process.destroyForcibly().onExit().orTimeout(KILL_LIMIT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
-  /// The same, and does not wait.
+  /// Sends SIGKILL without waiting.
   void strike() {
     process.destroyForcibly();
   }
 
-  /// SIGTERM; does not wait.
+  /// Sends SIGTERM without waiting.
   void terminate() {
     process.destroy();
   }
 
-  /// SIGSTOP, or with false SIGCONT: the process lives and does nothing.
+  /// Pauses the process with SIGSTOP, or resumes it with SIGCONT if `paused` is false.
   void pause(boolean paused) throws IOException, InterruptedException {
     String pid = Long.toString(process.pid());
     int code = new ProcessBuilder("kill", paused ? "-STOP" : "-CONT", pid).start().waitFor();
@@ -195,7 +197,7 @@ final class ServerProcess implements AutoCloseable {
     return process.exitValue();
   }
 
-  /// What it wrote to standard error so far.
+  /// Returns the standard error output so far.
   String errors() throws IOException {
     return Files.readString(errors);
   }

@@ -4,18 +4,18 @@ import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/// One client's connection to one node: made when it is needed, given up when it broke. Nothing is
-/// sent twice.
+/// One client's connection to one node. It is opened on demand and discarded when it breaks.
+/// Requests are never retried.
 final class Session implements AutoCloseable {
   private final Callable<Connection> node;
   private @Nullable Connection connection;
 
-  /// @param node connects to it
+  /// @param node opens a connection to the node
   Session(Callable<Connection> node) {
     this.node = node;
   }
 
-  /// Whether the node takes a request.
+  /// Connects if necessary, and returns whether the connection is open.
   boolean isOpen() {
     if (connection == null) {
       try {
@@ -29,8 +29,8 @@ final class Session implements AutoCloseable {
     return true;
   }
 
-  /// Sends a request; null when no answer came, and nobody knows what became of it. Only while it
-  /// [#isOpen].
+  /// Sends a request. Returns null if no response arrived, in which case the outcome is unknown.
+  /// Call only if [#isOpen].
   @Nullable Answer call(String operation, String body) {
     Connection open = connection;
     if (open == null) {

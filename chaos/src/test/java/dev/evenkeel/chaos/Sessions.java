@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One client's connections to all nodes of a region: it uses its own node where that answers, so
-/// that a node which stands still holds up its own clients only.
+/// One client's sessions with all nodes of a cluster. The client prefers its own node, so a paused
+/// node blocks only its own clients.
 final class Sessions implements AutoCloseable {
   private static final Duration AWAY = Duration.ofMillis(50);
 
@@ -14,7 +14,7 @@ final class Sessions implements AutoCloseable {
   private final List<Session> nodes = new ArrayList<>();
   private int now;
 
-  /// @param first any number; it says which node is the client's own
+  /// @param first selects the client's own node, modulo the number of nodes
   Sessions(RegionProcesses region, int first) {
     for (int i = 0; i < RegionProcesses.NODES; i++) {
       int node = (first + i) % RegionProcesses.NODES;
@@ -27,7 +27,7 @@ final class Sessions implements AutoCloseable {
     nodes.add(new Session(process::connect));
   }
 
-  /// An open session; waits while no node takes requests.
+  /// Returns an open session, waiting while no node accepts connections.
   Session open() {
     long begun = System.nanoTime();
     while (!nodes.get(now).isOpen()) {
@@ -39,17 +39,17 @@ final class Sessions implements AutoCloseable {
     return nodes.get(now);
   }
 
-  /// Goes back to the client's own node.
+  /// Switches back to the client's own node.
   void home() {
     now = 0;
   }
 
-  /// Waits a moment, before the same is tried once more on the same node.
+  /// Waits briefly before a retry on the same node.
   void rest() {
     Await.pass(AWAY);
   }
 
-  /// Takes another node, after a moment.
+  /// Switches to the next node and waits briefly.
   void next() {
     now = (now + 1) % nodes.size();
     Await.pass(AWAY);

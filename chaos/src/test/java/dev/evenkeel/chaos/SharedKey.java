@@ -8,23 +8,25 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// An item that all clients write and read, with the history of what they saw. Every value is
-/// written once. Absence is the empty value.
+/// An item that all clients read and write, with the history of their operations. Each value is
+/// written only once, and an empty string means that the item does not exist.
 ///
-/// Writes and consistent reads have to be linearizable. Eventual reads may go back, from one
-/// replica to another, but show nothing that nobody wrote, or whose write was refused.
+/// Writes and consistent reads must be linearizable. Eventually consistent reads may go back in
+/// time between replicas, but must never return a value that was not written or whose write was
+/// rejected.
 final class SharedKey {
-  /// Unknown outcomes after which the key gets no more operations: each doubles the search.
+  /// The key is retired after this many unknown outcomes, because each one doubles the checker's
+  /// search space.
   private static final int UNKNOWN_MAX = 8;
 
-  /// Room for what is in flight, and for the read at the end.
+  /// History capacity reserved for in-flight operations and the final read.
   private static final int ROOM = 12;
 
   private final String owner;
   private final String name;
   private final List<Operation> operations = new ArrayList<>();
 
-  /// Values whose writes were carried out, may have been, or may still be.
+  /// The values of writes that were applied, may have been applied, or are still in flight.
   private final Set<String> written = new HashSet<>();
 
   private final Set<String> seenLate = new HashSet<>();
@@ -32,7 +34,7 @@ final class SharedKey {
   private String lastSeen = "";
 
   /// @param owner the item's partition key
-  /// @param name its sort key
+  /// @param name the item's sort key
   SharedKey(String owner, String name) {
     this.owner = owner;
     this.name = name;
@@ -50,7 +52,7 @@ final class SharedKey {
     return operations.size() >= Linearizability.OPERATIONS_MAX - ROOM || unknown >= UNKNOWN_MAX;
   }
 
-  /// The value that was seen last, by anybody.
+  /// Returns the value most recently seen by any client.
   synchronized String lastSeen() {
     return lastSeen;
   }
@@ -70,7 +72,7 @@ final class SharedKey {
     operation.returned(when, observed);
   }
 
-  /// The value's condition did not hold: it was never there, and never will be.
+  /// Records that the write of this value failed its condition, so the value must never be visible.
   synchronized void refused(String value) {
     written.remove(value);
   }
@@ -79,7 +81,7 @@ final class SharedKey {
     lastSeen = value;
   }
 
-  /// It was certainly not carried out, or nothing was learnt of it.
+  /// Removes an operation that had no effect or revealed nothing.
   synchronized void forget(Operation operation) {
     operations.remove(operation);
   }
@@ -89,7 +91,7 @@ final class SharedKey {
     operation.unknown();
   }
 
-  /// A read that may be stale returned that value.
+  /// Records the value returned by an eventually consistent read.
   synchronized void seesLate(String value) {
     seenLate.add(value);
   }
@@ -98,7 +100,8 @@ final class SharedKey {
     return Linearizability.holds(operations, "");
   }
 
-  /// Whether eventual reads returned nothing but what somebody wrote. Once all requests have ended.
+  /// Whether eventually consistent reads returned only written values. Call after all requests have
+  /// completed.
   synchronized boolean areLateReadsTrue() {
     return seenLate.stream().allMatch(value -> value.isEmpty() || written.contains(value));
   }

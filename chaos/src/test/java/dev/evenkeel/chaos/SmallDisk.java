@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.opentest4j.TestAbortedException;
 
-/// A file system of a few hundred megabytes, part of it taken by ballast that can be dropped.
+/// A small file system, partly filled by a ballast file that can be deleted to free space.
 final class SmallDisk implements AutoCloseable {
   private static final int MEGABYTE = 1 << 20;
 
@@ -17,7 +17,7 @@ final class SmallDisk implements AutoCloseable {
     this.root = root;
   }
 
-  /// Mounts one at that folder; skips the test where this process must not mount.
+  /// Mounts the file system at the given directory. Skips the test if mounting is not permitted.
   static SmallDisk mount(Path folder, int megabytes, int ballastMegabytes) throws IOException {
     Files.createDirectories(folder);
     run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", folder.toString());
@@ -57,7 +57,7 @@ final class SmallDisk implements AutoCloseable {
     return root;
   }
 
-  /// Makes space.
+  /// Deletes the ballast file to free space.
   void dropBallast() throws IOException {
     Files.delete(ballast());
   }

@@ -8,16 +8,16 @@ import java.util.Deque;
 import java.util.List;
 import org.opentest4j.TestAbortedException;
 
-/// Networks that a router joins, and that lose packets of one direction: the router drops them
-/// without a word, by a rule on source and destination.
+/// Network namespaces connected by a router that can silently drop packets in one direction, using
+/// a rule on source and destination.
 ///
 /// ```
 /// namespace 1  10.0.1.2 ── veth ── 10.0.1.1 ┐
-/// namespace 2  10.0.2.2 ── veth ── 10.0.2.1 ┤ router, a namespace too
+/// namespace 2  10.0.2.2 ── veth ── 10.0.2.1 ┤ router, also a namespace
 /// namespace 3  10.0.3.2 ── veth ── 10.0.3.1 ┘
 /// ```
 ///
-/// Nothing of it is connected to this machine's own network.
+/// None of the namespaces is connected to the host's network.
 final class SplitNetwork implements AutoCloseable {
   private static final String PREFIX = "chaos-" + ProcessHandle.current().pid() + "-";
   private static final String ROUTER = PREFIX + "router";
@@ -25,14 +25,14 @@ final class SplitNetwork implements AutoCloseable {
   private final List<NetworkNamespace> places = new ArrayList<>();
   private final Deque<String> namespaces = new ArrayDeque<>();
 
-  /// From and to, by place.
+  /// The active cuts, as pairs of source and destination indexes.
   private final Deque<int[]> cuts = new ArrayDeque<>();
 
   private boolean losesPackets;
 
   private SplitNetwork() {}
 
-  /// Makes one; skips the test where this process must not.
+  /// Creates the namespaces. Skips the test if that is not permitted.
   static SplitNetwork open(int networks) throws IOException {
     SplitNetwork network = new SplitNetwork();
     try {
@@ -77,14 +77,14 @@ final class SplitNetwork implements AutoCloseable {
     return places;
   }
 
-  /// From now on no packet gets from one to the other.
+  /// Starts dropping all packets from one network to another.
   void cut(int from, int to) throws IOException {
     rule("add", from, to);
     cuts.push(new int[] {from, to});
   }
 
-  /// From now on that share of the packets from and to a place is dropped, at random. Skips the
-  /// test where `nft` is missing or not allowed.
+  /// Starts dropping a random percentage of the packets to and from a network. Skips the test if
+  /// `nft` is missing or not permitted.
   void losePackets(int place, int percent) {
     String rules =
         """
@@ -136,7 +136,7 @@ final class SplitNetwork implements AutoCloseable {
     }
   }
 
-  /// No process may be left within.
+  /// Deletes the namespaces. All processes in them must have exited.
   @Override
   public void close() throws IOException {
     while (!namespaces.isEmpty()) {

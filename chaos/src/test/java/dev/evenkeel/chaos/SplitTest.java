@@ -8,15 +8,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three processes in network namespaces of their own, and a leader whose packets get lost in one
-/// direction, towards or from one of the others or both. Skipped where this process may not make
-/// namespaces.
+/// Runs three nodes in separate network namespaces and drops the leader's packets in one direction,
+/// to or from one or both followers. Skipped if this process is not allowed to create namespaces.
 @Tag("chaos")
 class SplitTest {
-  /// A lease, an election, and finding out that messages do not get through.
+  /// Covers a lease, an election and the time to detect that messages are being lost.
   private static final Duration RESUMED = Duration.ofSeconds(6);
 
-  /// Longer than that, so that a region which does not resume is seen not to.
+  /// How long the cut lasts. Longer than [#RESUMED], so that a failure to resume is detected.
   private static final Duration HELD = Duration.ofSeconds(8);
 
   @TempDir private Path folder;
@@ -37,7 +36,7 @@ class SplitTest {
     }
   }
 
-  /// @param others how many of the other nodes are concerned
+  /// @param others the number of other nodes to cut off from the leader
   private static void cut(RegionFaults faults, SplitNetwork network, int others, boolean outgoing)
       throws Exception {
     faults.awaitWhole();

@@ -18,7 +18,7 @@ final class SteadyWrites {
 
   private SteadyWrites() {}
 
-  /// @return for each process, the percentage of writes that succeeded
+  /// Returns the percentage of writes that succeeded through each process.
   static List<Double> run(List<ServerProcess> processes, Duration time) throws Exception {
     long count = time.dividedBy(EVERY);
     List<Future<Boolean>> results = new ArrayList<>();

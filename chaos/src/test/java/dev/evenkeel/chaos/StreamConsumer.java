@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
-/// A worker of the Kinesis Client Library in a process of its own, as its users run it: the program
-/// `Follow` of the conformance tests' applications.
+/// A Kinesis Client Library worker in a separate process, as users would run it. It runs the
+/// `Follow` application from the conformance tests.
 final class StreamConsumer implements AutoCloseable {
-  /// The library's adapter knows no regions but AWS's.
+  /// The library's adapter accepts only real AWS regions.
   static final String REGION = "us-east-1";
 
   private static final Path PROGRAMS =
@@ -29,7 +29,7 @@ final class StreamConsumer implements AutoCloseable {
   private final Path output;
   private final Path errors;
 
-  /// A record as it came.
+  /// A record as the consumer received it.
   record Line(String key, String value) {}
 
   private StreamConsumer(Process process, Path output, Path errors) {
@@ -38,7 +38,7 @@ final class StreamConsumer implements AutoCloseable {
     this.errors = errors;
   }
 
-  /// Fetches what the program needs; skips the test where that cannot be.
+  /// Downloads the application's dependencies. Skips the test if that fails.
   static void fetch(Path folder) throws IOException, InterruptedException {
     Path errors = Files.createTempFile(folder, "fetch", ".txt");
     Process fetch = builder(List.of()).redirectError(errors.toFile()).start();
@@ -49,7 +49,7 @@ final class StreamConsumer implements AutoCloseable {
         () -> "skipped, because Maven cannot fetch the client: " + text(errors));
   }
 
-  /// @param folder for what it prints
+  /// @param folder the directory for the consumer's output
   static StreamConsumer start(Path folder, int port, String streamArn, String name)
       throws IOException {
     Path output = Files.createTempFile(folder, name, ".out");
@@ -87,7 +87,7 @@ final class StreamConsumer implements AutoCloseable {
     return builder;
   }
 
-  /// What has come so far; a line that is not whole yet does not count.
+  /// Returns the records received so far, ignoring an incomplete last line.
   List<Line> lines() {
     String text = text(output);
     return text.substring(0, text.lastIndexOf('\n') + 1)
@@ -97,7 +97,7 @@ final class StreamConsumer implements AutoCloseable {
         .toList();
   }
 
-  /// The end of what it wrote to standard error.
+  /// Returns the tail of the standard error output.
   String errors() {
     String text = text(errors);
     return text.substring(Math.max(0, text.length() - ERRORS_SHOWN_MAX));
@@ -107,7 +107,7 @@ final class StreamConsumer implements AutoCloseable {
     return process.isAlive();
   }
 
-  /// In order: it checkpoints and lets go of its lease.
+  /// Stops the consumer gracefully, so that it checkpoints and releases its lease.
   void stop() throws IOException, InterruptedException {
     process.getOutputStream().close();
     if (!process.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
@@ -115,7 +115,7 @@ final class StreamConsumer implements AutoCloseable {
     }
   }
 
-  /// SIGKILL.
+  /// Kills the consumer with SIGKILL.
   @Override
   public void close() {
     process.destroyForcibly().onExit().orTimeout(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS).join();

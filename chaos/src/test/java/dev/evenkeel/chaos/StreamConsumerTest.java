@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A consumer with the Kinesis Client Library follows a table's stream through the endpoint of one
-/// node, its leases and checkpoints in tables of the same region, while the leaders of the table
-/// are killed, stand still and hand over, its partitions are split, and the consumer itself is
-/// killed. The long form (`-Dchaos.long=true`) does it more often.
+/// A Kinesis Client Library consumer reads a table's stream through one node and keeps its leases
+/// and checkpoints in the same cluster. Meanwhile the table's leaders are killed, paused and
+/// gracefully restarted, its partitions are split, and the consumer itself is killed.
+/// `-Dchaos.long=true` runs more rounds.
 @Tag("chaos")
 class StreamConsumerTest {
   private static final int ROUNDS = Boolean.getBoolean("chaos.long") ? 5 : 1;
@@ -22,7 +22,7 @@ class StreamConsumerTest {
 
   @TempDir private Path folder;
 
-  /// What befalls a region while its changes are followed.
+  /// The faults to inject while the stream is being read.
   private interface Course {
     void run(RegionProcesses region, FollowedVersions followed, Random random) throws Exception;
   }

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Follows a table's stream from its beginning with the four operations of streams, on one node
-/// until that is away. After an error it goes on from the iterator that it had, or from the last
-/// record that it saw.
+/// Reads a table's stream from the beginning with the four Streams operations, staying on one node
+/// until it fails. After an error, it resumes from either its current iterator or the last record
+/// received.
 final class StreamFollower {
   private final Sessions sessions;
   private final Random random;
@@ -21,15 +21,15 @@ final class StreamFollower {
   private final AtomicLong interruptions = new AtomicLong();
   private String stream = "";
 
-  /// Whether a shard was read to its end since the shards were looked up.
+  /// Whether the shard list must be refreshed because a shard has been read to its end.
   private boolean isOld = true;
 
-  /// What is known of a shard.
+  /// The read position in one shard.
   private static final class Shard {
     private final String id;
     private final @Nullable String parent;
 
-    /// Number of the last record that came; empty at the beginning.
+    /// The sequence number of the last record received, or empty if there is none yet.
     private String last = "";
 
     private @Nullable String iterator;
@@ -41,21 +41,22 @@ final class StreamFollower {
     }
   }
 
-  /// @param receiver is given each record, in the order of its shard
+  /// @param receiver receives each record, in shard order
   StreamFollower(Sessions sessions, Random random, Consumer<Map<?, ?>> receiver) {
     this.sessions = sessions;
     this.random = random;
     this.receiver = receiver;
   }
 
-  /// How often it got no answer, or an error.
+  /// Returns the number of requests that got an error or no response.
   long interruptions() {
     return interruptions.get();
   }
 
-  /// Reads what there is to read in all shards, those that came of others when those are read.
+  /// Reads the available records from all shards. A child shard is read only after its parent has
+  /// ended.
   ///
-  /// @return how many records there were
+  /// @return the number of records read
   int poll() {
     stream = stream.isEmpty() ? arn() : stream;
     if (isOld && !stream.isEmpty()) {
@@ -77,7 +78,7 @@ final class StreamFollower {
     return streams.isEmpty() ? "" : text(streams.getFirst(), "StreamArn");
   }
 
-  /// @return whether all are known
+  /// Refreshes the shard list. Returns false if a request failed.
   private boolean findShards() {
     String from = "";
     do {
@@ -135,7 +136,7 @@ final class StreamFollower {
     return answer == null ? null : text(answer.json(), "ShardIterator");
   }
 
-  /// An answer without error, or null; then another node is next.
+  /// Returns a successful response. On failure, switches to another node and returns null.
   private @Nullable Answer call(String operation, String body) {
     Answer answer = sessions.open().call(operation, body);
     if (answer != null && answer.isDone()) {

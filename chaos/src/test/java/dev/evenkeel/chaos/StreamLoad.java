@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/// Writers of a table that has a stream and a global index, and a consumer that follows the stream:
-/// what it gets must be what was acknowledged, and the index must come to be what the table is.
+/// A workload that writes to a table with a stream and a global index while a consumer reads the
+/// stream. The records must match the acknowledged writes, and the index must converge to the
+/// table.
 final class StreamLoad implements Workload {
   static final String INDEX = "byValue";
 
@@ -18,11 +19,11 @@ final class StreamLoad implements Workload {
   private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(60);
   private static final Duration IDLE = Duration.ofMillis(10);
 
-  /// Written when all else is, once for each writer: a consumer that has its record has everything
-  /// that the writer did.
+  /// An item written last for each writer. A consumer that has received it has all of that writer's
+  /// records.
   private static final String MARKER = "marker";
 
-  /// For how long the consumer looks for more behind the markers.
+  /// How long the consumer keeps polling for extra records after the markers.
   private static final Duration BEHIND = Duration.ofSeconds(1);
 
   private final long seed;
@@ -78,7 +79,7 @@ final class StreamLoad implements Workload {
     return writing.isStopped();
   }
 
-  /// Has the writers end. The consumer goes on until it has everything.
+  /// Stops the writers. The consumer continues until it has received everything.
   @Override
   public void stop() throws InterruptedException {
     writing.stop();
@@ -118,7 +119,7 @@ final class StreamLoad implements Workload {
     }
   }
 
-  /// @param table what the table holds of this writer
+  /// @param table this writer's items in the table
   private int verify(StreamWriter writer, Map<String, String> table) {
     writer
         .items()

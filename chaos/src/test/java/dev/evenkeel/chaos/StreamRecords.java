@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The records of a stream as they came: for each item, by owner and name, what it held after each.
-/// Nothing is the empty text.
+/// The records received from a stream: for each item, its value after each change. An empty string
+/// means that the item was deleted.
 final class StreamRecords {
   private final Map<String, List<String>> values = new HashMap<>();
   private int size;
 
-  /// @throws AssertionError when the record before it, of the same item, is not the one that came
+  /// @throws AssertionError if the record's old image does not match the item's previous record
   synchronized void add(Map<?, ?> record) {
     Object change = Objects.requireNonNull(record.get("dynamodb"));
     List<String> known =

@@ -5,8 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A stream that is read while leaders of its table, and the nodes that are asked for records, are
-/// killed.
+/// Reads a stream while the table's leaders and the nodes serving the reads are killed.
 @Tag("chaos")
 class StreamTest {
   private static final int LEADERS = 3;

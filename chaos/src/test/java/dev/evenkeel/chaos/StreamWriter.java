@@ -4,12 +4,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The only writer of the items of its owner: puts, updates and deletes, each of which changes the
-/// item if it happens.
+/// The only writer of one partition key's items. Each of its puts, updates and deletes changes the
+/// item if it is applied.
 final class StreamWriter implements Runnable {
   private static final int KEYS = 4;
 
-  /// Mutations after which a key gives its place to a fresh one.
+  /// A key is replaced by a new one after this many mutations.
   private static final int MUTATIONS_MAX = 40;
 
   private final StreamLoad load;
@@ -41,7 +41,7 @@ final class StreamWriter implements Runnable {
     return owner;
   }
 
-  /// By the items' names.
+  /// Returns the mutations by item name.
   Map<String, Mutations> items() {
     return items;
   }

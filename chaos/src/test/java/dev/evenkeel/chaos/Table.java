@@ -11,7 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The table that most load goes to: partition key `owner`, sort key `name`, one attribute `v`.
+/// Helpers for the main test table, which has partition key `owner`, sort key `name` and one
+/// attribute `v`.
 final class Table {
   static final String NAME = "chaos";
 
@@ -23,14 +24,14 @@ final class Table {
     create(connection, NAME, "");
   }
 
-  /// A table of that name, with the same keys.
+  /// Creates a table with the given name and the standard key schema.
   ///
-  /// @param more members of the request, each with a comma before it
+  /// @param more extra JSON members of the request, each preceded by a comma
   static void create(Connection connection, String name, String more) throws Exception {
     create(connection, name, "", more);
   }
 
-  /// The table with a global index by the attribute `v`, which every item has.
+  /// Creates the table with a global index on the attribute `v`, which every item has.
   static void createIndexed(Connection connection, String index, String more) throws Exception {
     create(
         connection,
@@ -95,7 +96,7 @@ final class Table {
         "PutItem", "{\"TableName\": \"chaos\", \"Item\": " + item(owner, name, value) + "}");
   }
 
-  /// The item's value, read consistently; null when there is no such item.
+  /// Returns the item's value from a consistent read, or null if the item does not exist.
   static @Nullable String get(Connection connection, String owner, String name) throws IOException {
     Answer answer =
         connection.call(
@@ -109,7 +110,7 @@ final class Table {
     return (String) Json.at(answer.json(), "Item", "v", "S");
   }
 
-  /// All items of that owner, value by name, read consistently page by page.
+  /// Returns the values of all of an owner's items by name, using consistent reads.
   static Map<String, String> query(Connection connection, String owner) throws IOException {
     Map<String, String> items = new HashMap<>();
     String start = "";
@@ -124,7 +125,7 @@ final class Table {
     return items;
   }
 
-  /// All items of a table, read consistently page by page.
+  /// Returns all items of a table, using consistent reads.
   static List<?> scan(Connection connection, String table) throws IOException {
     List<Object> items = new ArrayList<>();
     String start = "";
@@ -145,9 +146,9 @@ final class Table {
     return items;
   }
 
-  /// What the table has, or the index of that name shows, as `{owner, name, v}`.
+  /// Returns the contents of the table or one of its indexes, as `{owner, name, v}` items.
   ///
-  /// @param index empty for the table
+  /// @param index the index name, or empty for the table
   static Set<String> entries(Connection connection, String index) throws IOException {
     Set<String> entries = new HashSet<>();
     String from = index.isEmpty() ? "\"ConsistentRead\": true" : "\"IndexName\": \"" + index + "\"";

@@ -12,10 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 class TerminationTest {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /// A request that is younger may still lie unread in a socket when the server stops reading.
+  /// A request sent more recently than this may still be unread in a socket when the server stops
+  /// reading.
   private static final Duration ON_ITS_WAY = Duration.ofMillis(20);
 
-  /// By then every connection is accepted and the server warm.
+  /// Enough writes per client that every connection is accepted and the server is warm.
   private static final int WRITES_BEFORE = 50;
 
   @TempDir private Path data;

@@ -12,22 +12,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// What happened to the content of one file of a [VolatileDisk] since its last sync, as the library
-/// wrote it down.
+/// The changes to one file of a [VolatileDisk] since its last sync, as logged by the preloaded
+/// library.
 ///
-/// @param changes in their order
+/// @param changes the changes in order
 record UndoLog(List<Change> changes) {
   private static final int HEADER_BYTES = 40;
   private static final int MAGIC = 0x6b657631;
   private static final int SYNC = 2;
 
-  /// Bytes that were replaced, cut off or added.
+  /// A range of bytes that was overwritten, truncated or appended.
   ///
-  /// @param position of this in the log
-  /// @param offset where they begin
-  /// @param formerSize of the file
-  /// @param former those that were there
-  /// @param length how many are affected
+  /// @param position the offset of this record in the log
+  /// @param offset the start of the range in the file
+  /// @param formerSize the file size before the change
+  /// @param former the previous contents of the range
+  /// @param length the number of bytes affected
   record Change(int position, int offset, int formerSize, ByteBuffer former, int length) {}
 
   static UndoLog read(Path file) throws IOException {
@@ -44,7 +44,7 @@ record UndoLog(List<Change> changes) {
       int bytes = Math.toIntExact(log.getLong());
       int length = Math.toIntExact(log.getLong());
       if (log.remaining() < bytes) {
-        // The process was killed before this was whole, so before the change.
+        // The process was killed while writing this record, so the change itself never happened.
         break;
       }
       ByteBuffer former = log.slice(log.position(), bytes);
@@ -58,9 +58,9 @@ record UndoLog(List<Change> changes) {
     return new UndoLog(changes);
   }
 
-  /// Undoes as much as a power loss may.
+  /// Simulates a power loss by undoing some or all of the changes.
   ///
-  /// @return how many changes there were
+  /// @return the number of unsynced changes
   int undo(Path file, CrashLoss loss, RandomGenerator random) throws IOException {
     if (!changes.isEmpty()) {
       Files.write(file, after(Files.readAllBytes(file), loss, random));
@@ -68,8 +68,8 @@ record UndoLog(List<Change> changes) {
     return changes.size();
   }
 
-  /// Some changes may have been on their way to the disk before the others came: so the power is
-  /// cut twice, as it were.
+  /// Returns the file's contents after a power loss. Earlier changes may have reached the disk
+  /// before later ones were made, so two crashes are simulated.
   private byte[] after(byte[] last, CrashLoss loss, RandomGenerator random) {
     int early = random.nextInt(changes.size() + 1);
     byte[] middle = before(last, changes.subList(early, changes.size()));
@@ -97,7 +97,7 @@ record UndoLog(List<Change> changes) {
     return after.array();
   }
 
-  /// What the file held before those changes.
+  /// Returns the file's contents before the given changes.
   private static byte[] before(byte[] content, List<Change> changes) {
     int size = content.length;
     int most = changes.stream().mapToInt(Change::formerSize).reduce(size, Math::max);

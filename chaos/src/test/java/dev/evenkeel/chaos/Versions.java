@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Writes the versions 1, 2, 3, … of each of a few keys, each exactly once: a write whose answer
-/// stays away is repeated under the condition that the version before is there. So a stream of the
-/// table must show just these, in this order.
+/// Writes versions 1, 2, 3, … of a few keys, each exactly once. A write that gets no response is
+/// retried, conditional on the previous version. The table's stream must therefore contain exactly
+/// these versions, in order.
 final class Versions implements Runnable {
   private static final int KEYS = 16;
   private static final Duration AWAY = Duration.ofMillis(50);
@@ -22,20 +22,21 @@ final class Versions implements Runnable {
   private final AtomicLong written = new AtomicLong();
   private volatile boolean stopped;
 
-  /// Of the keys; used by the one thread that runs, and by others when it has ended.
+  /// The number of passes over the keys. Other threads may read it only after the writer thread has
+  /// finished.
   private long rounds;
 
-  /// @param ports of the nodes' endpoints
+  /// @param ports the nodes' HTTP ports
   Versions(int[] ports) {
     this.ports = ports.clone();
   }
 
-  /// How many writes were acknowledged.
+  /// Returns the number of acknowledged writes.
   long written() {
     return written.get();
   }
 
-  /// It ends after the version that it is at.
+  /// Stops the writer after it has written the current version of every key.
   void stop() {
     stopped = true;
   }
@@ -92,20 +93,20 @@ final class Versions implements Runnable {
     return Long.toString(version).equals(Json.at(answer.json(), "Item", "v", "S"));
   }
 
-  /// Whether these lines have all that was written.
+  /// Whether the lines contain every write.
   static boolean hasAll(List<StreamConsumer.Line> lines, long written) {
     return lines.stream().distinct().count() >= written;
   }
 
-  /// Judges what consumers got, one after the other: of no key a version is missing, also where one
-  /// went back to its last checkpoint, and they come in order.
+  /// Verifies the records received by successive consumers. Each key's versions must arrive in
+  /// order without gaps, even when a consumer resumes from a checkpoint.
   ///
-  /// @return how many came again
+  /// @return the number of duplicates
   int verify(List<StreamConsumer.Line> lines) {
     return verify(lines, KEYS, rounds);
   }
 
-  /// The same of that many keys and versions.
+  /// Verifies the records against the given number of keys and versions.
   static int verify(List<StreamConsumer.Line> lines, int keys, long rounds) {
     Map<String, Long> last = new HashMap<>();
     Map<String, Long> newest = new HashMap<>();

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The judge of what consumers got.
+/// Tests the verification of the records that consumers received.
 class VersionsTest {
   private static final int KEYS = 2;
   private static final int ROUNDS = 3;

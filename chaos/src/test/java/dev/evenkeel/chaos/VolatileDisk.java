@@ -18,42 +18,43 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
-/// A folder that forgets what processes did in it and did not sync, when their power is cut.
+/// A directory that loses unsynced changes on a simulated power cut.
 ///
-/// A library that is loaded into them (`volatile-disk.c`) does what they ask of the file system,
-/// and writes down beside the folder how to undo it. A cut is: kill them, then [#cut]. What may be
-/// lost, by [CrashLoss], is what POSIX leaves open:
+/// A library preloaded into the processes (`volatile-disk.c`) performs their file system calls and
+/// writes an undo journal next to the directory. To cut the power, kill the processes and then call
+/// [#cut]. Depending on the [CrashLoss], anything that POSIX does not guarantee may be lost:
 ///
-/// - **Bytes** of a file since the last `fsync` or `fdatasync` of it: sector by sector (512 bytes),
-///   in no order; a sector may also be torn, or hold garbage. A sector that was written twice may
-///   hold what it held in between. `sync_file_range` saves nothing.
-/// - **Size**: of what a file grew by, any front part may be there.
-/// - **Names** (files created, linked, renamed, deleted, folders made) since the last `fsync` of
-///   the folder that they are in: of each folder's changes, the last ones, by any number. A sync of
-///   the file itself does not save its name, though on ext4 and XFS it does.
+/// - **Bytes** written since the file's last `fsync` or `fdatasync` are lost per 512-byte sector,
+///   in any order. A sector may also be torn or contain garbage, and one that was written twice may
+///   keep the intermediate contents. `sync_file_range` makes nothing durable.
+/// - **Size:** any prefix of the appended data may survive.
+/// - **Directory entries** created, linked, renamed or deleted since the last `fsync` of their
+///   directory: any suffix of a directory's changes may be lost. Syncing a file does not make its
+///   name durable, although it does on ext4 and XFS.
 ///
-/// What is relied on: changes of names within one folder keep their order, and each happens or does
-/// not (the journal of a file system); a sync that returned keeps what was complete when it began;
-/// bytes that nobody wrote since keep theirs.
+/// The model assumes that changes within one directory are atomic and ordered, as in a journaling
+/// file system. It also assumes that a completed sync covers all writes that finished before it
+/// began, and that bytes not written since then are unaffected.
 final class VolatileDisk {
   private static final String LIBRARY = "volatile-disk";
   private static final String VARIABLE = "VOLATILE_DISK";
   private static final String UNDO = ".undo";
 
-  /// What a sync takes at the least, as on a disk without a cache: more cuts come during one.
+  /// The minimum duration of a sync, as on a disk without a cache. It makes power cuts during a
+  /// sync more likely.
   private static final int SYNC_MICROS = 3_000;
 
-  /// One cut in so many loses everything that was not synced.
+  /// One in this many power cuts loses all unsynced data.
   private static final int FORGETS_ALL = 3;
 
   private final Path root;
   private final Path journal;
   private List<String> lies = List.of();
 
-  /// What a cut of the power undid.
+  /// The effect of a power cut.
   ///
-  /// @param writes changes of files' contents that were not synced, and may be there or not
-  /// @param names changes of names that are undone
+  /// @param writes the number of unsynced writes, each of which may or may not have survived
+  /// @param names the number of directory entry changes that were undone
   record Cut(int writes, int names) {
     static final Cut NOTHING = new Cut(0, 0);
 
@@ -72,7 +73,7 @@ final class VolatileDisk {
     this.journal = journal;
   }
 
-  /// Makes one in that folder; skips the test where the library cannot be built.
+  /// Creates a disk in the given directory. Skips the test if the library cannot be built.
   static VolatileDisk in(Path folder) throws IOException {
     Library.require();
     Path real = Files.createDirectories(folder).toRealPath();
@@ -81,10 +82,10 @@ final class VolatileDisk {
         Files.createDirectory(real.resolve("journal")));
   }
 
-  /// From the next process on, syncs of files and folders like these do nothing and say that they
-  /// did.
+  /// Makes syncs of matching paths report success without doing anything, in processes started from
+  /// now on.
   ///
-  /// @param patterns of paths below the root; `*` stands for anything
+  /// @param patterns glob patterns for paths relative to the root
   void liesAbout(String... patterns) {
     lies = List.of(patterns);
   }
@@ -93,7 +94,7 @@ final class VolatileDisk {
     return root;
   }
 
-  /// Variables of a process that uses it.
+  /// Returns the environment variables for a process that uses this disk.
   Map<String, String> environment() {
     Map<String, String> variables = new HashMap<>();
     variables.put("LD_PRELOAD", Library.FILE.toString());
@@ -104,7 +105,7 @@ final class VolatileDisk {
     return variables;
   }
 
-  /// Starts a Java program that uses it, in its root.
+  /// Starts a Java program that uses this disk, with the disk's root as its working directory.
   Process start(String mainClass, String... arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(ServerProcess.java());
@@ -115,7 +116,7 @@ final class VolatileDisk {
     return builder.start();
   }
 
-  /// The power was cut: all processes that use it are dead, and the library wrote no more.
+  /// Simulates a power cut. All processes that use the disk must already be dead.
   Cut cut(CrashLoss loss, RandomGenerator random) throws IOException {
     List<Path> undoLogs;
     try (Stream<Path> files = Files.list(journal)) {
@@ -131,7 +132,7 @@ final class VolatileDisk {
     return new Cut(writes, names);
   }
 
-  /// The same, of a kind that is drawn: some forget all that they may.
+  /// Simulates a power cut of a random kind, which sometimes loses all unsynced data.
   Cut cut(Random random) throws IOException {
     return cut(
         random.nextInt(FORGETS_ALL) == 0 ? CrashLoss.EVERYTHING : CrashLoss.ARBITRARY, random);
@@ -149,7 +150,7 @@ final class VolatileDisk {
     }
   }
 
-  /// The library, built once.
+  /// The native library, which is built once.
   private static final class Library {
     static final Path FILE = Path.of("target", LIBRARY + ".so").toAbsolutePath();
     private static final @Nullable String MISSING = build();
@@ -162,7 +163,7 @@ final class VolatileDisk {
       }
     }
 
-    /// Why there is none; null when there is one.
+    /// Builds the library. Returns null on success, or the reason why it is unavailable.
     private static @Nullable String build() {
       if (!"Linux".equals(System.getProperty("os.name"))) {
         return "it is made for Linux";

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// That the disk forgets what it must, and nothing else: small programs use it in processes of
-/// their own.
+/// Tests that the disk loses exactly the unsynced changes, using small programs in separate
+/// processes.
 @Tag("chaos")
 class VolatileDiskTest {
   private static final Random CHANCE = new Random(1);
@@ -153,7 +153,7 @@ class VolatileDiskTest {
     assertThat(program.waitFor()).as(said).isEqualTo(fails ? 1 : 0);
   }
 
-  /// Texts by relative path; a folder ends in a slash.
+  /// Returns the file contents by relative path. Directory paths end in a slash.
   private Map<String, String> files() throws IOException {
     Map<String, String> texts = new TreeMap<>();
     try (Stream<Path> all = Files.walk(disk.root())) {

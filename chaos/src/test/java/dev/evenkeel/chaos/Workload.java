@@ -1,8 +1,8 @@
 package dev.evenkeel.chaos;
 
-/// What clients do to a region, and what must be true of it.
+/// A client workload for a cluster, with the checks that must hold afterwards.
 interface Workload {
-  /// Makes the tables and what is in them at the beginning.
+  /// Creates the tables and their initial items.
   void prepare(Connection connection) throws Exception;
 
   /// Starts the clients.
@@ -10,9 +10,9 @@ interface Workload {
 
   RegionCounts counts();
 
-  /// Has the clients end, and fails with what they met.
+  /// Stops the clients and rethrows any failure that they encountered.
   void stop() throws Exception;
 
-  /// Compares what the region holds with what clients saw. All its nodes run.
+  /// Compares the cluster's data with what the clients observed. All nodes must be running.
   void verify(RegionProcesses region) throws Exception;
 }

@@ -1,35 +1,36 @@
-/// Tests with real processes: a server is started as a user would start it, loaded over its socket,
-/// and then killed, told to stop, paused, cut off from others or from power, started wrongly,
-/// starved of disk space, or restarted on files that were damaged meanwhile.
+/// Chaos tests with real processes. A server is started as a user would start it and put under
+/// load. It is then killed, stopped, paused, partitioned from its peers, subjected to power loss,
+/// misconfigured, starved of disk space, or restarted on corrupted files.
 ///
-/// - [ServerProcess] is a server that runs, [Connection] one client's connection to it.
-/// - [Load] runs many [Client]s at once. Each client is the only writer of its items and keeps for
-///   each a [Register]: the values that it may hold by what was acknowledged. An acknowledged write
-///   leaves one; a request whose answer never came leaves two. All share one counter that is only
-///   ever increased.
-/// - [RegionProcesses] is a region, mostly of three, made of what a [RegionSetup] says,
-///   [RegionFaults] what happens to it. A [RegionRun] takes it from its start to the verdict on a
-///   [Workload]:
-///   - [RegionLoad]: all clients write and read the same keys ([SharedKey]) through every node, and
-///     each key's history is judged by the simulation's checker of linearizability;
-///   - [BankLoad]: transactions move money between accounts ([Account]);
-///   - [StreamLoad]: a [StreamFollower] reads what writers do to items, of which each has one.
-/// - [StreamConsumer] is a consumer of a table's stream with the Kinesis Client Library; [Versions]
-///   writes what it must get.
-/// - A [Place] is a network that processes run in: this machine's, or a [NetworkNamespace] of a
-///   [SplitNetwork], which loses packets of one direction.
-/// - A kill leaves all that was written in the machine's memory. A [VolatileDisk] forgets what was
-///   not synced: [UndoLog] does so with bytes, [NameLog] with names, as a library in C wrote down
-///   while the server ran. [VolatileDiskTest] has a [DiskProgram] show that it does,
-///   [LyingDiskTest] that a server which did not sync would be found out.
-/// - Tests of one server: [KillTest], [PowerCutTest], [TerminationTest], [RefusedStartTest],
-///   [FullDiskTest], [DamagedLogTest]. Tests of a region: [RegionTest], [RegionPowerCutTest],
-///   [FailOverTest], [PlannedStopTest], [LossTest], [CopiedDirectoryTest], [SplitTest],
-///   [MutualTlsTest], [BankTest], [StreamTest], [StreamConsumerTest]. Nodes come and go in
-///   [JoiningTest], in [GrowingRegionTest], and in [FleetTest], of nine.
+/// - [ServerProcess] is a running server, and [Connection] is a client's connection to it.
+/// - [Load] runs many [Client]s concurrently. Each client is the only writer of its items and
+///   tracks each item's possible values in a [Register]. An acknowledged write leaves one possible
+///   value, and a write without a response leaves two. All clients also increment one shared
+///   counter.
+/// - [RegionProcesses] is a cluster, usually of three nodes, configured by a [RegionSetup].
+///   [RegionFaults] injects faults into it. [RegionRun] starts the cluster, runs a [Workload] and
+///   verifies the result.
+/// - [RegionLoad] reads and writes the same keys ([SharedKey]) through every node and checks each
+///   key's history with the simulation's linearizability checker. [BankLoad] transfers money
+///   between [Account]s in transactions. [StreamLoad] has a [StreamFollower] read the changes to
+///   items that each have a single writer.
+/// - [StreamConsumer] reads a table's stream with the Kinesis Client Library, and [Versions] writes
+///   the changes it must receive.
+/// - A [Place] is the network that a process runs in: either the host's, or a [NetworkNamespace] of
+///   a [SplitNetwork], which can drop packets in one direction.
+/// - Killing a process leaves its unsynced writes in the page cache. A [VolatileDisk] discards
+///   them, using the logs that a C library writes while the server runs: [UndoLog] for file
+///   contents and [NameLog] for directory entries. [VolatileDiskTest] verifies this with a
+///   [DiskProgram], and [LyingDiskTest] verifies that a missing sync is detected.
+/// - Single-server tests: [KillTest], [PowerCutTest], [TerminationTest], [RefusedStartTest],
+///   [FullDiskTest], [DamagedLogTest].
+/// - Cluster tests: [RegionTest], [RegionPowerCutTest], [FailOverTest], [PlannedStopTest],
+///   [LossTest], [CopiedDirectoryTest], [SplitTest], [MutualTlsTest], [BankTest], [StreamTest],
+///   [StreamConsumerTest].
+/// - Membership changes: [JoiningTest], [GrowingRegionTest] and the nine-node [FleetTest].
 ///
-/// Real processes do not repeat to the letter: a seed repeats the requests and the moments, not how
-/// the machine schedules them. Failures print it with the command that uses it again.
+/// Runs are not fully deterministic: a seed reproduces the requests and their timing, but not the
+/// operating system's scheduling. A failure prints the seed and the command to rerun it.
 @NullMarked
 package dev.evenkeel.chaos;
 

@@ -16,21 +16,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// One small application, with a few thousand real records, in four clients. Each prints its
-/// [Story]; nothing is set for them but the endpoint, credentials and a region.
+/// Runs one small application with a few thousand real records on four clients, and checks that
+/// each prints the expected [Story]. The clients are configured with only an endpoint, credentials
+/// and a region.
 @Tag("extended")
 class ApplicationTest {
   private static final Path APPLICATIONS = Path.of("src", "test", "applications").toAbsolutePath();
   private static final Path NODE_FOLDER = Path.of("target", "javascript").toAbsolutePath();
 
-  // These end what hangs; a busy machine must not meet them.
+  // These timeouts only catch hangs. They must be long enough for a busy machine.
   private static final Duration LOOK = Duration.ofMinutes(5);
   private static final Duration FETCH = Duration.ofMinutes(5);
   private static final Duration RUN = Duration.ofMinutes(20);
   private static final int BATCH = 25;
 
-  /// The AWS CLI starts anew for every batch of 25, in a second at best; so it imports only these,
-  /// and all of ASCII.
+  /// The AWS CLI takes at least a second to start for each batch of 25, so it imports only ASCII
+  /// and the lowercase letters of these blocks.
   private static final Set<String> SMALL_LETTERS = Set.of("LATIN_EXTENDED_A", "GREEK", "CYRILLIC");
 
   private final List<UnicodeName> names = UnicodeName.all();
@@ -95,7 +96,7 @@ class ApplicationTest {
     return Tool.in(folder).withCredentials();
   }
 
-  /// The application in JavaScript beside its packages, which are fetched the first time.
+  /// Copies the JavaScript application next to its packages, which are installed on first use.
   private static Path installed(Tool tool) throws IOException, InterruptedException {
     Files.createDirectories(NODE_FOLDER);
     for (String file : List.of("package.json", "package-lock.json", "names.mjs")) {
@@ -116,7 +117,7 @@ class ApplicationTest {
     return NODE_FOLDER.resolve("names.mjs");
   }
 
-  /// A file with one record a line.
+  /// Writes a file with one record per line.
   private Path records() throws IOException {
     return Files.write(
         folder.resolve("records.json"),
@@ -128,7 +129,7 @@ class ApplicationTest {
         StandardCharsets.UTF_8);
   }
 
-  /// A folder with requests as the AWS CLI reads them.
+  /// Writes a directory of batch requests in the AWS CLI's input format.
   private Path requests(List<UnicodeName> records) throws IOException {
     Path requests = Files.createDirectory(folder.resolve("requests"));
     for (int from = 0; from < records.size(); from += BATCH) {

@@ -21,7 +21,7 @@ import software.amazon.awssdk.services.applicationautoscaling.model.ValidationEx
 import software.amazon.awssdk.services.dynamodb.model.BillingMode;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputDescription;
 
-/// The auto scaling of a table, as the SDK's own client of that service sets it.
+/// Tests table auto scaling through the SDK's Application Auto Scaling client.
 class AutoScalingTest {
   private static final ServiceNamespace DYNAMODB = ServiceNamespace.DYNAMODB;
   private static final ScalableDimension WRITES =

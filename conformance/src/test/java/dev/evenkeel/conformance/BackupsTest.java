@@ -8,7 +8,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.BackupDescription;
 import software.amazon.awssdk.services.dynamodb.model.BackupStatus;
 
-/// A backup and its restoration, as the SDK makes them.
+/// Tests creating and restoring a backup through the SDK.
 class BackupsTest {
   private final DynamoDbClient ddb = Clients.SYNC;
 

@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.BillingMode;
 import software.amazon.awssdk.services.dynamodb.waiters.DynamoDbWaiter;
 
-/// A server, started as a user does, whose archive is in a bucket.
+/// Tests a server, started from the command line, that archives to an S3 bucket.
 @Timeout(180)
 @Tag("extended")
 class BucketArchiveTest {
@@ -77,7 +77,7 @@ class BucketArchiveTest {
       create(ddb, "orders");
       assertThat(server.errorReader().lines().filter(line -> line.contains("s3://")).findFirst())
           .hasValueSatisfying(
-              line -> assertThat(line).contains("backups have to wait", "nobody listens there"));
+              line -> assertThat(line).contains("backups will be delayed", "connection refused"));
     } finally {
       server.destroy();
       server.waitFor();
@@ -182,7 +182,7 @@ class BucketArchiveTest {
     return server.start();
   }
 
-  /// When the server answers.
+  /// Waits until the server is ready, then returns a client for it.
   private DynamoDbClient client(Process server) throws IOException {
     assertThat(server.inputReader().lines().anyMatch(line -> line.contains("endpoint")))
         .as("what is said when requests are served")
@@ -194,7 +194,7 @@ class BucketArchiveTest {
     return Files.readString(folder.resolve("ready")).strip();
   }
 
-  /// The client's own waiter looks every 20 seconds.
+  /// Uses a custom waiter, because the SDK's default one polls only every 20 seconds.
   private static void awaitActive(DynamoDbClient ddb, String table) {
     try (DynamoDbWaiter waiter =
         DynamoDbWaiter.builder()

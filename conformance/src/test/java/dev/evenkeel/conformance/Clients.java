@@ -11,7 +11,8 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbAsyncClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
-/// Clients as applications make them: no special settings but the endpoint. Shared by all tests.
+/// SDK clients shared by all tests. Like an application's, they use default settings apart from the
+/// endpoint.
 public final class Clients {
   public static final DynamoDbClient SYNC = sync(Endpoint.uri());
   public static final DynamoDbAsyncClient ASYNC =
@@ -40,7 +41,8 @@ public final class Clients {
         .build();
   }
 
-  /// Those of the environment where an endpoint was named that asks for some, else any.
+  /// Returns the environment's credentials if it has any, for endpoints that require them, and
+  /// dummy credentials otherwise.
   public static AwsCredentialsProvider credentials() {
     return System.getenv("AWS_ACCESS_KEY_ID") == null
         ? StaticCredentialsProvider.create(AwsBasicCredentials.create("any", "any"))

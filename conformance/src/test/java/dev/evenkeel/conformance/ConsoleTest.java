@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The data browser: its source is checked as the server's is, and a real browser uses the page.
-/// What is run is in the folder `console`.
+/// Lints and type-checks the web console's data browser, and tests it in a real browser. The checks
+/// are in the `console` directory.
 @Tag("extended")
 class ConsoleTest {
   private static final Path CHECKS = Path.of("..", "console").toAbsolutePath().normalize();
 
-  // These end what hangs; a busy machine must not meet them.
+  // These timeouts only catch hangs. They must be long enough for a busy machine.
   private static final Duration FETCH = Duration.ofMinutes(5);
   private static final Duration RUN = Duration.ofMinutes(10);
 

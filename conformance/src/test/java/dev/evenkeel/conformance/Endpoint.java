@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The endpoint under test: the one that the system property names, else a node in this process
-/// that lives as long as the process.
+/// The endpoint under test. Unless a system property names one, it is an in-process node that runs
+/// until the JVM exits.
 public final class Endpoint {
   private static final String PROPERTY = "conformance.endpoint";
   private static final String REGION_PROPERTY = "conformance.region";
@@ -30,8 +30,9 @@ public final class Endpoint {
     return System.getProperty(REGION_PROPERTY, "local");
   }
 
-  /// An endpoint of that region, for clients that do not know of others: the one under test if it
-  /// is of it, else a node in this process; empty where the property names one of another region.
+  /// Returns an endpoint for clients that require a specific region. This is the endpoint under
+  /// test if its region matches, and otherwise a new in-process node. Returns empty if the system
+  /// property names an endpoint in a different region.
   public static Optional<URI> of(String region) {
     if (region.equals(region())) {
       return Optional.of(uri());

@@ -157,7 +157,7 @@ class EnhancedClientTest {
     return letter;
   }
 
-  /// A bean as the enhanced client wants it.
+  /// A bean for the enhanced client.
   @DynamoDbBean
   public static class Letter {
     private String author = "";

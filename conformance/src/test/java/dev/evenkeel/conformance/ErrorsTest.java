@@ -16,10 +16,10 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 
-/// The errors that applications meet, with the texts that AWS sends.
+/// Checks that common errors have the same messages as in AWS.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ErrorsTest {
-  /// What begins an error that the request alone shows, where an item is written.
+  /// The prefix of write errors that can be detected from the request alone.
   private static final String DETECTED = "1 validation error detected: ";
 
   private final DynamoDbClient ddb = Clients.SYNC;

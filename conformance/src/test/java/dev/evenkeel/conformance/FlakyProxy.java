@@ -9,8 +9,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Hands bytes on to an endpoint, except those of the first connection, which it drops after the
-/// request's first byte.
+/// A TCP proxy that drops its first connection after one byte of the request and forwards all later
+/// connections.
 final class FlakyProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final URI target;
@@ -48,7 +48,7 @@ final class FlakyProxy implements AutoCloseable {
         boolean drops = accepted.getAndIncrement() == 0;
         Thread.ofVirtual().start(() -> serve(client, drops));
       } catch (IOException e) {
-        // Closed: the test is over.
+        // The listener was closed because the test has finished.
         return;
       }
     }
@@ -66,7 +66,7 @@ final class FlakyProxy implements AutoCloseable {
         answers.join();
       }
     } catch (IOException e) {
-      // The client sees a lost connection, which is what this proxy is for.
+      // The client sees a dropped connection, which is the purpose of this proxy.
       accepted.incrementAndGet();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -82,7 +82,7 @@ final class FlakyProxy implements AutoCloseable {
         out.flush();
       }
     } catch (IOException e) {
-      // One side closed; the other learns it from its socket being closed.
+      // One side closed its connection. Closing the other socket propagates that.
       return;
     }
   }

@@ -32,7 +32,8 @@ import software.amazon.awssdk.services.dynamodb.model.ProjectionType;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 import software.amazon.awssdk.services.dynamodb.paginators.QueryIterable;
 
-/// Global secondary indexes: by the mapper's annotations, and made and removed on a table in use.
+/// Tests global secondary indexes, both declared through bean annotations and added to or removed
+/// from a live table.
 class GlobalIndexTest {
   private static final int ITEMS = 60;
 
@@ -150,7 +151,7 @@ class GlobalIndexTest {
         .toList();
   }
 
-  /// Indexes follow their table a little later.
+  /// Polls, because global indexes are eventually consistent.
   private static void await(BooleanSupplier condition) {
     long until = System.nanoTime() + Duration.ofSeconds(30).toNanos();
     while (!condition.getAsBoolean()) {
@@ -168,7 +169,7 @@ class GlobalIndexTest {
     return order;
   }
 
-  /// A bean as the enhanced client wants it.
+  /// A bean for the enhanced client.
   @DynamoDbBean
   public static class Order {
     private String id = "";

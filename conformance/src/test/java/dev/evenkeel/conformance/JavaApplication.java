@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.dynamodb.model.ProjectionType;
 import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.ReturnValue;
 
-/// The small application, with AWS's SDK for Java and its enhanced client.
+/// The sample application, written with the AWS SDK for Java and its enhanced client.
 final class JavaApplication {
   private static final int BATCH = 25;
 
@@ -197,7 +197,7 @@ final class JavaApplication {
     return String.join("; ", names);
   }
 
-  /// A record as the enhanced client wants it.
+  /// A record as a bean for the enhanced client.
   @DynamoDbBean
   public static class Letter {
     private String block = "";

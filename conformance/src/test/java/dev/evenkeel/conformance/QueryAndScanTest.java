@@ -25,8 +25,8 @@ import software.amazon.awssdk.services.dynamodb.model.ScanResponse;
 import software.amazon.awssdk.services.dynamodb.model.Select;
 import software.amazon.awssdk.services.dynamodb.paginators.ScanIterable;
 
-/// 2 × 100 items: sort keys -50 to 49, names "name-000" to "name-099" against the order of the sort
-/// keys, and one partition of large items.
+/// Tests Query and Scan on two partition keys with 100 items each, plus one with large items. Sort
+/// keys run from -50 to 49, while names run the opposite way, from "name-099" to "name-000".
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class QueryAndScanTest {
   private static final int ITEMS = 100;

@@ -6,17 +6,17 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the small application prints, line by line, computed from the records alone. Whichever
-/// client it is written with, it does the same:
+/// The expected output of the sample application, computed from the records alone. With every
+/// client, the application performs the same steps:
 ///
-/// ```
-/// imports all records in batches                     counts them
-/// reads a block's range of codes                     and the last codes of a block, backwards
-/// reads a local index by the beginning of names      and filters a block by a word of the name
-/// updates under a condition, and is refused          counts up, three times
-/// pages through everything                           gets a batch, one of it missing
-/// deletes and gets back what was there               drops the table, and asks for it again
-/// ```
+/// 1. Imports all records in batches and counts them.
+/// 2. Queries a range of codes in one block, then the last codes of a block in reverse order.
+/// 3. Queries a local index by name prefix, then filters a block by a word in the name.
+/// 4. Makes a conditional update twice, of which the second is rejected.
+/// 5. Increments a counter three times.
+/// 6. Pages through all items, then gets a batch in which one key is missing.
+/// 7. Deletes an item and reads the returned old value.
+/// 8. Deletes the table and tries to describe it.
 final class Story {
   private static final int ALPHA = 0x3B1;
   private static final int EPSILON = 0x3B5;

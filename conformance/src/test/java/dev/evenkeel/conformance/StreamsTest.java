@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
 import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
-/// Streams and time to live, by AWS's own clients.
+/// Tests streams and Time to Live (TTL) through the AWS SDK.
 @Timeout(60)
 final class StreamsTest {
   private final DynamoDbClient ddb = Clients.SYNC;
@@ -48,7 +48,7 @@ final class StreamsTest {
     return streams.describeStream(r -> r.streamArn(arn)).streamDescription();
   }
 
-  /// One for each shard.
+  /// Returns one iterator per shard.
   private Deque<String> iterators(String arn, ShardIteratorType type) {
     return describe(arn).shards().stream()
         .map(shard ->
@@ -59,7 +59,7 @@ final class StreamsTest {
         .collect(Collectors.toCollection(ArrayDeque::new));
   }
 
-  /// Reads until that many records have come.
+  /// Polls the stream until `count` records have arrived.
   private List<Record> read(String arn, int count) {
     List<Record> records = new ArrayList<>();
     Deque<String> iterators = iterators(arn, ShardIteratorType.TRIM_HORIZON);

@@ -14,29 +14,31 @@ import software.amazon.awssdk.services.dynamodb.model.LocalSecondaryIndex;
 import software.amazon.awssdk.services.dynamodb.model.ProjectionType;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
-/// A table of one test: `p` (string) and, where asked for, `s` (number). Deleted when closed.
+/// A table owned by one test and deleted on close. Its keys are `p` (string) and, optionally, `s`
+/// (number).
 record TestTable(DynamoDbClient ddb, String name) implements AutoCloseable {
   static final AttributeDefinition STRING_P = attribute("p", ScalarAttributeType.S);
   static final KeySchemaElement HASH_P = key("p", KeyType.HASH);
   private static final AttributeDefinition NUMBER_S = attribute("s", ScalarAttributeType.N);
   private static final AtomicInteger COUNT = new AtomicInteger();
 
-  /// A name that no other test, and no other run, uses.
+  /// Returns a table name that is unique across tests and runs.
   static String freshName() {
     return "conformance-" + ProcessHandle.current().pid() + "-" + COUNT.incrementAndGet();
   }
 
-  /// With partition key `p` only.
+  /// Creates a table with only the partition key `p`.
   static TestTable simple() {
     return create(request -> {});
   }
 
-  /// With partition key `p` and sort key `s`, a number.
+  /// Creates a table with partition key `p` and numeric sort key `s`.
   static TestTable composite() {
     return create(TestTable::addSortKey);
   }
 
-  /// As [#composite], with a local index `by-name` on the string `name`.
+  /// Creates a table like [#composite], with a local index `by-name` on the string attribute
+  /// `name`.
   static TestTable withIndex(ProjectionType projection) {
     return create(request -> {
       addSortKey(request);

@@ -29,19 +29,19 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputExceededException;
 import software.amazon.awssdk.services.dynamodb.model.ThrottlingReason;
 
-/// A table of five units that is used beyond them, as the SDK sees it, at a node that holds tables
-/// to their throughput.
+/// Tests how the SDK sees throttling when a table with five capacity units is overloaded on a node
+/// that enforces throughput.
 class ThrottlingTest {
   private static final String TABLE = "small";
   private static final long UNITS = 5;
 
-  /// More than a table of five units takes before it has saved anything.
+  /// More writes than a five-unit table accepts before it has accumulated burst capacity.
   private static final int WRITES_MAX = 100;
 
   @TempDir Path directory;
   private Launcher.Running node;
 
-  /// Requests that went to the server, those that were tried again among them.
+  /// The number of requests sent to the server, including retries.
   private final AtomicInteger sent = new AtomicInteger();
 
   @BeforeEach

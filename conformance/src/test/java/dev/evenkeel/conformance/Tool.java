@@ -12,12 +12,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// Runs a program of this machine in a folder.
+/// Runs a locally installed program in a working directory.
 public final class Tool {
   private final Path folder;
   private final Map<String, String> variables = new TreeMap<>();
 
-  /// What a program came to. What it printed may contain colours; its errors are apart.
+  /// The result of running a program. `output` may contain colour codes; standard error is captured
+  /// separately in `errors`.
   public record Outcome(int exitCode, String output, String errors) {
     public Outcome orFail() {
       if (exitCode != 0) {
@@ -40,8 +41,7 @@ public final class Tool {
     return this;
   }
 
-  /// With the endpoint's region and with credentials, and nothing else that a user of this machine
-  /// has set for himself.
+  /// Sets the endpoint's region and credentials, and overrides the user's own AWS configuration.
   public Tool withCredentials() {
     with("AWS_REGION", Endpoint.region()).with("AWS_DEFAULT_REGION", Endpoint.region());
     if (System.getenv("AWS_ACCESS_KEY_ID") == null) {
@@ -53,9 +53,9 @@ public final class Tool {
     return this;
   }
 
-  /// Runs to the end.
+  /// Runs a command and waits for it to exit.
   ///
-  /// @throws IOException when there is no such program
+  /// @throws IOException if the program does not exist
   public Outcome run(Duration limit, List<String> command)
       throws IOException, InterruptedException {
     Path output = Files.createTempFile(folder, "output", ".txt");
@@ -72,14 +72,14 @@ public final class Tool {
     }
   }
 
-  /// Starts and does not wait.
+  /// Starts a command without waiting for it.
   Process launch(List<String> command, Path output, Path errors) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(folder.toFile())
             .redirectOutput(output.toFile())
             .redirectError(errors.toFile());
-    // What the build that runs this test was told is not meant for the program.
+    // Do not pass on variables that were meant for the build running this test.
     builder
         .environment()
         .keySet()
@@ -92,7 +92,7 @@ public final class Tool {
     return Files.readString(file, StandardCharsets.UTF_8);
   }
 
-  /// Skips the test, and says why, unless the command succeeds.
+  /// Skips the test with an explanation unless the command succeeds.
   public void require(String what, Duration limit, List<String> command)
       throws IOException, InterruptedException {
     String missing;

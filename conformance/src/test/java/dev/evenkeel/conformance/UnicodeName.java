@@ -5,16 +5,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/// One of the records of the small application: a character of Unicode, as every JDK knows it.
+/// A record in the sample application: a Unicode character, taken from the JDK's character data.
 ///
-/// @param block where it stands, as `GREEK`
-/// @param code its number
-/// @param name as `GREEK SMALL LETTER ALPHA`
+/// @param block the Unicode block, such as `GREEK`
+/// @param code the code point
+/// @param name the character name, such as `GREEK SMALL LETTER ALPHA`
 record UnicodeName(String block, int code, String name) {
-  /// The alphabets of Europe and the Near East, of India and of Georgia: some 4,500.
+  /// Covers about 4,500 characters from the scripts of Europe, the Near East, India and Georgia.
   private static final int CODES_END = 0x1400;
 
-  /// All characters that have a name, by code.
+  /// Returns all named characters below the limit, ordered by code point.
   static List<UnicodeName> all() {
     return IntStream.range(0, CODES_END)
         .filter(Character::isDefined)
@@ -24,7 +24,7 @@ record UnicodeName(String block, int code, String name) {
         .toList();
   }
 
-  /// The words of the name.
+  /// Returns the distinct words in the name.
   Set<String> words() {
     return new TreeSet<>(List.of(name.split(" ", -1)));
   }

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/// Short forms of attribute values.
+/// Shorthand factories for attribute values.
 public final class Values {
   private Values() {}
 
@@ -20,7 +20,7 @@ public final class Values {
     return AttributeValue.fromN(Long.toString(number));
   }
 
-  /// The value of an attribute that has to be there.
+  /// Returns an attribute's value, failing the test if it is missing.
   public static AttributeValue get(Map<String, AttributeValue> item, String name) {
     AttributeValue value = item.get(name);
     if (value == null) {
@@ -29,7 +29,8 @@ public final class Values {
     return value;
   }
 
-  /// Names and values in turn; a string stands for S, a whole number for N.
+  /// Builds an item from alternating names and values. Strings become S values and integers become
+  /// N values.
   public static Map<String, AttributeValue> item(Object... namesAndValues) {
     Map<String, AttributeValue> item = new LinkedHashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {

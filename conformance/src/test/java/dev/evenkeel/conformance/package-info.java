@@ -1,4 +1,4 @@
-/// AWS's own clients against an endpoint that speaks DynamoDB's API.
+/// Tests AWS's own clients against an endpoint that implements the DynamoDB API.
 ///
 /// ```
 /// -Dconformance.endpoint=http://host:port ─┐
@@ -6,20 +6,19 @@
 /// a node started in this process ──────────┘   └▶ src/test/applications ─▶ ApplicationTest
 /// ```
 ///
-/// Each test makes the tables that it needs, under names of its own, and deletes them; so tests can
-/// run against an endpoint with other data, AWS's own included.
+/// Each test creates uniquely named tables and deletes them afterwards, so the tests can run
+/// against an endpoint that holds other data, including AWS itself.
 ///
-/// - `…OperationsTest`, `…ParametersTest`, `ErrorsTest`: operation by operation.
-/// - `TransportTest`: checksums, retries, connections.
-/// - [ApplicationTest]: one small application, with a few thousand real records, written with AWS's
-///   SDKs for Java, JavaScript and Python and with the AWS CLI. The records are the names of
-///   Unicode characters, which every JDK brings along ([UnicodeName]); what each prints is a
-///   [Story].
-/// - package `clients`: more clients, each doing what it is for, and a table of what they can do.
-/// - package `examples`: Evenkeel in the tests of other projects.
-/// - package `released`: data that released versions wrote, opened by this one.
+/// - `…OperationsTest`, `…ParametersTest` and `ErrorsTest` cover individual operations.
+/// - `TransportTest` covers checksums, retries and connections.
+/// - [ApplicationTest] runs one small application written with the AWS SDKs for Java, JavaScript
+///   and Python and with the AWS CLI. Its few thousand records are Unicode character names, which
+///   ship with every JDK ([UnicodeName]). [Story] defines the expected output.
+/// - The `clients` package exercises more clients in their typical use and tabulates what works.
+/// - The `examples` package shows how other projects use Evenkeel in their tests.
+/// - The `released` package checks that this version can open data written by released versions.
 ///
-/// A tool that is not on the machine makes its test skip, and the skip says which.
+/// A test is skipped if a tool it needs is not installed, and the skip message names the tool.
 @NullMarked
 package dev.evenkeel.conformance;
 

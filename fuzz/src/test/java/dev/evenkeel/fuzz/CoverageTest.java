@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Requests whose choices Jazzer varies towards code that was not reached before; `make fuzz` says
-/// for how long. A finding is printed as the request that it is.
+/// Coverage-guided fuzzing: Jazzer mutates the choices that generate requests in order to reach new
+/// code. `make fuzz` sets the duration. A finding is printed as the request that caused it.
 @Tag("fuzz")
 class CoverageTest {
   private static final int REQUESTS_MAX = 6;
@@ -29,7 +29,7 @@ class CoverageTest {
     }
   }
 
-  /// Where it starts: choices for a few whole requests each.
+  /// The seed corpus. Each input has enough choices for a few complete requests.
   static Stream<byte[]> beginnings() {
     return IntStream.range(0, BEGINNINGS)
         .mapToObj(seed -> {
@@ -39,7 +39,7 @@ class CoverageTest {
         });
   }
 
-  // Jazzer wants to be the last.
+  // Jazzer requires `@FuzzTest` to be the last annotation.
   @MethodSource("beginnings")
   @FuzzTest
   void everyRequestIsAnsweredAsTheModelDeclares(byte[] data) throws IOException {

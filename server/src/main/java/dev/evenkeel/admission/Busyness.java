@@ -1,34 +1,34 @@
 package dev.evenkeel.admission;
 
-/// Whether a partition is used so much, and for so long, that it is to be split. One thread at a
-/// time, which looks every two seconds or so.
+/// Detects a partition whose load has been high for long enough that it should be split. Polled
+/// about every two seconds. Not thread-safe.
 public final class Busyness {
   private static final double NANOS = 1e9;
 
-  /// Of what a partition takes.
+  /// The fraction of the partition throughput limit above which a partition is hot.
   private static final double BUSY = 0.7;
 
-  /// Looks in a row at which it was busy until it is due.
+  /// Consecutive polls that must find the partition hot before a split is due.
   private static final int LOOKS = 3;
 
-  /// Looks after which one that could not be split is due again.
+  /// Polls to skip after a failed split.
   private static final int REST_LOOKS = 30;
 
   private long reads;
   private long writes;
   private long lookedAt;
 
-  /// Looks in a row at which it was busy; below 0 while it rests.
+  /// Consecutive polls that found the partition hot; negative while backing off.
   private int busy;
 
-  /// Begins with what was used up to now.
+  /// Uses the partition's current usage counters as the baseline.
   public Busyness(PartitionUse use, long now) {
     seen(use, now);
   }
 
-  /// Looks at what was used since the last look.
+  /// Evaluates the usage since the last poll.
   ///
-  /// @return whether the partition is to be split now
+  /// @return whether the partition should be split now
   public boolean isDue(PartitionUse use, long now) {
     double seconds = (now - lookedAt) / NANOS;
     boolean isBusy =
@@ -39,7 +39,7 @@ public final class Busyness {
     return busy >= LOOKS;
   }
 
-  /// It could not be split: there is no hurry to try again.
+  /// Delays the next attempt after the partition could not be split.
   public void rest() {
     busy = -REST_LOOKS;
   }

@@ -2,11 +2,11 @@ package dev.evenkeel.admission;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// How long writes that this node leads wait between their proposal and their application. That
-/// time includes the queues of the network and of the followers, which no local probe can see.
+/// Measures how long the writes led by this node wait between being proposed and being applied.
+/// This includes queueing in the network and on followers, which no local probe can see.
 ///
-/// Like CoDel, it reports the minimum of an interval. A burst or one slow group delays some writes;
-/// only a standing queue delays all of them.
+/// Like CoDel, it reports the minimum over an interval. A burst or one slow group delays some
+/// writes; only a standing queue delays all of them.
 ///
 /// Source: Nichols and Jacobson, "Controlling Queue Delay", ACM Queue 10(5), 2012.
 public final class CommitDelay {
@@ -20,7 +20,7 @@ public final class CommitDelay {
   private volatile long delayNanos;
   private volatile long measuredAt;
 
-  /// Records one applied write. Any thread.
+  /// Records the delay of one applied write. Thread-safe.
   public void record(long nanos) {
     if (nanos < minimum.get()) {
       minimum.accumulateAndGet(nanos, Math::min);

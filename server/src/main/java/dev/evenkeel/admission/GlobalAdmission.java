@@ -9,29 +9,31 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// A server of global admission control (GAC): follows the use of the tables that are its own over
-/// all routers, and tells each router its part of the rates. Any thread.
+/// A global admission control (GAC) server. Tracks the usage of its assigned tables across all
+/// routers and grants each router a share of their rates. Thread-safe.
 ///
-/// It knows only what routers tell it, and may forget all of it at any time: what a table may be
-/// used is told with each report. All that is lost are bursts that were saved, how far tables on
-/// demand have grown since somebody noted it ([#grown]), and what was consumed of late
-/// ([#consumed]).
+/// All state comes from router reports, each of which includes the table's limits, so the state may
+/// be discarded at any time. That loses only saved burst capacity, on-demand growth that has not
+/// been persisted yet ([#grown]) and recent consumption ([#consumed]).
 public final class GlobalAdmission {
   private static final int SWEPT_EVERY = 1 << 14;
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// By meter. Guarded by `lock`, as is `reports`.
+  /// Buckets by meter. Guarded by `lock`, as is `reports`.
   private final Map<Long, GlobalBucket> buckets = new HashMap<>();
 
   private long reports;
 
-  /// Half units by meter, of what is provisioned, since somebody asked. Guarded by `lock`.
+  /// Provisioned capacity consumed since the last call to [#consumed()], in half units by meter.
+  /// Guarded by `lock`.
   private Map<Long, Long> consumed = new HashMap<>();
 
-  /// @param router who says so
+  /// Records a router's usage report.
+  ///
+  /// @param router the reporting router
   /// @param now on this server's monotonic clock
-  /// @return what that router may admit from now on
+  /// @return the rates that the router may admit from now on
   public List<Grant> heard(long router, List<Use> uses, long now) {
     List<Grant> grants = new ArrayList<>(uses.size());
     lock.lock();
@@ -54,7 +56,7 @@ public final class GlobalAdmission {
     return grants;
   }
 
-  /// What was consumed of provisioned tables and indexes since this was asked last: half units by
+  /// Returns and resets the capacity consumed by provisioned tables and indexes, in half units by
   /// meter.
   public Map<Long, Long> consumed() {
     lock.lock();
@@ -67,8 +69,8 @@ public final class GlobalAdmission {
     }
   }
 
-  /// Tables and indexes on demand that have notably grown: half units a second by meter, see
-  /// [Use#meter].
+  /// Returns the rates of on-demand tables and indexes that have grown significantly, in half units
+  /// per second by meter (see [Use#meter]).
   public Map<Long, Long> grown() {
     lock.lock();
     try {

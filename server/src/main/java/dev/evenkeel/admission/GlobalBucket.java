@@ -5,72 +5,72 @@ import dev.evenkeel.message.Use;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The tokens of one table's or index's reads or writes over all routers, and how they are divided.
+/// The region-wide token bucket for the reads or writes of one table or index. Divides the rate
+/// among the routers.
 ///
 /// ```
-/// level  += rate × time − what all routers say they have used
-/// to give = rate + level ÷ 10 s           a burst is spent, and a debt made good, little by little
+/// level    += rate × time − usage reported by all routers
+/// available = rate + level ÷ 10 s       bursts are spent and debts repaid gradually
 ///
-/// wanted by all ≤ to give:  a router has what it wants and its part of the rest, and at once as much
-///                           as comes in a second: traffic may move to any router
-/// wanted by all > to give:  a router has its share of it, by what it wants, and nothing at once
+/// total demand ≤ available:  a router gets its demand plus an equal part of the surplus, and one
+///                            second's worth of tokens up front, as traffic may move to any router
+/// total demand > available:  a router gets a share proportional to its demand, nothing up front
 /// ```
 ///
-/// Since what was used counts, and not what was granted, the total comes out right in the end,
-/// whatever happened in between: a router that is gone, messages that were lost, a request larger
-/// than the bucket. One thread at a time.
+/// The bucket counts consumed tokens, not granted ones. The total therefore converges even if a
+/// router disappears, messages are lost or a request is larger than the bucket. Not thread-safe.
 final class GlobalBucket {
   private static final double NANOS = 1e9;
 
-  /// What is left unused of a provisioned rate is kept for so long.
+  /// How many seconds of unused provisioned throughput are saved as burst capacity.
   private static final double BURST_SECONDS = 300;
 
-  /// On demand nothing is saved but what evens out the moments at which routers report.
+  /// On-demand tables save only enough tokens to smooth out the timing of router reports.
   private static final double EVENED_SECONDS = 5;
 
   private static final double DEBT_SECONDS = 300;
 
-  /// A burst or a debt is spread over about that time.
+  /// A burst or a debt is spread over roughly this many seconds.
   private static final double SPREAD_SECONDS = 10;
 
-  /// What a debt leaves of the rate.
+  /// The minimum fraction of the rate that is granted while a debt is being repaid.
   private static final double LEAST_SHARE = 0.5;
 
-  /// Over which a router's wishes are averaged.
+  /// The window over which a router's demand is averaged.
   private static final double MEMORY_SECONDS = 3;
 
-  /// The same for what a router goes on with while it hears nothing: of a small table most routers
-  /// want nothing at any moment.
+  /// The longer averaging window for the fallback rate, which a router uses when grants stop
+  /// arriving. For a small table, most routers have no demand at any given moment.
   private static final double USUAL_SECONDS = 60;
 
-  /// A router that has said nothing for that long has no part any more.
+  /// A router that has not reported for this long loses its share.
   private static final double SILENT_SECONDS = 5;
 
-  /// With so much wanted, as a multiple of what there is, nobody has anything at once; halfway from
-  /// there to 1 everybody has all of it.
+  /// The ratio of demand to available rate at which routers get no tokens up front. They get the
+  /// full amount up to the midpoint between 1 and this ratio.
   private static final double CROWDED = 2;
 
-  /// A table on demand doubles what it takes within this time, while it needs it.
+  /// The time in which an on-demand table's rate doubles under sustained demand.
   private static final double DOUBLED_SECONDS = 30 * 60;
 
-  /// Growth that is worth to be remembered.
+  /// The growth factor above which the new rate is worth persisting.
   private static final double NOTABLE = 1.1;
 
-  /// A rate that is used beyond this share grows.
+  /// An on-demand rate grows while demand exceeds this fraction of it.
   private static final double GROWS_FROM = 0.5;
 
-  /// One of the routers.
+  /// The demand and debt of one router.
   private static final class Part {
     final long router;
     long heardAt;
 
-    /// Half units that it wants in a second, on average.
+    /// The router's average demand, in half units per second.
     double wanted;
 
-    /// The same over a longer time.
+    /// The router's demand averaged over a longer window, in half units per second.
     double usual;
 
-    /// What it has to make good.
+    /// Half units that the router has overdrawn and must repay.
     double debt;
 
     Part(long router, long now) {
@@ -78,8 +78,8 @@ final class GlobalBucket {
       this.heardAt = now - (long) NANOS;
     }
 
-    /// A router that is deep in debt has more, so that one large request does not shut it for long:
-    /// the table pays as a whole.
+    /// Returns the router's weight for dividing the rate. Debt increases the weight, so that one
+    /// large request does not block a router for long: the table as a whole repays it.
     double weight() {
       return wanted + debt / SPREAD_SECONDS;
     }
@@ -88,7 +88,7 @@ final class GlobalBucket {
   private final List<Part> parts = new ArrayList<>();
   private Use.Terms terms;
 
-  /// Half units a second that there are now: above that of the terms where it has grown.
+  /// The current rate in half units per second. Exceeds the configured rate after on-demand growth.
   private double rate;
 
   private double level;
@@ -101,7 +101,7 @@ final class GlobalBucket {
     this.at = now;
   }
 
-  /// A router tells what it has used, and hears what it may use next.
+  /// Records a router's usage and returns its next grant.
   Grant heard(long router, Use use, long now) {
     terms = use.terms();
     passed(now);
@@ -127,20 +127,25 @@ final class GlobalBucket {
         atOnce(wanted / given));
   }
 
-  /// @param wanted by one router
-  /// @param all by all
+  /// Returns one router's share of the available rate.
+  ///
+  /// @param wanted the demand of that router
+  /// @param all the total demand of all routers
   private double share(double given, double wanted, double all) {
     return all > given ? given * wanted / all : wanted + (given - all) / parts.size();
   }
 
-  /// @param crowd what is wanted, as a multiple of what there is
+  /// Returns the tokens that a router gets up front.
+  ///
+  /// @param crowd the ratio of total demand to available rate
   private long atOnce(double crowd) {
     double room = Math.clamp((CROWDED - crowd) / (CROWDED - 1) * 2, 0, 1);
     double standing = Math.clamp(2 + 2 * level / (EVENED_SECONDS * rate), 0, 1);
     return (long) (rate * room * standing);
   }
 
-  /// A clock that was set back brings nothing.
+  /// Refills the bucket and drops silent routers. If the clock moved backwards, no tokens are
+  /// added.
   private void passed(long now) {
     double seconds = Math.max(0, (now - at) / NANOS);
     at = now;
@@ -169,14 +174,14 @@ final class GlobalBucket {
     return added;
   }
 
-  /// Half units a second that there are now, where those are notably more than at the start; else
-  /// 0.
+  /// Returns the current rate in half units per second if it has grown significantly beyond the
+  /// configured rate, otherwise 0.
   long grown() {
     boolean hasReachedCeiling = rate > terms.rate() && rate >= terms.ceiling();
     return rate > terms.rate() * NOTABLE || hasReachedCeiling ? (long) rate : 0;
   }
 
-  /// Whether nobody has asked for a while: then nothing is known here that others need.
+  /// Whether no router has reported for so long that the bucket can be discarded.
   boolean isIdle(long now) {
     return now - at > BURST_SECONDS * NANOS;
   }

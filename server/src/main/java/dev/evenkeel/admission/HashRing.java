@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Which server of global admission control follows a table: the next one on a ring of hashes.
-/// Where a server comes or goes, only its own tables change hands.
+/// Assigns tables to global admission control servers by consistent hashing. When a server joins or
+/// leaves, only its own tables are reassigned.
 public final class HashRing {
   private static final int POINTS = 64;
 
@@ -20,8 +20,10 @@ public final class HashRing {
     }
   }
 
-  /// @param meter see [dev.evenkeel.message.Use#meter]; reads and writes of a table stay together
-  /// @return the server's identity; null where there is none
+  /// Returns the ID of the server responsible for a meter, or null if the ring is empty.
+  ///
+  /// @param meter see [dev.evenkeel.message.Use#meter]; a table's reads and writes map to the same
+  ///     server
   public @Nullable Long server(long meter) {
     Map.Entry<Long, Long> next = servers.ceilingEntry(mixed(meter / 2));
     if (next == null) {
@@ -30,7 +32,7 @@ public final class HashRing {
     return next == null ? null : next.getValue();
   }
 
-  /// The last step of MurmurHash3: every bit of the number changes about half of the result's.
+  /// The MurmurHash3 finalizer: each input bit flips about half of the output bits.
   private static long mixed(long number) {
     long hash = number + 0x9E3779B97F4A7C15L;
     hash = (hash ^ hash >>> 33) * 0xFF51AFD7ED558CCDL;

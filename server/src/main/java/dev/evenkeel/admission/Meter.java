@@ -7,13 +7,14 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// What a router admits of the reads or the writes of one table or index, and what it has to tell
-/// of them. Any thread.
+/// A router's token bucket and usage counters for the reads or writes of one table or index.
+/// Thread-safe.
 final class Meter {
-  /// How long it goes on to tell that nothing was used: whoever divides the rate is to see it fall.
+  /// How many zero-usage reports an idle meter still sends, so that the server sees the demand
+  /// fall.
   private static final int REPORTS_IDLE = 10;
 
-  /// After so many reports without an answer nobody is there to ask.
+  /// After this many reports without a response, the server is presumed unreachable.
   private static final int REPORTS_UNANSWERED = 3;
 
   private final long number;
@@ -22,16 +23,16 @@ final class Meter {
   private final LongAdder refused = new LongAdder();
   private volatile Use.Terms terms;
 
-  /// Reports since it was last used. Of whoever reports.
+  /// Reports since the meter was last used. Accessed only by the reporting task.
   private int idle;
 
-  /// The last grant, and how many reports were made since.
+  /// The latest grant, and the number of reports sent since it arrived.
   private volatile @Nullable Grant grant;
 
   private final AtomicInteger unanswered = new AtomicInteger();
 
-  /// Until global admission control has spoken, one second of the whole rate is there at once, and
-  /// tokens come at the whole rate.
+  /// Until the first grant arrives, the bucket starts with one second's worth of tokens and refills
+  /// at the table's full rate.
   Meter(long number, Use.Terms terms, long now) {
     this.number = number;
     this.terms = terms;
@@ -59,18 +60,19 @@ final class Meter {
     return hasAny;
   }
 
-  /// Takes what was consumed beyond what was taken; less than nothing is given back.
+  /// Charges capacity consumed beyond the tokens already taken. A negative amount is refunded.
   void correct(long halves) {
     bucket.correct(halves);
     used.add(halves);
   }
 
-  /// Something was consumed for which no tokens were taken.
+  /// Counts consumed capacity for which no tokens were taken.
   void count(long halves) {
     used.add(halves);
   }
 
-  /// The table was changed: until the next grant the router's part changes with it.
+  /// Applies a change to the table's limits. Until the next grant, the router's share scales with
+  /// the rate.
   void changed(long rate, long ceiling) {
     Use.Terms before = terms;
     if (before.rate() != rate || before.ceiling() != ceiling) {
@@ -87,7 +89,7 @@ final class Meter {
     }
   }
 
-  /// What there is to tell since the last time.
+  /// Returns the usage since the last report and resets the counters.
   Use use(LongUnaryOperator ages) {
     long admitted = used.sumThenReset();
     long wanted = admitted + refused.sumThenReset();
@@ -105,7 +107,7 @@ final class Meter {
         last == null ? ages.applyAsLong(Use.number(number)) : 0);
   }
 
-  /// Whether there is something to tell, or was not long ago.
+  /// Whether the meter has unreported usage or was used recently.
   boolean isInUse() {
     return idle < REPORTS_IDLE || used.sum() != 0 || refused.sum() != 0;
   }

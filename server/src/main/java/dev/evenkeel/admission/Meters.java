@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Meters by number, never changed: a request finds its own without an object for the number.
+/// An immutable map from meter number to meter. Lookups do not box the key.
 final class Meters {
   static final Meters NONE = new Meters(List.of());
 
   private final List<Meter> all;
 
-  /// A power of two of places, more than half of them empty. A meter is at the place of its number
-  /// or the next that was free.
+  /// An open-addressing hash table with linear probing. Its size is a power of two, and it is less
+  /// than half full.
   private final @Nullable Meter[] places;
 
   private Meters(List<Meter> all) {

@@ -10,14 +10,15 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
-/// What the partitions of a node have in common: whether they are held to what a partition takes,
-/// and which tables have to give way while the node, or that of a follower, has too much to do. Any
-/// thread.
+/// Admission state shared by all partitions on a node: whether partition throughput limits are
+/// enforced, and which tables are throttled while this node or a follower is overloaded.
+/// Thread-safe.
 public final class NodeLimits {
-  /// What a node has said counts for so long: some heartbeats.
+  /// How long a peer's shedding report stays valid: a few heartbeat intervals.
   private static final long SAID_NANOS = 1_000_000_000;
 
-  /// No single follower stops a table: its group could do without it.
+  /// The minimum share of writes admitted. One follower must not stop a table, because its group
+  /// could continue without it.
   private static final double ROOM_MIN = 0.1;
 
   private final LongSupplier clock;
@@ -27,31 +28,31 @@ public final class NodeLimits {
   private volatile LongUnaryOperator owners = LongUnaryOperator.identity();
   private volatile boolean enforces;
 
-  /// Other nodes that shed, by identity. Most of the time there is none.
+  /// Reports from peers that are shedding load, by node ID. Usually empty.
   private final Map<Long, Said> crowded = new ConcurrentHashMap<>();
 
-  /// @param at on this node's clock
+  /// @param at when the report arrived, on this node's clock
   private record Said(Map<Long, Long> shares, long at) {}
 
-  /// @param clock the node's monotonic one, in nanoseconds
+  /// @param clock the node's monotonic clock, in nanoseconds
   /// @param pressure see [Shedding]
   public NodeLimits(LongSupplier clock, DoubleSupplier pressure) {
     this.clock = clock;
     this.shedding = new Shedding(clock, pressure, table -> table != 0 && owner(table) == 0);
   }
 
-  /// Until it is called nobody is refused.
+  /// Enables admission control. No request is rejected before this call.
   ///
-  /// @param tables which tables and indexes are those of clients: all others are always served
-  /// @param tenants the table to which each of them belongs; 0 while that is not known
-  /// @param enforced whether their partitions are held to what a partition takes
+  /// @param tables selects the client tables and indexes; all others are always served
+  /// @param tenants maps a table or index to its owning table, or to 0 if that is not known yet
+  /// @param enforced whether partition throughput limits are enforced
   public void begin(LongPredicate tables, LongUnaryOperator tenants, boolean enforced) {
     owners = tenants;
     enforces = enforced;
     clients = tables;
   }
 
-  /// Whether a client's write to that table is forwarded to its leader now.
+  /// Whether a client's write to the table may be forwarded to its leader now.
   public boolean forwards(long table) {
     return shedding.forwards(table);
   }
@@ -65,22 +66,24 @@ public final class NodeLimits {
     return commitDelay;
   }
 
-  /// Adjusts the shedding. Call it regularly: a few expensive requests can overload a node too.
+  /// Adjusts load shedding. Call this regularly, because even a few expensive requests can overload
+  /// a node.
   public void poll() {
     shedding.poll();
   }
 
-  /// Of a node that is opened anew.
+  /// Enables admission control on a reopened node with the settings of its previous instance.
   public void beginLike(NodeLimits former) {
     begin(former.clients, former.owners, former.enforces);
   }
 
-  /// See [About#shed]. Where throughput is only counted, a node asks nothing of others.
+  /// Returns the shares to report in [About#shed]. Empty if throughput is only counted and not
+  /// enforced.
   public SortedMap<Long, Long> shed() {
     return enforces ? shedding.shares() : new TreeMap<>();
   }
 
-  /// Another node has said the same of itself.
+  /// Records the tables that a peer reports it is shedding.
   public void heard(long node, Map<Long, Long> shed) {
     if (shed.isEmpty()) {
       crowded.remove(node);
@@ -89,7 +92,7 @@ public final class NodeLimits {
     }
   }
 
-  /// Of a table's writes the share that all those nodes have room for.
+  /// Returns the share of a table's writes that all of the given members can accept.
   double room(long table, LongPredicate members) {
     if (crowded.isEmpty()) {
       return 1;
@@ -113,7 +116,7 @@ public final class NodeLimits {
     return clients.test(table);
   }
 
-  /// Whether partitions are held to what a partition takes.
+  /// Whether partition throughput limits are enforced.
   public boolean enforces() {
     return enforces;
   }

@@ -4,13 +4,14 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// What clients use of one partition, where a replica answers them: at most 3,000 units of reads
-/// and 1,000 of writes a second, whatever their table has left. Any thread; amounts are half units.
+/// Tracks and limits client throughput on one replica of a partition: at most 3,000 RCU and 1,000
+/// WCU per second, regardless of the table's remaining capacity. Amounts are in half units.
+/// Thread-safe.
 ///
 /// Source: [Partitions and
 /// capacity](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/bp-partition-key-design.html)
 public final class PartitionUse {
-  /// Half units a second that a partition takes.
+  /// The throughput limits of a partition, in half units per second.
   public static final long READS = 2 * 3_000;
 
   public static final long WRITES = 2 * 1_000;
@@ -18,17 +19,17 @@ public final class PartitionUse {
   private final NodeLimits node;
   private final long table;
 
-  /// Null until a client comes: most partitions are idle.
+  /// Null until the first client request, because most partitions are idle.
   private volatile @Nullable Sides sides;
 
-  /// Writes that followers have room for; less than one between requests. The leader's serial
-  /// executor only.
+  /// Accumulated credit for writes that the followers can accept; below 1 between requests.
+  /// Accessed only on the leader's serial executor.
   private double room;
 
-  /// What a request of late has consumed; any will do.
+  /// The units consumed by a recent request. Unsynchronized, because any recent value will do.
   private int lastUnits;
 
-  /// @param table the number of the table or the index whose partition it is
+  /// @param table the ID of the table or index that the partition belongs to
   public PartitionUse(NodeLimits node, long table) {
     this.node = node;
     this.table = table;
@@ -36,11 +37,11 @@ public final class PartitionUse {
 
   private record Sides(Side reads, Side writes, Shedding.Tenant tenant) {}
 
-  /// Reads or writes.
+  /// The bucket and demand counter for either reads or writes.
   private static final class Side {
     final TokenBucket bucket;
 
-    /// What was consumed or refused, ever.
+    /// Total half units consumed or rejected.
     final LongAdder wanted = new LongAdder();
 
     Side(long perSecond, long now) {
@@ -48,8 +49,8 @@ public final class PartitionUse {
     }
   }
 
-  /// Two threads that come first at the same moment may each make them: then a request is not
-  /// counted.
+  /// Creates the counters on first use. Two racing threads may both create them, in which case one
+  /// request goes uncounted.
   private Sides sides() {
     @Nullable Sides known = sides;
     if (known == null) {
@@ -61,19 +62,20 @@ public final class PartitionUse {
     return known;
   }
 
-  /// Whether a read goes on.
+  /// Whether a read is admitted.
   public boolean mayRead() {
     return !node.isOfClients(table) || may(sides(), sides().reads);
   }
 
-  /// Whether a write goes on. One thread at a time.
+  /// Whether a write is admitted. Must not be called concurrently.
   ///
-  /// @param members which nodes have to take it too
+  /// @param members selects the nodes that must also accept the write
   public boolean mayWrite(LongPredicate members) {
     return !node.isOfClients(table) || (may(sides(), sides().writes) && haveRoom(members));
   }
 
-  /// The least share counts, and that of this node is taken off already.
+  /// Applies the smallest share among the members, allowing for the share that this node has
+  /// already shed.
   private boolean haveRoom(LongPredicate members) {
     room += Math.min(1, node.room(table, members) / sides().tenant.share());
     if (room >= 1) {
@@ -84,15 +86,15 @@ public final class PartitionUse {
     return false;
   }
 
-  /// The replica has applied writes that another node has admitted.
+  /// Counts writes that this replica applied as a follower.
   public void followed(long halves) {
     if (isOfClients()) {
       node.shedding().followed(sides().tenant, halves);
     }
   }
 
-  /// Whether writes go on that fill a table which is being restored: as many as the node has room
-  /// for.
+  /// Whether a write that loads a table during a restore is admitted. Only load shedding limits
+  /// such writes.
   public boolean mayLoad() {
 
     return node.shedding().serves(sides().tenant);
@@ -134,29 +136,29 @@ public final class PartitionUse {
     all.tenant.taken.add(halves);
   }
 
-  /// A guess of what the next request will consume, in whole units.
+  /// Returns an estimate of the next request's consumption, in whole units.
   public int lastUnits() {
     return lastUnits;
   }
 
-  /// Reads that clients have wanted so far, refused ones among them.
+  /// Returns the total read demand from clients, including rejected requests.
   public long readsWanted() {
     @Nullable Sides known = sides;
     return known == null ? 0 : known.reads.wanted.sum();
   }
 
-  /// The same of writes.
+  /// Returns the total write demand from clients, including rejected requests.
   public long writesWanted() {
     @Nullable Sides known = sides;
     return known == null ? 0 : known.writes.wanted.sum();
   }
 
-  /// Whether it belongs to a client's table or index.
+  /// Whether the partition belongs to a client table or index.
   public boolean isOfClients() {
     return node.isOfClients(table);
   }
 
-  /// Whether the partition is held to what a partition takes.
+  /// Whether throughput limits are enforced on this partition.
   public boolean isLimited() {
     return node.enforces() && node.isOfClients(table);
   }

@@ -8,29 +8,29 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The token buckets of one router: one for the reads and one for the writes of each table and
-/// index that it was asked for of late. Any thread; a request that is let through takes no lock and
-/// allocates nothing.
+/// The token buckets of one router: a read bucket and a write bucket for each recently used table
+/// and index. Thread-safe. Admitting a request takes no lock and allocates nothing.
 public final class RouterBuckets {
   private volatile Meters meters = Meters.NONE;
   private final ReentrantLock changing = new ReentrantLock();
 
-  /// Takes tokens for a request before it goes on.
+  /// Takes tokens for a request before it is forwarded.
   ///
   /// @param meter see [Use#meter]
-  /// @param rate see [Use.Terms], as is `ceiling`
-  /// @param halves what it will consume at least
-  /// @return whether it may go on
+  /// @param rate see [Use.Terms], which also describes `ceiling`
+  /// @param halves the minimum that the request will consume
+  /// @return whether the request is admitted
   public boolean take(long meter, long rate, long ceiling, long halves, long now) {
     return meter(meter, rate, ceiling, now).take(halves, now);
   }
 
-  /// Whether a request would be let through. Takes nothing.
+  /// Whether a request would be admitted. Takes no tokens.
   public boolean hasAny(long meter, long rate, long ceiling, long now) {
     return meter(meter, rate, ceiling, now).hasAny(now);
   }
 
-  /// What a request has consumed beyond what was taken for it; negative where that was too much.
+  /// Charges the capacity that a request consumed beyond the tokens taken for it. A negative amount
+  /// is refunded.
   public void correct(long meter, long halves) {
     Meter known = meters.find(meter);
     if (known != null && halves != 0) {
@@ -38,7 +38,7 @@ public final class RouterBuckets {
     }
   }
 
-  /// Counts what a request has consumed where nothing is held to its rate.
+  /// Counts a request's consumption when rate limits are not enforced.
   public void count(long meter, long rate, long ceiling, long halves, long now) {
     meter(meter, rate, ceiling, now).count(halves);
   }
@@ -66,9 +66,9 @@ public final class RouterBuckets {
     }
   }
 
-  /// What was used since the last call, of all that is in use; the rest is forgotten.
+  /// Returns the usage of all active meters since the last call, and discards the idle meters.
   ///
-  /// @param ages in seconds, by the numbers of tables and indexes
+  /// @param ages maps a table or index ID to its age in seconds
   public List<Use> uses(LongUnaryOperator ages) {
     List<Use> uses = new ArrayList<>();
     List<Meter> gone = new ArrayList<>(0);

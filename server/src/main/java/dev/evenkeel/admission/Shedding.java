@@ -13,26 +13,27 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
-/// Keeps a node from having more to do than it can: while it is near its limit the table that takes
-/// most of it is served less and less, until there is room again or another takes more. So nobody
-/// is slowed down by a neighbour. A table that is alone on the node has nobody to give way to.
+/// Protects a node from overload. While the node is near its limit, the heaviest table is throttled
+/// more and more, until the load drops or another table becomes the heaviest. This keeps a noisy
+/// neighbour from slowing other tables down. A table that is alone on the node is never throttled.
 ///
-/// Only requests of clients are asked about here. Any thread.
+/// Applies only to client requests. Thread-safe.
 final class Shedding {
   private static final long LOOK_NANOS = 100_000_000;
 
-  /// Requests of which one looks at the clock. A node with fewer has little to do.
+  /// Only one in this many requests reads the clock. A node that receives fewer is lightly loaded.
   private static final int LOOKS_ONE_IN = 64;
 
-  /// What becomes of the heaviest table's share at each look, and of all shares when there is room.
+  /// Per-poll factors: the heaviest table's share shrinks under overload, and all shares grow
+  /// otherwise.
   private static final double LESS = 0.8;
 
   private static final double MORE = 1.05;
 
-  /// Nobody starves.
+  /// The minimum share, so that no table starves.
   private static final double SHARE_MIN = 0.001;
 
-  /// Half units a look below which a table takes nothing worth mentioning.
+  /// Usage below this many half units per poll is negligible.
   private static final long SLIGHT = 20;
 
   /// A table's usage is averaged over about this many polls.
@@ -50,18 +51,18 @@ final class Shedding {
   private final Map<Long, Tenant> tenants = new ConcurrentHashMap<>();
   private final AtomicLong lookedAt;
 
-  /// Requests so far; those that come at the same moment may count as one.
+  /// The number of requests so far. Unsynchronized, so concurrent requests may count as one.
   private int asked;
 
   /// Consecutive polls that found the node overloaded.
   private int overloadedPolls;
 
-  /// Whether any table is served less than it asks. Most of the time none is.
+  /// Whether any table is being throttled. Usually false.
   private volatile boolean sheds;
 
-  /// @param clock the node's monotonic one, in nanoseconds
-  /// @param pressure how much the node has to do, as a share of what it can; any thread, quick
-  /// @param isGone whether a table was deleted
+  /// @param clock the node's monotonic clock, in nanoseconds
+  /// @param pressure the node's load as a fraction of its capacity; must be fast and thread-safe
+  /// @param isGone tests whether a table has been deleted
   Shedding(LongSupplier clock, DoubleSupplier pressure, LongPredicate isGone) {
     this.isGone = isGone;
     this.clock = clock;
@@ -69,24 +70,24 @@ final class Shedding {
     this.pressure = pressure;
   }
 
-  /// A table on this node.
+  /// The usage and admitted share of one table on this node.
   static final class Tenant {
-    /// Half units that it has taken since the last look.
+    /// Half units consumed since the last poll.
     final LongAdder taken = new LongAdder();
 
-    /// Requests that came while it is served less.
+    /// Requests received while the table was throttled.
     final AtomicLong asked = new AtomicLong();
 
-    /// The same count for writes that enter the region at this node.
+    /// Writes that entered the region at this node while the table was throttled.
     private final AtomicLong entered = new AtomicLong();
 
     /// Half units per poll, averaged. Under overload, requests complete in bursts.
     private double rate;
 
-    /// Of its requests.
+    /// The fraction of the table's requests that is served.
     private volatile double share = 1;
 
-    /// When a poll last found that the table had used something; meaningful if `wasActive`.
+    /// When a poll last saw usage from the table. Valid only if `wasActive`.
     private long activeAt;
 
     private boolean wasActive;
@@ -113,7 +114,7 @@ final class Shedding {
       share = Math.clamp(next, SHARE_MIN, 1);
     }
 
-    /// Evenly: with a share of a half every second request is served.
+    /// Spreads rejections evenly: with a share of 0.5, every other request is served.
     private boolean isServed(AtomicLong requests) {
       double now = share;
       long before = now < 1 ? requests.getAndIncrement() : 0;
@@ -121,7 +122,7 @@ final class Shedding {
     }
   }
 
-  /// Whether a request on that table is served now.
+  /// Whether a request for the table is served now.
   boolean serves(Tenant tenant) {
     count();
     return !sheds || tenant.isServed(tenant.asked);
@@ -133,13 +134,13 @@ final class Shedding {
     return tenant == null || tenant.isServed(tenant.entered);
   }
 
-  /// The node has taken a write that another leads, and which it could not refuse.
+  /// Counts a write that this node applied as a follower and so could not reject.
   void followed(Tenant tenant, long halves) {
     tenant.taken.add(halves);
     count();
   }
 
-  /// See [About#shed].
+  /// Returns the shares of the throttled tables; see [About#shed].
   SortedMap<Long, Long> shares() {
     SortedMap<Long, Long> shares = new TreeMap<>();
     if (sheds) {
@@ -159,7 +160,7 @@ final class Shedding {
     }
   }
 
-  /// Adjusts the shares, unless that was done within the last interval.
+  /// Adjusts the shares, at most once per poll interval.
   void poll() {
     long now = clock.getAsLong();
     long last = lookedAt.get();
@@ -168,14 +169,15 @@ final class Shedding {
     }
   }
 
-  /// That of a table, which stays the same.
+  /// Returns the table's tenant, which is the same instance on every call.
   Tenant tenant(long table) {
     return tenants.computeIfAbsent(table, _ -> new Tenant());
   }
 
-  /// One thread at a time, in effect.
+  /// Measures usage and adjusts the shares. In practice, only one thread runs this at a time.
   ///
-  /// @param looks that were due since the last: clients that are refused come back late
+  /// @param looks the poll intervals elapsed since the last poll; may be several, because rejected
+  ///     clients back off
   private void look(long now, double looks) {
     tenants.keySet().removeIf(isGone::test);
     Collection<Tenant> all = tenants.values();

@@ -2,26 +2,26 @@ package dev.evenkeel.admission;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Tokens that come at a steady rate and are taken by requests. Any thread, without a lock.
+/// A token bucket that refills at a steady rate. Thread-safe and lock-free.
 ///
-/// A request is admitted while there is anything in the bucket, and may take more than that: so one
-/// that is larger than the bucket passes, too, and is paid back before the next. Amounts are half
-/// units, as in [dev.evenkeel.model.Capacity]. Threads that come at the same moment may all find
-/// the last token; what they take together is made good like any other debt.
+/// A request is admitted as long as the bucket is not empty, and may overdraw it. A request larger
+/// than the bucket therefore passes too, and the debt is repaid before the next one is admitted.
+/// Concurrent threads may all see the last token; their combined overdraft is repaid like any other
+/// debt. Amounts are in half units, as in [dev.evenkeel.model.Capacity].
 public final class TokenBucket {
-  /// What a half unit is divided into, so that slow rates lose nothing to rounding.
+  /// Each half unit is divided into this many parts, so that low rates lose nothing to rounding.
   private static final long PARTS = 1_000_000;
 
   private static final double NANOS = 1e9;
 
-  /// Tokens come no more often than that.
+  /// The minimum interval between refills.
   private static final long FILLED_EVERY_NANOS = 1_000_000;
 
-  /// A debt is not larger than what fills the bucket so many times.
+  /// The maximum debt, as a multiple of the bucket's capacity.
   private static final long DEBT_ROOMS = 300;
 
-  /// @param partsPerNano how fast tokens come
-  /// @param room parts that the bucket holds
+  /// @param partsPerNano the refill rate
+  /// @param room the bucket's capacity in parts
   private record Flow(double partsPerNano, long room) {
     static Flow of(double perSecond, double room) {
       return new Flow(perSecond * PARTS / NANOS, Math.max(PARTS, (long) (room * PARTS)));
@@ -30,23 +30,23 @@ public final class TokenBucket {
 
   private volatile Flow flow;
 
-  /// In parts; negative while there is a debt.
+  /// The current balance in parts; negative while in debt.
   private final AtomicLong level;
 
   private final AtomicLong filledAt;
 
-  /// Begins full.
+  /// Creates a full bucket.
   ///
-  /// @param perSecond half units that come in a second
-  /// @param room half units that it holds; at least one
-  /// @param now on the node's monotonic clock, as everywhere
+  /// @param perSecond the refill rate in half units per second
+  /// @param room the capacity in half units; raised to 1 if lower
+  /// @param now on the node's monotonic clock, like all times in this class
   public TokenBucket(double perSecond, double room, long now) {
     flow = Flow.of(perSecond, room);
     level = new AtomicLong(flow.room);
     filledAt = new AtomicLong(now);
   }
 
-  /// @return whether the request may go on
+  /// Takes tokens unless the bucket is empty, and returns whether the request is admitted.
   public boolean take(long halves, long now) {
     if (!hasAny(now)) {
       return false;
@@ -60,23 +60,24 @@ public final class TokenBucket {
     return level.get() > 0;
   }
 
-  /// Takes what a request has consumed beyond what was taken for it; gives back what is negative.
+  /// Charges the capacity that a request consumed beyond the tokens taken for it. A negative amount
+  /// is refunded.
   public void correct(long halves) {
     add(-halves * PARTS);
   }
 
-  /// Half units that were taken and are not made good; 0 for none.
+  /// Returns the outstanding debt in half units, or 0 if there is none.
   public long debt() {
     return Math.max(0, -level.get() / PARTS);
   }
 
-  /// From now on tokens come at another rate; what is there stays, as far as there is room.
+  /// Changes the refill rate and capacity. Existing tokens are kept, up to the new capacity.
   public void flowing(double perSecond, double room) {
     flow = Flow.of(perSecond, room);
     add(0);
   }
 
-  /// Has at least so much at this moment.
+  /// Tops the bucket up to at least the given amount, limited by its capacity.
   public void holdAtLeast(long halves) {
     long least = Math.min(halves * PARTS, flow.room);
     long had = level.get();
@@ -85,7 +86,8 @@ public final class TokenBucket {
     }
   }
 
-  /// A clock that was set back brings nothing; one that leapt ahead fills the bucket once.
+  /// Refills the bucket. A backward clock jump adds nothing, and a forward jump fills the bucket at
+  /// most once.
   private void fill(long now) {
     long last = filledAt.get();
     long elapsed = now - last;

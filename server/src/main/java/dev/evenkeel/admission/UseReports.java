@@ -13,16 +13,18 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Tells global admission control each second what a router has let tables be used, and the router
-/// what it may admit next.
+/// Reports a router's table usage to global admission control every second, and applies the grants
+/// that come back.
 public final class UseReports implements AutoCloseable {
   private static final Duration REST = Duration.ofSeconds(1);
 
-  /// The servers of global admission control, as a router reaches them.
+  /// A router's connection to the global admission control servers.
   public interface Servers {
-    /// Their identities; every router sees the same ones, but for a moment.
+    /// Returns the server IDs. All routers see the same list, apart from brief transitions.
     List<Long> all();
 
+    /// Sends a usage report to a server.
+    ///
     /// @param granted called at most once, on any thread
     void tell(long server, List<Use> uses, Consumer<List<Grant>> granted);
   }
@@ -32,7 +34,7 @@ public final class UseReports implements AutoCloseable {
   private final LongUnaryOperator ages;
   private final Routine routine;
 
-  /// The ring as it was last, and of which servers. The routine's.
+  /// The current ring and the servers it was built from. Accessed only by the reporting task.
   private HashRing ring = new HashRing(List.of());
 
   private List<Long> onRing = List.of();

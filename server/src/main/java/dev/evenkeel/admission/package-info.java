@@ -1,32 +1,34 @@
-/// Token buckets: how much of a table, a partition and a node may be used.
+/// Admission control: token buckets that limit the throughput of tables, partitions and nodes.
 ///
 /// ```
 /// request ─▶ RouterBuckets ────────────▶ replica of the partition
-///            a bucket for each table       PartitionUse: what a partition takes
-///              │ Use, each second          NodeLimits ─ Shedding: who gives way on a busy node
-///              ▼ ▲ Grant                   Busyness: whether it is to be split
+///            buckets per table             PartitionLimiter: per-partition limits
+///              │ Usage, every second       NodeLimits ─ LoadShedder: throttling on overload
+///              ▼ ▲ Grant                   HotPartitionDetector: when to split for load
 ///            GlobalAdmission ─ GlobalBucket
-///            HashRing: which server has which table
+///            HashRing: assigns tables to servers
 /// ```
 ///
-/// **Routers** take tokens before a request goes on and correct them by what it consumed. No
-/// request waits for anybody: a router goes on with its last rate until it hears another.
+/// **Routers** take tokens before forwarding a request, then correct the amount to match actual
+/// consumption. Requests never wait for tokens: a router keeps its last granted rate until it
+/// receives a new one.
 ///
-/// **Global admission control** (GAC) divides a table's rate among the routers by what they want.
-/// It counts what was used, not what it granted, so what went wrong in one second is made good in
-/// the next ones. Bursts belong to the table: what it leaves of 300 s of its provisioned rate.
+/// **Global admission control** (GAC) divides a table's rate among the routers according to their
+/// demand. It counts consumed capacity, not granted capacity, so an error in one second is
+/// corrected in the following seconds. Burst capacity belongs to the table: up to 300 s of unused
+/// provisioned throughput.
 ///
-/// **Nodes** shed load when requests queue: at their executors, or between the proposal of a write
-/// and its application ([CommitDelay]). They throttle the heaviest table, and only while another
+/// **Nodes** shed load when requests queue up, either at their executors or between proposing a
+/// write and applying it ([CommitDelay]). They throttle the heaviest table, and only while another
 /// table is in use.
 ///
-/// **Followers** cannot refuse a write. They count it, and their heartbeats say which tables they
-/// would shed; leaders then refuse that share for them.
+/// **Followers** cannot reject a write. They count it and report in their heartbeats which tables
+/// they would shed. Leaders then reject that share of writes on their behalf.
 ///
-/// Amounts are half units, as in [dev.evenkeel.model.Capacity]; times are on the monotonic clock of
-/// whoever counts, and never compared between nodes.
+/// Amounts are in half capacity units, as in [dev.evenkeel.model.Capacity]. Times come from the
+/// local monotonic clock and are never compared between nodes.
 ///
-/// Not here: what a request consumes and how a refusal is worded (`api`).
+/// The API layer computes the capacity that a request consumes and builds the throttling errors.
 ///
 /// Source: "Amazon DynamoDB: A Scalable, Predictably Performant, and Fully Managed NoSQL Database
 /// Service", USENIX ATC 2022, section 4.

@@ -8,10 +8,10 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Amazon resource names of this region's tables, and which of them requests may give. There is one
+/// Builds and validates the Amazon Resource Names (ARNs) of this region's tables. There is only one
 /// account.
 ///
-/// @param region as configured, such as `local`
+/// @param region the configured region name, such as `local`
 public record Arns(String region) {
   static final String ACCOUNT = "000000000000";
   private static final String INVALID = "One or more parameter values were invalid: ";
@@ -24,18 +24,18 @@ public record Arns(String region) {
     return "arn:aws:dynamodb:" + region + ":" + ACCOUNT + ":" + TABLE + name;
   }
 
-  /// The key that the key service of the region keeps for tables.
+  /// Returns the ARN of the region's AWS managed KMS key for tables.
   public String tableKey() {
     UUID id = UUID.nameUUIDFromBytes(("aws/dynamodb in " + region).getBytes(UTF_8));
     return "arn:aws:kms:" + region + ":" + ACCOUNT + ":key/" + id;
   }
 
-  /// A resource of another service that goes with the tables.
+  /// Returns the ARN of a resource in a related service.
   public String of(String service, String resource) {
     return "arn:aws:" + service + ":" + region + ":" + ACCOUNT + ":" + resource;
   }
 
-  /// A role, which belongs to no region.
+  /// Returns the ARN of an IAM role. Roles have no region.
   public String role(String path) {
     return "arn:aws:iam::" + ACCOUNT + ":role/" + path;
   }
@@ -44,10 +44,10 @@ public record Arns(String region) {
     return nameOrArn.startsWith(ARN);
   }
 
-  /// The name of a table, given by name or by an ARN of this region.
+  /// Resolves a table name, or a table ARN in this region, to the table name.
   ///
-  /// @throws ApiException a ValidationException for another ARN, an AccessDeniedException for that
-  ///   of another account
+  /// @throws ApiException an AccessDeniedException if the ARN belongs to another account, or a
+  ///     ValidationException if it is otherwise invalid
   public String tableName(String nameOrArn) {
     if (!isArn(nameOrArn)) {
       return nameOrArn;
@@ -68,10 +68,10 @@ public record Arns(String region) {
     return name;
   }
 
-  /// The name of the table of which tags or a policy are asked for; these have no other way to name
-  /// it than its ARN.
+  /// Returns the table name for a tag or policy request. These requests accept only an ARN.
   ///
-  /// @throws ApiException a ValidationException for what is no ARN of a table of this region
+  /// @throws ApiException a ValidationException if the value is not the ARN of a table in this
+  ///     region
   public String resource(String given) {
     if (!isArn(given)) {
       throw ApiException.validation(INVALID + "ARNs must start with 'arn:': " + given);
@@ -98,7 +98,7 @@ public record Arns(String region) {
     return name;
   }
 
-  /// The name in `table/<name>`; empty where that is something else.
+  /// Extracts the name from `table/<name>`. Returns an empty string for any other resource.
   private static String nameIn(String resource) {
     String name = resource.startsWith(TABLE) ? resource.substring(TABLE.length()) : "";
     return Shape.isTableName(name) ? name : "";

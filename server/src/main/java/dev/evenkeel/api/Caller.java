@@ -3,16 +3,17 @@ package dev.evenkeel.api;
 import dev.evenkeel.api.wire.AnswerRoom;
 import java.util.function.Consumer;
 
-/// Who waits for the answer to one request. Any thread.
+/// Receives the response to one request. Thread-safe.
 @FunctionalInterface
 public interface Caller extends Consumer<Response> {
-  /// The memory that the answer may take.
+  /// Returns the memory budget for the response.
   default AnswerRoom room() {
     return AnswerRoom.UNBOUNDED;
   }
 
-  /// Whether nobody seems to wait any more. Then long work ends early, with an answer that is right
-  /// all the same, since a client that has only ended what it sends does wait.
+  /// Whether the client appears to have disconnected. Long-running work may then end early, but
+  /// must still return a correct response, because a client that only half-closed its connection is
+  /// still waiting.
   default boolean hasLeft() {
     return false;
   }

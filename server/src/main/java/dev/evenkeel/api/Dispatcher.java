@@ -2,20 +2,20 @@ package dev.evenkeel.api;
 
 import dev.evenkeel.model.ApiException;
 
-/// The door between the HTTP endpoint and the operations.
+/// The interface through which the HTTP endpoint invokes operations.
 public interface Dispatcher {
-  /// The operation's name where `target` (the value of `X-Amz-Target`) names one that this server
-  /// has, else empty: the caller then answers [#error] with UnknownOperationException, before it
-  /// looks at the signature.
+  /// Returns the name of the operation for an `X-Amz-Target` value, or an empty string if it is
+  /// unknown. In that case the caller uses [#error] to return UnknownOperationException before it
+  /// checks the signature.
   String operation(String target);
 
-  /// Runs one authenticated request. Calls `reply` exactly once, on this thread or another, also
-  /// for errors; never throws for a bad request, and never blocks the calling thread.
+  /// Runs one authenticated request. Calls `reply` exactly once, on any thread, even on failure.
+  /// Never throws for a bad request and never blocks the calling thread.
   ///
-  /// @param operation as [#operation] named it
-  /// @param body the decoded body; the callee owns it
+  /// @param operation the name returned by [#operation]
+  /// @param body the decoded body; the callee takes ownership
   void dispatch(String operation, byte[] body, Caller reply);
 
-  /// The body of an error.
+  /// Builds the response for an error.
   Response error(ApiException error);
 }

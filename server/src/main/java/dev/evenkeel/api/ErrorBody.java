@@ -4,10 +4,10 @@ import dev.evenkeel.api.wire.JsonOut;
 import dev.evenkeel.model.ApiException;
 import java.util.Set;
 
-/// The answer that says what went wrong: `{"__type":"<prefix>#<Name>","message":"…"}` and the
-/// error's own members.
+/// Builds an error response: `{"__type":"<prefix>#<Name>","message":"…"}`, plus any members
+/// specific to the error.
 public final class ErrorBody {
-  /// Errors that spell their text `Message`.
+  /// Errors whose text member is spelled `Message` instead of `message`.
   private static final Set<ApiException.Kind> CAPITAL_MESSAGE =
       Set.of(
           ApiException.Kind.SERIALIZATION,
@@ -16,7 +16,7 @@ public final class ErrorBody {
           ApiException.Kind.TRANSACTION_IN_PROGRESS,
           ApiException.Kind.IDEMPOTENT_PARAMETER_MISMATCH);
 
-  /// Writes a member's value that is not a string.
+  /// Writes a non-string member value.
   @FunctionalInterface
   public interface ValueWriter {
     void write(JsonOut out, Object value);
@@ -24,7 +24,7 @@ public final class ErrorBody {
 
   private ErrorBody() {}
 
-  /// @param values how members other than strings are written
+  /// @param values the writer for non-string members
   public static Response of(ApiException error, ValueWriter values) {
     JsonOut out = JsonOut.start();
     out.string("__type", error.kind().type());

@@ -5,7 +5,7 @@ import dev.evenkeel.codec.BinaryItem;
 import java.util.List;
 import java.util.Map;
 
-/// Writes the members of errors, as [dev.evenkeel.model.ApiException] has them.
+/// Writes the extra members of an [dev.evenkeel.model.ApiException] as JSON.
 public final class ErrorMembers {
   private ErrorMembers() {}
 
@@ -26,7 +26,7 @@ public final class ErrorMembers {
         });
         out.end();
       }
-      default -> throw new IllegalArgumentException("no way to write a " + value.getClass());
+      default -> throw new IllegalArgumentException("cannot write a value of " + value.getClass());
     }
   }
 }

@@ -3,7 +3,7 @@ package dev.evenkeel.api;
 import dev.evenkeel.api.wire.Wording;
 import dev.evenkeel.model.ApiException;
 
-/// Turns what an operation throws into an answer.
+/// Converts an exception thrown by an operation into an error response.
 final class Failures {
   private final ErrorBody.ValueWriter values;
   private final Operations.Faults faults;
@@ -13,7 +13,7 @@ final class Failures {
     this.faults = faults;
   }
 
-  /// @param ofRequest the request alone shows what is wrong
+  /// @param ofRequest whether the error was detected from the request alone, without its table
   Response response(String operation, Throwable cause, boolean ofRequest) {
     if (cause instanceof ApiException error) {
       return error(ofRequest ? Wording.of(operation).ofRequest(error) : error);

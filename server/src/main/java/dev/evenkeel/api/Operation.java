@@ -5,35 +5,35 @@ import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.environment.Tasks;
 
-/// One operation of the API. One class each: the shape of its input, what its members mean
-/// together, and its execution.
+/// One API operation. Each implementation declares its input shape, validates the request and
+/// executes it.
 public interface Operation {
-  /// The service whose operations most are, as in `X-Amz-Target`.
+  /// The `X-Amz-Target` service prefix that most operations use.
   String DYNAMODB = "DynamoDB_20120810";
 
-  /// As in `X-Amz-Target`, before the dot.
+  /// Returns the part of `X-Amz-Target` before the dot.
   default String service() {
     return DYNAMODB;
   }
 
-  /// As in `X-Amz-Target`, behind the dot.
+  /// Returns the part of `X-Amz-Target` after the dot.
   String name();
 
-  /// By which it is called and counted. No two operations have the same.
+  /// Returns the unique name used to dispatch the operation and to label its metrics.
   default String id() {
     return name();
   }
 
-  /// Its input in the service model.
+  /// Returns the input shape, as defined in the service model.
   Structure input();
 
-  /// Runs one request, whose members satisfy the input's constraints. Does not block; what it
-  /// throws is answered as if it had been given to [Reply#fail].
+  /// Runs one request whose members satisfy the input constraints. Must not block. A thrown
+  /// exception is handled as if it had been passed to [Reply#fail].
   ///
-  /// @param reply to be used exactly once, on any thread
+  /// @param reply must be used exactly once, on any thread
   void run(Members members, Reply reply);
 
-  /// An operation in straight-line code that may block.
+  /// An operation written as sequential code that may block.
   interface Blocking {
     default String service() {
       return DYNAMODB;
@@ -50,13 +50,14 @@ public interface Operation {
     /// Runs one request on a virtual thread.
     Response run(Members members);
 
-    /// The same, told what memory there is for the answer.
+    /// Runs one request with a memory budget for the response.
     default Response run(Members members, AnswerRoom room) {
       return run(members);
     }
   }
 
-  /// A blocking operation whose answer may be large: it gathers no more than there is room for.
+  /// A blocking operation whose response may be large, so it collects only as much data as the
+  /// budget allows.
   interface Gathering extends Blocking {
     @Override
     Response run(Members members, AnswerRoom room);
@@ -67,7 +68,7 @@ public interface Operation {
     }
   }
 
-  /// Runs each request of a blocking operation on a virtual thread of its own.
+  /// Adapts a blocking operation so that each request runs on its own virtual thread.
   static Operation onVirtualThread(Blocking operation, Tasks tasks) {
     return new Operation() {
       @Override

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The operations that this server has, and the way of a request to one of them.
+/// The registry of supported operations. Dispatches each request to its operation.
 public final class Operations implements Dispatcher {
-  /// Told of what is our fault, once for each request that met it.
+  /// Notified of internal errors, once per affected request.
   @FunctionalInterface
   public interface Faults {
     void unexpected(String operation, Throwable cause);
@@ -18,25 +18,25 @@ public final class Operations implements Dispatcher {
 
   private final Map<String, Operation> byId;
 
-  /// Their ids by `<service>.<name>`.
+  /// Operation IDs, keyed by `<service>.<name>`.
   private final Map<String, String> byTarget;
 
   private final Failures failures;
 
-  /// @param values writes members of errors that are not strings
+  /// @param values the writer for non-string error members
   public Operations(Collection<Operation> operations, ErrorBody.ValueWriter values, Faults faults) {
     this.failures = new Failures(values, faults);
     this.byId = HashMap.newHashMap(operations.size());
     this.byTarget = HashMap.newHashMap(operations.size());
     for (Operation operation : operations) {
       if (byId.put(operation.id(), operation) != null) {
-        throw new IllegalArgumentException("two operations are called " + operation.id());
+        throw new IllegalArgumentException("duplicate operation ID: " + operation.id());
       }
       byTarget.put(operation.service() + "." + operation.name(), operation.id());
     }
   }
 
-  /// The `X-Amz-Target` of every operation.
+  /// Returns the `X-Amz-Target` of every operation.
   public Set<String> targets() {
     return new TreeSet<>(byTarget.keySet());
   }

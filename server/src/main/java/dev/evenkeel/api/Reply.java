@@ -4,16 +4,16 @@ import dev.evenkeel.api.wire.AnswerRoom;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Where the outcome of one request goes: exactly once, from any thread.
+/// Delivers the outcome of one request. Must be completed exactly once, from any thread.
 public final class Reply {
   private final String operation;
   private final Failures failures;
   private final Caller caller;
 
-  /// Sees to some failures in another way.
+  /// Intercepts failures. Returns true if it handles the failure itself.
   private final Predicate<Throwable> otherwise;
 
-  /// Whether the request alone is still being judged.
+  /// Whether the request is still being validated on its own, without its table.
   private boolean ofRequest = true;
 
   Reply(String operation, Failures failures, Caller caller) {
@@ -28,8 +28,8 @@ public final class Reply {
     this.otherwise = otherwise;
   }
 
-  /// A reply to the same request, of which a failure is not answered where `taken` says that it
-  /// sees to an answer: then nothing was sent.
+  /// Returns a reply to the same request that offers each failure to `interceptor` first. If that
+  /// returns true, nothing is sent and the interceptor must respond.
   Reply unless(Predicate<Throwable> taken) {
     return new Reply(operation, failures, caller, taken);
   }
@@ -39,12 +39,12 @@ public final class Reply {
     return caller.hasLeft();
   }
 
-  /// The request alone shows nothing wrong: what is refused from here on needs its table.
+  /// Marks the request as valid on its own. Any later rejection depends on the table.
   public void requestIsSound() {
     ofRequest = false;
   }
 
-  /// The memory that the answer may take.
+  /// Returns the memory budget for the response.
   public AnswerRoom room() {
     return caller.room();
   }
@@ -53,15 +53,15 @@ public final class Reply {
     caller.accept(response);
   }
 
-  /// Answers with the error that an [dev.evenkeel.model.ApiException] names; with an
-  /// InternalServerError, and a report, for anything else.
+  /// Responds with the error if the cause is an [dev.evenkeel.model.ApiException]. Any other cause
+  /// is reported and returned as an InternalServerError.
   public void fail(Throwable cause) {
     if (!otherwise.test(cause)) {
       caller.accept(failures.response(operation, cause, ofRequest));
     }
   }
 
-  /// Answers with what `work` returns or throws.
+  /// Responds with the result of `work`, or with the error that it throws.
   public void complete(Supplier<Response> work) {
     Response response;
     try {

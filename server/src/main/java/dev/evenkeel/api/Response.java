@@ -3,21 +3,21 @@ package dev.evenkeel.api;
 import dev.evenkeel.api.wire.AnswerBytes;
 import dev.evenkeel.api.wire.JsonOut;
 
-/// The answer to one request, ready to be sent.
+/// The response to one request, ready to send.
 ///
 /// @param status the HTTP status
-/// @param content the body, `application/x-amz-json-1.0`; the receiver owns it
-/// @param error the error's name without prefix (as metrics count it), or empty for success
+/// @param content the body, as `application/x-amz-json-1.0`; the receiver takes ownership
+/// @param error the error name without its prefix, as used in metrics; empty on success
 public record Response(int status, AnswerBytes content, String error) {
   private static final byte[] NOTHING = {};
 
-  /// @param body an array that holds the body and is nobody else's to write
-  /// @param length bytes of `body` that count
+  /// @param body the array that holds the body; no other code may modify it
+  /// @param length the number of valid bytes in `body`
   public Response(int status, byte[] body, int length, String error) {
     this(status, AnswerBytes.of(body, length), error);
   }
 
-  /// A success whose body `out` has written but for its end.
+  /// Finishes the JSON object in `out` and returns it as a successful response.
   public static Response ok(JsonOut out) {
     return of(200, "", out);
   }
@@ -26,12 +26,12 @@ public record Response(int status, AnswerBytes content, String error) {
     return new Response(status, out.finish().body(), error);
   }
 
-  /// A success with no body.
+  /// Returns a successful response with no body.
   public static Response empty() {
     return new Response(200, NOTHING, 0, "");
   }
 
-  /// The whole body in an array of its own.
+  /// Returns a copy of the whole body.
   public byte[] body() {
     return content.copy();
   }

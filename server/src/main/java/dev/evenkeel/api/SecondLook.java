@@ -7,12 +7,11 @@ import dev.evenkeel.environment.Tasks;
 import dev.evenkeel.model.ApiException;
 import java.util.stream.Stream;
 
-/// An operation of a node that shares its region with others: where a request fails because of what
-/// the view of the catalogue shows or lacks, the view is brought up to date, and the request runs
-/// once more. A table that is ACTIVE, or gone, on one node is so on every node that is asked
-/// afterwards.
+/// Wraps an operation in a multi-node cluster. If a request fails in a way that a stale catalogue
+/// view could explain, refreshes the view and retries once. As a result, once one node reports a
+/// table as ACTIVE or deleted, every other node does too.
 ///
-/// Nothing was done when something was not found or in use, so the request may run twice.
+/// The retry is safe because a request that fails with "not found" or "in use" has had no effect.
 ///
 /// A control-plane change refreshes the view before its first attempt, because a stale view can
 /// also make it succeed wrongly: enabling a setting that the view still shows as enabled writes
@@ -27,7 +26,8 @@ public final class SecondLook implements Operation {
     this(operation, tasks, catalogue, false);
   }
 
-  /// Wraps a control-plane operation. As in AWS's API, the name tells whether it only reads.
+  /// Wraps a control-plane operation. As in the AWS API, the operation's name indicates whether it
+  /// is read-only.
   public static SecondLook ofControlPlane(Operation operation, Tasks tasks, CatchUps catalogue) {
     boolean isReadOnly =
         Stream.of("Describe", "List", "Get").anyMatch(operation.name()::startsWith);

@@ -1,21 +1,21 @@
-/// DynamoDB's wire: one class per operation, from JSON body to validated request, to the router,
-/// and back to JSON. The texts of errors and the order in which they apply are decided here and in
-/// the packages below that throw [dev.evenkeel.model.ApiException].
+/// The DynamoDB API. Each operation is one class that turns a JSON body into a validated request,
+/// sends it to the router and writes the JSON response. This package and its subpackages decide the
+/// text and precedence of every [dev.evenkeel.model.ApiException] they throw.
 ///
-/// Order of checks: target → authentication (in `http`, before a body gets here) → JSON → shape of
-/// the members → meaning → the table exists → condition.
+/// Checks run in this order: target → authentication (done by the HTTP endpoint) → JSON syntax →
+/// member shapes → semantics → table existence → condition.
 ///
-/// The shape is the service model's: `wire`, with the declarations at the head of each operation.
-/// The meaning is code. Within it the order of an operation's `run` is AWS's, and mistakes within a
-/// value count where `run` asks for its member. What this server does otherwise, or what is not
-/// known of AWS, is listed in `docs/compatibility.md`.
+/// Shapes follow the AWS service model and are declared at the top of each operation. Semantic
+/// checks are code: each operation's `run` performs them in the same order as AWS, and an error
+/// inside a value is reported when `run` reads that member. `docs/reference/compatibility.md` lists
+/// the differences from AWS and the cases where AWS's behaviour is unknown.
 ///
 /// ```
 /// statement ─▶ item     stream ─▶ table ◀─ backup   scaling     the operations, one class each
-///       └─────────┴────┬───┴────────┴─────────┴────────┘
-///                  this package                   Operations · Operation · Reply · Failures
-///                      ▼
-///                    wire                         members, shapes, JSON, the wording of errors
+///     └─────────┴────┬───┴────────┴─────────┴────────┘
+///               this package                   Operations · Operation · Reply · Failures
+///                    ▼
+///                  wire                        members, shapes, JSON, error messages
 /// ```
 @NullMarked
 package dev.evenkeel.api;

@@ -3,20 +3,21 @@ package dev.evenkeel.archive;
 import dev.evenkeel.model.Table;
 import java.time.Duration;
 
-/// How the log is archived.
+/// Settings for log archiving.
 ///
-/// @param isWhole whether everything is archived, so that the region can be restored from nothing;
-///   else only tables that can be restored to a point in time
-/// @param snapshotBytes log that a partition has at least from one snapshot to the next
+/// @param isWhole whether everything is archived, so that the region can be restored from scratch;
+///     otherwise only tables with point-in-time recovery are archived
+/// @param snapshotBytes minimum amount of log between two snapshots of a partition
 public record ArchiveOptions(boolean isWhole, Pace pace, long snapshotBytes) {
   public static final ArchiveOptions DEFAULT = new ArchiveOptions(true, Pace.DEFAULT, 256L << 20);
 
-  /// @param archived from one batch of a group's log to the next
-  /// @param helpsAfter a replica that does not lead archives what it has where nobody else has done
-  ///   so for that long
-  /// @param kept for how long every partition can be restored, besides what its table asks for
-  /// @param cleaned from one look for what nobody needs to the next
-  /// @param rehearsed from one comparison with what is stored to the next; zero for none
+  /// Archiving intervals and retention.
+  ///
+  /// @param archived interval between two batches of a group's log
+  /// @param helpsAfter how long archiving must stall before a follower uploads its own entries
+  /// @param kept minimum recovery window of every partition, regardless of its table's settings
+  /// @param cleaned interval between scans for obsolete objects
+  /// @param rehearsed interval between archive verifications; zero disables them
   public record Pace(
       Duration archived, Duration helpsAfter, Duration kept, Duration cleaned, Duration rehearsed) {
     static final Pace DEFAULT =
@@ -28,23 +29,23 @@ public record ArchiveOptions(boolean isWhole, Pace pace, long snapshotBytes) {
             Duration.ofDays(7));
   }
 
-  /// Only tables that can be restored to a point in time.
+  /// Returns a copy that archives only tables with point-in-time recovery.
   public ArchiveOptions ofTables() {
     return new ArchiveOptions(false, pace, snapshotBytes);
   }
 
-  /// The same with that time from one comparison with what is stored to the next; zero for none.
+  /// Returns a copy with the given archive verification interval. Zero disables verification.
   public ArchiveOptions compared(Duration every) {
     Pace next = new Pace(pace.archived, pace.helpsAfter, pace.kept, pace.cleaned, every);
     return new ArchiveOptions(isWhole, next, snapshotBytes);
   }
 
-  /// Everything.
+  /// Returns a copy that archives everything.
   public ArchiveOptions ofAll() {
     return new ArchiveOptions(true, pace, snapshotBytes);
   }
 
-  /// Whether that table's log is archived.
+  /// Whether the given table's log is archived.
   public boolean covers(Table table) {
     return isWhole || table.settings().recovery() != null;
   }

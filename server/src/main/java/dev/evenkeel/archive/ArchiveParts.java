@@ -18,13 +18,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.function.BooleanSupplier;
 
-/// What the archive's loops of one process work with.
+/// Dependencies shared by the archive tasks of one process.
 ///
-/// @param node this process's number
-/// @param here its storage nodes
-/// @param ledger how the transactions' ledger is divided
-/// @param stores for partitions that are put together as they were
-/// @param isSeat whether this process does what only one of the region is to do
+/// @param node this process's node number
+/// @param here the storage nodes in this process
+/// @param ledger the partitioning of the transaction ledger
+/// @param stores opens scratch stores for rebuilding partitions
+/// @param isSeat whether this process is the system leader, which runs the region's singleton tasks
 public record ArchiveParts(
     Environment environment,
     Telemetry telemetry,
@@ -39,12 +39,14 @@ public record ArchiveParts(
     BooleanSupplier isSeat) {
   static final Partitioning SYSTEM = new Partitioning(SystemPartition.ID, 1);
 
-  /// The region's time: nothing is promised or deleted by a single clock that is wrong.
+  /// Returns the region clock, so that a single wrong clock cannot cause false watermarks or
+  /// premature deletion.
   Clock time() {
     return here.getFirst().peers().time();
   }
 
-  /// For items and log. Until all nodes are upgraded, each can read it, and may be taken back.
+  /// Returns the sink for items and log batches. Uses gzip until all nodes are upgraded, so that
+  /// every node can read the objects and rollback remains possible.
   Outlet outlet() {
     return new Outlet(
         archive.objects(),
@@ -53,8 +55,8 @@ public record ArchiveParts(
             : Packing.GZIP);
   }
 
-  /// Clients' tables whose log is archived. The source of a point-in-time restore stays among them
-  /// until the restore has its items, even if recovery is turned off meanwhile.
+  /// Returns the user tables whose log is archived. The source of a point-in-time restore is
+  /// included until the restore has its items, even if recovery is disabled in the meantime.
   List<Table> archived() {
     Set<String> restoreSources =
         catalogue.tables().stream()
@@ -68,7 +70,7 @@ public record ArchiveParts(
         .toList();
   }
 
-  /// Of all nodes here.
+  /// Returns the replicas of all local nodes.
   List<StorageReplica> replicas() {
     return here.stream().flatMap(each -> each.replicas().stream()).toList();
   }

@@ -7,12 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the archive has of one group. All methods block.
+/// The archived log and snapshots of one group. All methods block.
 ///
-/// What is chosen never changes, so batches of its log may overlap, as where two nodes thought that
-/// they had to archive it: whoever reads them takes what he lacks.
+/// Log batches may overlap, for example when two nodes archived the group at the same time. This is
+/// safe because chosen entries never change, and readers skip the entries they already have.
 record ArchivedGroup(ObjectStore archive, RegionFolder folder, long group) {
-  /// The first batches with entries behind that slot, by their last ones; there may be more.
+  /// Returns the first page of batches that contain entries after the given slot, ordered by last
+  /// slot.
   List<LogBatch> batches(long slot) throws IOException {
     String log = folder.log(group);
     List<LogBatch> batches = new ArrayList<>();
@@ -22,15 +23,15 @@ record ArchivedGroup(ObjectStore archive, RegionFolder folder, long group) {
     return batches;
   }
 
-  /// Takes the batches of a log in their order.
+  /// Receives the batches of a log in order.
   interface Reader {
-    /// @return whether it wants more
+    /// Processes a batch and returns whether to continue reading.
     boolean take(LogBatch batch) throws IOException;
   }
 
-  /// Goes through the log behind a slot, as far as nothing is missing.
+  /// Reads the log after the given slot, stopping at the first missing entry.
   ///
-  /// @return whether the reader has had enough before that
+  /// @return whether the reader stopped early
   boolean read(long slot, Reader reader) throws IOException {
     long reached = slot;
     while (true) {
@@ -53,7 +54,7 @@ record ArchivedGroup(ObjectStore archive, RegionFolder folder, long group) {
     return batch.read(archive, folder.log(group));
   }
 
-  /// Snapshots that are whole, the oldest first.
+  /// Returns the complete snapshots, oldest first.
   List<PartitionSnapshot> snapshots() throws IOException {
     List<PartitionSnapshot> snapshots = new ArrayList<>();
     for (String name : Listing.names(archive, folder.snapshots(group), "")) {
@@ -62,7 +63,8 @@ record ArchivedGroup(ObjectStore archive, RegionFolder folder, long group) {
     return snapshots;
   }
 
-  /// The youngest snapshot that has nothing which was committed later; null for none.
+  /// Returns the latest snapshot that contains no commit after the given time, or null if there is
+  /// none.
   @Nullable PartitionSnapshot snapshot(long micros) throws IOException {
     @Nullable PartitionSnapshot found = null;
     for (PartitionSnapshot snapshot : snapshots()) {
@@ -71,8 +73,8 @@ record ArchivedGroup(ObjectStore archive, RegionFolder folder, long group) {
     return found;
   }
 
-  /// Deletes all that came before a snapshot, also what is left of those that never became whole.
-  /// First go the objects that count for the rest.
+  /// Deletes everything that precedes the given snapshot, including the remains of incomplete
+  /// snapshots. Manifests are deleted first.
   void deleteBefore(PartitionSnapshot first) throws IOException {
     Listing.deleteBelow(archive, folder.snapshots(group), first.micros());
     Listing.deleteBelow(archive, folder.pairs(group), first.micros());

@@ -9,14 +9,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The regions that an archive knows, and what their catalogues held.
+/// Lists the regions in an archive and reads their archived catalogues.
 public final class ArchivedRegions {
   private final ObjectStore objects;
   private final Scratch.Opener stores;
 
-  /// One of them.
+  /// A region found in the archive.
   public record Found(String id, Coverage coverage) {
-    /// Up to when its catalogue is archived, µs since 1970.
+    /// Returns the time up to which the region's catalogue is archived, in µs since the epoch.
     public long latestMicros() {
       return coverage.latest(ArchiveParts.SYSTEM);
     }
@@ -27,7 +27,7 @@ public final class ArchivedRegions {
     this.stores = stores;
   }
 
-  /// All that have archived a catalogue.
+  /// Returns all regions that have archived a catalogue.
   public List<Found> all() throws IOException {
     List<Found> all = new ArrayList<>();
     for (String id : Listing.folders(objects, RegionFolder.REGIONS)) {
@@ -36,9 +36,9 @@ public final class ArchivedRegions {
     return all.stream().filter(each -> each.latestMicros() > 0).toList();
   }
 
-  /// The items that a region's system table had at a time.
+  /// Returns the items of a region's system table at the given time.
   ///
-  /// @param micros µs since 1970
+  /// @param micros µs since the epoch
   public List<BinaryItem> system(Found region, long micros) throws IOException {
     List<BinaryItem> items = new ArrayList<>();
     new Rebuild(region.coverage, ArchiveParts.SYSTEM, micros, stores)

@@ -19,12 +19,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Carries the log of the partitions that have replicas in this process into the archive; and, in a
-/// loop of their own since they take long, snapshots of those that are led here.
+/// Archives the logs of partitions that have replicas in this process. Also takes snapshots of
+/// locally led partitions, in a separate loop because snapshots are slow.
 public final class Archivist implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Archivist.class.getName());
 
-  /// Groups that are archived at the same time.
+  /// Maximum number of groups archived concurrently.
   private static final int AT_ONCE = 8;
 
   private static final int SNAPSHOTS_AT_ONCE = 2;
@@ -39,19 +39,20 @@ public final class Archivist implements AutoCloseable {
   private final Routine logs;
   private final Routine snapshots;
 
-  /// Of what this process leads or led.
+  /// Watermarks of the groups that this process leads or has led.
   private final Progress progress = new Progress();
 
-  /// Whether somebody may wait for the next round.
+  /// Whether the next iteration should archive immediately because something may be waiting for it.
   private final AtomicBoolean isUrgent = new AtomicBoolean(true);
 
-  /// The last failure that was told, by what had to wait.
+  /// The last logged failure of each activity, used to suppress repeated log lines.
   private final Map<String, String> told = new ConcurrentHashMap<>();
 
-  /// By the tables' numbers, as of the last round.
+  /// The archived tables by table ID, as of the last iteration.
   private volatile Map<Long, Wanted> wanted = Map.of();
 
-  /// When everything was archived last, on the monotonic clock, as are the two below.
+  /// When the archive was last fully caught up. This field and the next two use the monotonic
+  /// clock.
   private volatile long levelAt;
 
   private long followedAt;
@@ -75,7 +76,7 @@ public final class Archivist implements AutoCloseable {
         .telemetry()
         .gauge(
             "archive.lag.seconds",
-            "Since when the archive lacks something of what is led here.",
+            "Seconds since the archive was last caught up with the groups this node leads.",
             this::lagSeconds);
   }
 
@@ -90,7 +91,7 @@ public final class Archivist implements AutoCloseable {
     snapshots.close();
   }
 
-  /// Since when the archive lacks something of what is led here.
+  /// Returns the seconds since the archive was last caught up with all locally led groups.
   public double lagSeconds() {
     return (clock.monotonicNanos() - levelAt) / 1e9;
   }
@@ -115,7 +116,8 @@ public final class Archivist implements AutoCloseable {
     }
   }
 
-  /// A group that has got its leader since the last round keeps its table from being restored.
+  /// Whether a group has gained a local leader since the last iteration. Its table cannot be
+  /// restored until the group has a watermark.
   private boolean hasNewcomer() {
     return !wanted.isEmpty()
         && parts.replicas().stream()
@@ -125,7 +127,7 @@ public final class Archivist implements AutoCloseable {
                     && progress.of(each.group()).equals(Progress.Mark.NONE));
   }
 
-  /// A table that is being restored to a time waits for what was committed by now.
+  /// Whether a point-in-time restore is waiting for recent commits to be archived.
   private boolean isAwaited() {
     return parts.catalogue().tables().stream()
         .map(Table::restoration)
@@ -143,7 +145,7 @@ public final class Archivist implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       String why = Objects.requireNonNullElse(e.getMessage(), e.toString());
       if (!why.equals(told.put(what, why)) && !logs.isClosed()) {
-        LOGGER.log(System.Logger.Level.WARNING, what + " waits to be archived: " + why);
+        LOGGER.log(System.Logger.Level.WARNING, "cannot archive " + what + ", will retry: " + why);
       }
     }
   }
@@ -179,8 +181,8 @@ public final class Archivist implements AutoCloseable {
     levelAt = isLevel.get() ? begun : levelAt;
   }
 
-  /// One replica of each group that is archived, the leader where that is here. All keep their log
-  /// from now on.
+  /// Picks one replica of each archived group, preferring a local leader. All replicas of these
+  /// groups retain their log from now on.
   private SortedMap<Long, StorageReplica> agents() {
     SortedMap<Long, StorageReplica> agents = new TreeMap<>();
     for (StorageReplica replica : parts.replicas()) {
@@ -203,7 +205,8 @@ public final class Archivist implements AutoCloseable {
     }
   }
 
-  /// Of a group that has ended, any may say what it had.
+  /// Whether this replica archives as its group's leader. Once a group has ended, no lease is
+  /// required.
   private static boolean leads(StorageReplica replica) {
     return replica.state().hasEnded() ? replica.lineage().tellsChanges() : replica.serves();
   }
@@ -213,16 +216,17 @@ public final class Archivist implements AutoCloseable {
         replica.group(), group -> new GroupArchivist(parts, group, faults));
   }
 
-  /// @return whether the archive has all of it that it can have
+  /// Archives a leader's log and returns whether the archive is as current as it can be.
   private boolean lead(StorageReplica replica) throws IOException {
     Wanted table = Objects.requireNonNull(wanted.get(replica.partition().table()));
     GroupArchivist group = of(replica);
     if (replica.progress().archived().birth() > 0
         && table.table().origin(replica.group()) == null) {
-      // The view of the catalogue is behind.
+      // The cached catalogue is stale.
       return false;
     }
-    // Who has the lease at this time knows of everything that was committed before, by any clock.
+    // A replica that holds the lease at this time knows of every earlier commit, by any node's
+    // clock.
     long until = clock.wallMicros() - Coverage.CLOCKS;
     boolean serves = replica.serves();
     boolean isLevel = group.lead(replica, table);

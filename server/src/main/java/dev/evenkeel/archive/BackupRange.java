@@ -14,10 +14,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Reads from a backup what falls into one partition of a new table, however its source was
-/// divided. After a failure it goes on where it stood. One thread at a time; blocks.
+/// Reads the items of a backup that belong to one partition of a new table, regardless of how the
+/// source was partitioned. Resumes where it left off after a failure. Not thread-safe. Methods
+/// block.
 final class BackupRange {
-  /// Of one write to the store: those of clients wait behind it.
+  /// Size limit for one write to the store, because client writes queue behind it.
   private static final int COMMAND_BYTES = 256 << 10;
 
   private final ObjectStore archive;
@@ -26,7 +27,7 @@ final class BackupRange {
   private final FirstItems items;
   private final List<Pieces.Piece> pieces;
 
-  /// The next piece; negative while the first has to be looked for.
+  /// Index of the next chunk, or negative if the first chunk has not been located yet.
   private int next;
 
   BackupRange(
@@ -51,7 +52,7 @@ final class BackupRange {
     return next < pieces.size();
   }
 
-  /// What the partition is to store of the next piece.
+  /// Returns the commands that store this partition's items from the next chunk.
   List<Command> next() throws IOException {
     if (next < 0) {
       next = first();
@@ -79,7 +80,8 @@ final class BackupRange {
     return commands;
   }
 
-  /// The first piece that does not end before the partition, or the last; by bisection.
+  /// Finds, by binary search, the first chunk that does not end before the partition. Falls back to
+  /// the last chunk.
   private int first() throws IOException {
     int low = 0;
     int high = pieces.size() - 1;

@@ -18,11 +18,12 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 
-/// Saves the partitions that are led in this process into backups that are being made.
+/// Writes locally led partitions to the backups that are being created.
 public final class BackupWriter implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(BackupWriter.class.getName());
 
-  /// While a backup is being made, another node may come to lead what is missing.
+  /// Poll interval while a backup is in progress, because leadership of a missing partition may
+  /// move.
   private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
 
   private final ArchiveParts parts;
@@ -30,10 +31,10 @@ public final class BackupWriter implements AutoCloseable {
   private final RandomGenerator random;
   private final Routine routine;
 
-  /// Of backups, by their ids. The routine's.
+  /// Retry cooldowns by backup ID. Accessed only by the background task.
   private final Rests<String> rests;
 
-  /// A partition's items at a moment.
+  /// A point-in-time view of a partition's items.
   private record Snapshot(StorageReplica replica, Cursor cursor) {}
 
   public BackupWriter(ArchiveParts parts) {
@@ -72,7 +73,7 @@ public final class BackupWriter implements AutoCloseable {
         }
       }
     } catch (ApiException _) {
-      // The catalogue cannot be read now.
+      // The catalogue is temporarily unavailable.
       isDone = false;
     }
     if (!isDone && !routine.isClosed()) {
@@ -93,7 +94,7 @@ public final class BackupWriter implements AutoCloseable {
     return backup.state() == Backup.State.CREATING ? backup.with(Backup.State.DELETED) : backup;
   }
 
-  /// What it waits for is said in the log, and in its entry.
+  /// Tries to write the backup. A failure is logged and recorded in the backup's catalogue entry.
   private void attempt(Backup backup) {
     long begun = parts.time().monotonicNanos();
     try {
@@ -106,13 +107,14 @@ public final class BackupWriter implements AutoCloseable {
       if (!backup.waits() && !routine.isClosed()) {
         LOGGER.log(
             System.Logger.Level.WARNING,
-            "a backup of table " + backup.table().name() + " waits: " + why);
+            "backup of table " + backup.table().name() + " is stalled: " + why);
         backups.change(backup.id(), now -> now.waiting(why));
       }
     }
   }
 
-  /// First takes all snapshots, so that they are of the same moment, as far as that goes.
+  /// Takes all snapshots before writing any, so that they are as close together in time as
+  /// possible.
   private void save(Backup backup) throws IOException {
     Deque<Snapshot> snapshots = new ArrayDeque<>();
     try {
@@ -136,7 +138,8 @@ public final class BackupWriter implements AutoCloseable {
     }
   }
 
-  /// A lease that holds before and after vouches that nothing is missing which was acknowledged.
+  /// Takes a snapshot. Holding the lease both before and after guarantees that it contains every
+  /// acknowledged write.
   private static void take(StorageNode node, StorageReplica replica, Deque<Snapshot> snapshots)
       throws IOException {
     if (!replica.serves()) {

@@ -18,21 +18,21 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes log and snapshots that no time needs any more to which something can be restored, and
-/// ends the backups that the system has made. Works where the system partition is led.
+/// Deletes log batches and snapshots that no restorable time depends on, and expires system-created
+/// backups. Runs on the system leader.
 public final class Cleaner implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Cleaner.class.getName());
 
-  /// The table for which a backup is put together is made right after it.
+  /// Grace period for a point-in-time backup, whose target table is created right after it.
   private static final Duration WANTED_WITHIN = Duration.ofMinutes(1);
 
   private final ArchiveParts parts;
   private final RegionArchive archive;
   private final Routine routine;
 
-  /// A group's table, and since when it can be restored.
+  /// A table and the earliest time to which it must remain restorable.
   ///
-  /// @param micros µs since 1970
+  /// @param micros µs since the epoch
   private record Need(Partitioning table, long micros) {}
 
   public Cleaner(ArchiveParts parts) {
@@ -67,12 +67,12 @@ public final class Cleaner implements AutoCloseable {
       clean();
     } catch (IOException | RuntimeException e) {
       LOGGER.log(
-          System.Logger.Level.WARNING, "old log stays in the archive for now: " + e.getMessage());
+          System.Logger.Level.WARNING, "archive cleanup failed, will retry: " + e.getMessage());
     }
   }
 
-  /// The last state of a deleted table after its time, and what was put together for a table that
-  /// is not there.
+  /// Whether the backup is the expired final backup of a deleted table, or a point-in-time backup
+  /// whose target table does not exist.
   private boolean isOver(Backup backup) {
     long now = parts.time().wallMillis();
     if (backup.moment() == null) {
@@ -111,10 +111,10 @@ public final class Cleaner implements AutoCloseable {
     }
   }
 
-  /// What is archived of tables that are gone, or do without it, is kept for a while from when that
-  /// was seen first: their last change may be long ago.
+  /// Tracks groups whose table was deleted or is no longer archived. Their retention period starts
+  /// when this is first detected, because their last change may be long ago.
   ///
-  /// @return those of the groups whose while is over
+  /// @return the groups whose retention period has ended
   private Set<Long> unneeded(List<Long> groups, long now, long kept) throws IOException {
     String folder = archive.folder().unneeded();
     Set<Long> unmarked = new TreeSet<>(groups);
@@ -168,7 +168,7 @@ public final class Cleaner implements AutoCloseable {
     return new Need(table.schema().partitioning(), Math.min(kept, since));
   }
 
-  /// All groups of which the archive has something.
+  /// Returns all groups that have objects in the archive.
   private SortedSet<Long> groups() throws IOException {
     SortedSet<Long> groups = new TreeSet<>();
     for (String root : List.of(archive.folder().logs(), archive.folder().pairs())) {
@@ -179,7 +179,8 @@ public final class Cleaner implements AutoCloseable {
     return groups;
   }
 
-  /// Keeps the youngest snapshot before the time, and what is behind it.
+  /// Keeps the latest snapshot before the earliest restorable time and everything after it. Deletes
+  /// the rest.
   private void shorten(long group, Need need) throws IOException {
     ArchivedGroup archived = archive.group(group);
     @Nullable PartitionSnapshot first = archived.snapshot(need.micros);

@@ -13,8 +13,8 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Compares what a replica stores with what the archive makes of the same partition at the same
-/// slot: pair by pair, in the order of the keys.
+/// Compares a replica's stored data with the same partition rebuilt from the archive at the same
+/// slot, pair by pair in key order.
 final class Comparison {
   private final RegionArchive archive;
   private final Scratch.Opener stores;
@@ -24,9 +24,10 @@ final class Comparison {
     this.stores = stores;
   }
 
-  /// @return where they differ, for people; empty where they do not
-  /// @throws IOException when the archive does not have everything up to the slot, or cannot be
-  ///   read
+  /// Returns a human-readable description of the first difference, or an empty string if there is
+  /// none.
+  ///
+  /// @throws IOException if the archive is incomplete up to the snapshot's slot or cannot be read
   String of(ArchivedLog.Snapshot snapshot) throws IOException {
     Partition partition = snapshot.state().partition();
     long slot = snapshot.state().appliedSlot();
@@ -42,7 +43,7 @@ final class Comparison {
             return replay.appliedSlot() < slot;
           });
       if (replay.appliedSlot() < slot) {
-        throw new IOException("the log of " + partition.group() + " is not archived so far yet");
+        throw new IOException("log of group " + partition.group() + " is not yet archived up to slot " + slot);
       }
       return difference(snapshot.parts(), partition, scratch.store());
     }
@@ -66,14 +67,14 @@ final class Comparison {
       try (Cursor archived = store.scanOnce(range.from(), range.to())) {
         while (living.next()) {
           if (!archived.next() || !Arrays.equals(living.key(), archived.key())) {
-            return "the archive lacks something of partition " + partition.group();
+            return "the archive is missing data of partition " + partition.group();
           }
           if (!Arrays.equals(living.value(), archived.value())) {
-            return "the archive has another value in partition " + partition.group();
+            return "the archive has a different value in partition " + partition.group();
           }
         }
         if (archived.next()) {
-          return "the archive has something that partition " + partition.group() + " lacks";
+          return "the archive has extra data in partition " + partition.group();
         }
       }
     }

@@ -12,21 +12,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Which times the archive has of a region's groups, as of a moment. Times are µs since 1970.
+/// A snapshot of the time ranges that the archive covers for a region's groups. Times are in µs
+/// since the epoch.
 public final class Coverage {
-  /// By how much the region's time differs between two nodes at most.
+  /// Maximum difference between the region clocks of two nodes.
   static final long CLOCKS = 2 * TimeUnit.MICROSECONDS.convert(WallClocks.OFF_MAX);
 
-  /// By how much the ledger is read further than the tables: what a partition has finished is known
-  /// there, however the clocks of the two differ. What is not known there by then has nowhere
-  /// happened, and does not.
+  /// How much further the ledger is replayed than the tables. This margin guarantees that the
+  /// ledger knows every transaction a partition has finished, despite clock skew. A transaction
+  /// still undecided by then has not been applied anywhere and counts as not committed.
   static final long DECIDED_WITHIN = 3 * CLOCKS;
 
   private final RegionArchive archive;
   private final Progress progress = new Progress();
   private final Map<Long, List<Gap>> gaps;
 
-  /// Blocks. Progress is read first: a gap is there before any progress behind it.
+  /// Blocks. Reads the watermarks first, because a gap is always written before any watermark past
+  /// it.
   Coverage(RegionArchive archive) throws IOException {
     this.archive = archive;
     progress.read(archive);
@@ -41,7 +43,8 @@ public final class Coverage {
     return gaps.getOrDefault(group, List.of());
   }
 
-  /// Up to when it is known that a group has committed nothing behind that slot.
+  /// Returns the time up to which the group is known to have committed nothing after the given
+  /// slot.
   long quietUntil(long group, long slot) {
     Progress.Mark mark = progress.of(group);
     long until = mark.slot() <= slot ? mark.micros() : 0;
@@ -51,19 +54,20 @@ public final class Coverage {
     return until;
   }
 
-  /// Whether all partitions of a table are archived to their ends.
+  /// Whether all partitions of a table are archived up to the end of their logs.
   boolean hasEnd(Partitioning table) {
     return table.groups().stream()
         .allMatch(group -> gaps(group).stream().anyMatch(gap -> gap.to() == Gap.OPEN));
   }
 
-  /// Up to when all partitions of a table are archived; 0 where one has nothing yet.
+  /// Returns the time up to which all partitions of a table are archived, or 0 if one has nothing
+  /// archived yet.
   public long latest(Partitioning table) {
     return table.groups().stream().mapToLong(group -> latest(table, group)).min().orElse(0);
   }
 
-  /// Of one that a split has just made nothing may be archived: it was its parent's until then. One
-  /// that was split since the table was seen goes on in its children.
+  /// Returns the time up to which one group is archived. A new split child with nothing archived is
+  /// covered by its parent. A group that has since been split is covered by its children.
   private long latest(Partitioning table, long group) {
     @Nullable Split origin = table.origin(group);
     long known = quietUntil(group, Long.MAX_VALUE);
@@ -82,7 +86,8 @@ public final class Coverage {
             .orElse(0);
   }
 
-  /// To which times a table can be restored, with all that became of its transactions. Blocks.
+  /// Returns the times to which a table can be restored, including the outcomes of its
+  /// transactions. Blocks.
   public RecoveryWindow window(Partitioning table, Partitioning ledger) throws IOException {
     List<RecoveryWindow.Span> spans = spans(table, 0);
     spans.addAll(spans(ledger, DECIDED_WITHIN));

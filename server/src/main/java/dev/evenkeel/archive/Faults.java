@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 
-/// What must never happen to an archive: said in the log, and counted.
+/// Logs and counts archive integrity violations.
 final class Faults {
   private static final System.Logger LOGGER = System.getLogger(Faults.class.getName());
 
@@ -15,13 +15,13 @@ final class Faults {
   private final Map<Kind, Counter> counters = new EnumMap<>(Kind.class);
 
   enum Kind {
-    /// Entries are nowhere any more that the archive does not have.
+    /// Entries that were never archived no longer exist on any replica.
     GAP("gap"),
-    /// The archive has lost entries, which a replica still had.
+    /// The archive lost entries that a replica still had.
     HOLE("hole"),
-    /// The archive has other entries than a replica.
+    /// Archived entries differ from a replica's entries.
     MISMATCH("mismatch"),
-    /// A partition that was put together from the archive is not what is stored.
+    /// A partition rebuilt from the archive differs from the stored data.
     REHEARSAL("rehearsal");
 
     private final String label;
@@ -38,7 +38,7 @@ final class Faults {
           kind,
           telemetry.counter(
               "archive.faults",
-              "Gaps in the archive, and differences from what is stored.",
+              "Gaps in the archive and mismatches with stored data.",
               "kind",
               kind.label));
     }

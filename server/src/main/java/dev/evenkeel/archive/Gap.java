@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Times to which a partition cannot be restored, since the archive lacks its log: from before it
-/// was archived, from while the archive was away too long, or behind its end. An empty object,
-/// whose name says all. Times are µs since 1970.
+/// A time range to which a partition cannot be restored because its log is not in the archive. Gaps
+/// occur before archiving started, during a long archive outage, and after the log's end. Stored as
+/// an empty object whose name holds all fields. Times are in µs since the epoch.
 ///
-/// @param slot the last one before it; 0 where there is none
-/// @param from the last time before it
-/// @param to the first time behind it, that of a snapshot; or [#OPEN]
+/// @param slot the last slot before the gap, or 0 if there is none
+/// @param from the last restorable time before the gap
+/// @param to the first restorable time after the gap, which is that of a snapshot, or [#OPEN]
 record Gap(long group, long slot, long from, long to) {
-  /// The group has ended, so no snapshot of it follows.
+  /// Marks a gap without an end: the group has ended, so no snapshot follows.
   static final long OPEN = Long.MAX_VALUE;
 
   private static final int NUMBERS = 4;

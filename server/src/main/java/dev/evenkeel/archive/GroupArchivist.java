@@ -11,25 +11,27 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/// Archives one group, as far as its replicas in this process can. All methods but [#slot] and
-/// [#wantsSnapshot] block.
+/// Archives one group using its replicas in this process. All methods block except [#slot] and
+/// [#wantsSnapshot].
 final class GroupArchivist {
-  /// Of a batch, before compression; the entry that goes beyond it is the last.
+  /// Target size of a batch before compression. The entry that exceeds it is the last in the batch.
   private static final int BATCH_BYTES = 4 << 20;
 
-  /// So many batches of a small partition bring a snapshot on, however little they hold: a
-  /// restoration has to fetch each.
+  /// Number of batches that triggers a snapshot of a small partition regardless of their size,
+  /// because a restore must fetch each one.
   private static final int BATCHES_MAX = 4_096;
 
-  /// How many times as long as followers wait to help, the leader waits for their help.
+  /// How long the leader waits for followers to upload missing entries, as a multiple of their
+  /// takeover delay.
   private static final int PATIENCE = 8;
 
-  /// Why a snapshot is wanted.
+  /// The reason a snapshot is due.
   private enum Due {
     NO,
-    /// Then less log has to be kept, and read.
+    /// A snapshot would reduce the amount of log to retain and replay.
     TO_SHORTEN,
-    /// The log is gone that would lead to where the group is now.
+    /// The log leading to the group's current state is gone, so archiving must resume from a
+    /// snapshot.
     TO_GO_ON
   }
 
@@ -40,30 +42,30 @@ final class GroupArchivist {
   private final ArchiveOptions options;
   private final Faults faults;
 
-  /// Held by whichever replica is at work; guards changes of all below.
+  /// Held while archiving from any replica. Guards writes to all fields below.
   private final ReentrantLock working = new ReentrantLock();
 
-  /// The archive needs nothing up to here; negative while nothing is known of it.
+  /// The slot up to which the archive is complete, or negative if unknown.
   private volatile long slot = -1;
 
   private volatile Due due = Due.NO;
 
-  /// The greatest commit time up to `slot`.
+  /// The highest commit time up to `slot`.
   private long micros;
 
-  /// That of the newest snapshot; negative for none.
+  /// The slot of the latest snapshot, or negative if there is none.
   private long snapshotSlot = -1;
 
-  /// Of the log behind it, before compression.
+  /// Uncompressed size of the log since the latest snapshot.
   private long bytes;
 
-  /// Whether nobody else has archived since this process looked.
+  /// Whether this process has been the group's only archiver since it last checked the archive.
   private volatile boolean isInCharge;
 
-  /// Whether the archive knows that the log has ended.
+  /// Whether the end of the log is recorded in the archive.
   private boolean hasEnd;
 
-  /// Since when the archive has been where it is, while there is more; on the monotonic clock.
+  /// When the archive last advanced or was caught up, on the monotonic clock.
   private long standsSince;
 
   GroupArchivist(ArchiveParts parts, long group, Faults faults) {
@@ -76,19 +78,19 @@ final class GroupArchivist {
     this.standsSince = clock.monotonicNanos();
   }
 
-  /// The archive needs nothing up to this slot, as far as this process knows. Any thread.
+  /// Returns the slot up to which the archive is known to be complete. Thread-safe.
   long slot() {
     return Math.max(0, slot);
   }
 
-  /// Whether the leader is to call [#snapshot]. Any thread.
+  /// Whether the leader should call [#snapshot]. Thread-safe.
   boolean wantsSnapshot() {
     return due != Due.NO;
   }
 
-  /// Archives what the leader has applied.
+  /// Archives the entries that the leader has applied.
   ///
-  /// @return whether everything is archived that was applied when this was called
+  /// @return whether all entries applied before this call are now archived
   boolean lead(StorageReplica leader, Wanted wanted) throws IOException {
     working.lock();
     try {
@@ -116,7 +118,7 @@ final class GroupArchivist {
     }
   }
 
-  /// What a split has made has only its parent to stand on, until it has a snapshot.
+  /// Whether the group is a split child without a snapshot, and so depends on its parent's archive.
   private boolean lacksBeginning(StorageReplica replica) {
     return snapshotSlot < 0 && replica.progress().archived().birth() > 0;
   }
@@ -125,8 +127,8 @@ final class GroupArchivist {
     return lacksBeginning(replica) && !wanted.hasParent(archived.group());
   }
 
-  /// Whether the log is gone that the archive lacks. Others may have it; after a while nobody has.
-  /// Nobody waits for what was written before the table was to be archived.
+  /// Whether the entries missing from the archive are lost. Other replicas get some time to upload
+  /// them, unless the entries predate archiving of the table.
   private boolean isLost(StorageReplica leader, Wanted wanted) throws IOException {
     look(leader);
     if (slot >= leader.state().appliedSlot()
@@ -146,15 +148,12 @@ final class GroupArchivist {
     }
     faults.found(
         Faults.Kind.GAP,
-        "nobody has what the archived log of group "
-            + archived.group()
-            + " misses behind slot "
-            + slot
-            + ": no time from there to the snapshot that is taken now can be restored");
+        "no replica has the entries missing from the archived log of group " + archived.group() + " after slot " + slot + "; times between that slot and the next snapshot cannot be restored");
     return true;
   }
 
-  /// The archive goes on with a snapshot: of this group, or of those into which it was split.
+  /// Gives up on the missing entries. Archiving resumes from a snapshot of this group or of its
+  /// split children.
   private void giveUp(StorageReplica leader, Wanted wanted) throws IOException {
     due = Due.TO_GO_ON;
     if (leader.state().hasEnded() && !hasEnd) {
@@ -164,7 +163,7 @@ final class GroupArchivist {
     }
   }
 
-  /// From where the archive is.
+  /// Returns a gap that starts at the archive's current position.
   private Gap gap(StorageReplica replica, Wanted wanted, long to) throws IOException {
     long group = archived.group();
     boolean isEmpty = slot == replica.progress().archived().birth() || isBaseless(replica, wanted);
@@ -173,7 +172,7 @@ final class GroupArchivist {
         : new Gap(group, slot, Math.max(micros, new Coverage(archive).quietUntil(group, slot)), to);
   }
 
-  /// Writes all that the leader stores into the archive, while the log goes on to be archived.
+  /// Writes a snapshot of the leader's data to the archive. Log archiving continues concurrently.
   ///
   /// @param chance see [PartitionSnapshot]
   void snapshot(StorageReplica leader, Wanted wanted, int chance) throws IOException {
@@ -191,8 +190,8 @@ final class GroupArchivist {
     }
   }
 
-  /// Whoever finds a snapshot goes on behind it: so the log up to it is there first, or a gap that
-  /// says why not.
+  /// Archives the log up to the snapshot's slot, or records a gap instead. This must come first,
+  /// because an archiver that finds a snapshot continues after it.
   private boolean reaches(StorageReplica leader, Wanted wanted, ReplicaState state)
       throws IOException {
     working.lock();
@@ -207,13 +206,13 @@ final class GroupArchivist {
     }
   }
 
-  /// Another process leads.
+  /// Notes that another process leads the group.
   void yields() {
     isInCharge = false;
   }
 
-  /// Sees to it that somebody archives what a replica has that does not lead; and that what is
-  /// there is what the replica has.
+  /// Verifies the archive against a follower's log, and uploads the follower's entries if archiving
+  /// has stalled.
   void follow(StorageReplica replica) throws IOException {
     working.lock();
     try {
@@ -242,7 +241,7 @@ final class GroupArchivist {
               + archived.group()
               + " from slot "
               + missing
-              + " on; it is there again");
+              + "; the entries were uploaded again");
     }
   }
 
@@ -250,7 +249,7 @@ final class GroupArchivist {
     return clock.monotonicNanos() - standsSince > time.toNanos();
   }
 
-  /// Finds out what others have archived, and compares it with the replica's own log.
+  /// Discovers what other nodes have archived and compares it with the replica's own log.
   private void look(StorageReplica replica) throws IOException {
     List<PartitionSnapshot> snapshots = archived.snapshots();
     ArchivedGroup.Reader reader =
@@ -290,7 +289,8 @@ final class GroupArchivist {
     standsSince = clock.monotonicNanos();
   }
 
-  /// What the replica has not applied yet may not be what is chosen.
+  /// Compares a batch with the replica's log. Skips unapplied entries, which may differ from the
+  /// chosen ones.
   private void compare(StorageReplica replica, LogBatch batch) throws IOException {
     if (batch.last() > replica.state().appliedSlot()) {
       return;
@@ -304,11 +304,12 @@ final class GroupArchivist {
     if (own.size() == batch.last() - batch.first() + 1 && !batch.isOf(own)) {
       faults.found(
           Faults.Kind.MISMATCH,
-          "the archive's " + batch.name(log()) + " differs from what this node has");
+          "archive object " + batch.name(log()) + " differs from this node's log");
     }
   }
 
-  /// @return whether the replica's log had all up to that slot
+  /// Uploads entries up to the given slot and returns whether the replica's log still had all of
+  /// them.
   private boolean upload(StorageReplica replica, long last) throws IOException {
     while (slot < last) {
       List<Entry> entries =

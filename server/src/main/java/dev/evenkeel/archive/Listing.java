@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Walks through the names of an object store, which gives them a page at a time. Blocks.
+/// Helpers for paginated object store listings. All methods block.
 final class Listing {
   private Listing() {}
 
-  /// All names in a folder behind a place.
+  /// Returns all names in a directory that sort after the given name.
   static List<String> names(ObjectStore objects, String folder, String after) throws IOException {
     List<String> all = new ArrayList<>();
     for (List<String> page = objects.list(folder, after);
@@ -20,19 +20,20 @@ final class Listing {
     return all;
   }
 
-  /// The folders right below one, by their own names.
+  /// Returns the simple names of a directory's immediate subdirectories.
   static List<String> folders(ObjectStore objects, String root) throws IOException {
     List<String> folders = new ArrayList<>();
     List<String> page = objects.list(root, "");
     while (!page.isEmpty()) {
       folders.add(page.getFirst().substring(root.length()).split("/", -1)[0]);
-      // Behind everything in that folder: a nought follows the slash.
+      // Skip the rest of this directory: '0' sorts directly after '/'.
       page = objects.list(root, root + folders.getLast() + "0");
     }
     return folders;
   }
 
-  /// Deletes the objects of a folder whose names begin with a lower number, the lowest first.
+  /// Deletes the objects in a directory whose names start with a number below the given one, lowest
+  /// first.
   static void deleteBelow(ObjectStore objects, String folder, long number) throws IOException {
     String end = folder + RegionFolder.number(number);
     while (true) {

@@ -11,27 +11,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// Chosen entries of a group, one behind the other: an object of the archived log. Its name says
-/// which they are, so that a list of names shows whether any are missing, and who has the same
-/// entries sees whether they are the same.
+/// One object of the archived log, holding consecutive chosen entries of a group. The object name
+/// includes the slot range and a digest, so a listing is enough to detect missing entries or to
+/// compare them with a replica's.
 ///
-/// @param last slot, with which the name begins
-/// @param micros the greatest commit time up to the last entry, µs since 1970; 0 for none
-/// @param bytes of the entries, before compression
-/// @param digest of the entries
+/// @param last the last slot, which comes first in the name
+/// @param micros the highest commit time up to the last entry, in µs since the epoch; 0 if there is
+///     none
+/// @param bytes uncompressed size of the entries
+/// @param digest checksum of the entries
 record LogBatch(long last, long first, long micros, long bytes, int digest) {
   private static final int NUMBERS = 5;
 
-  /// The same for every replica: under which ballot one has accepted an entry is its own affair.
+  /// Encodes an entry without its ballot, which may differ between replicas.
   private static byte[] encode(Entry entry) {
     return RecordFormat.encode(
         new AcceptorRecord.Accepted(new Entry(entry.slot(), Ballot.NONE, entry.value()), 0));
   }
 
-  /// Puts entries into the folder of their log.
+  /// Writes entries as one batch to their log's directory.
   ///
-  /// @param entries one behind the other; at least one
-  /// @param before the greatest commit time of all before them
+  /// @param entries one or more consecutive entries
+  /// @param before the highest commit time of all earlier entries
   static LogBatch write(Outlet archive, String folder, List<Entry> entries, long before)
       throws IOException {
     Records records = new Records();
@@ -52,7 +53,7 @@ record LogBatch(long last, long first, long micros, long bytes, int digest) {
     return batch;
   }
 
-  /// Whether these are its entries.
+  /// Whether the given entries match this batch's digest.
   boolean isOf(List<Entry> entries) {
     CRC32C crc = new CRC32C();
     entries.forEach(entry -> crc.update(encode(entry)));
@@ -63,24 +64,28 @@ record LogBatch(long last, long first, long micros, long bytes, int digest) {
     return folder + RegionFolder.joined(last, first, micros, bytes, Integer.toUnsignedLong(digest));
   }
 
-  /// @throws IOException when it is no such name
+  /// Parses an object name.
+  ///
+  /// @throws IOException if the name is malformed
   static LogBatch named(String name) throws IOException {
     long[] numbers = RegionFolder.numbers(name, NUMBERS);
     return new LogBatch(numbers[0], numbers[1], numbers[2], numbers[3], (int) numbers[4]);
   }
 
-  /// @throws IOException when the object is missing, damaged, or another's
+  /// Reads the batch's entries.
+  ///
+  /// @throws IOException if the object is missing, corrupt or does not match its name
   List<Entry> read(ObjectStore archive, String folder) throws IOException {
     List<Entry> entries = new ArrayList<>();
     for (byte[] record : Records.read(archive, name(folder))) {
       if (!(RecordFormat.decode(record) instanceof AcceptorRecord.Accepted(var entry, _))
           || entry.slot() != first + entries.size()) {
-        throw new IOException("the archive's " + name(folder) + " holds something else");
+        throw new IOException("archive object " + name(folder) + " contains unexpected records");
       }
       entries.add(entry);
     }
     if (entries.size() != last - first + 1 || !isOf(entries)) {
-      throw new IOException("the archive's " + name(folder) + " is not what its name says");
+      throw new IOException("archive object " + name(folder) + " does not match its name");
     }
     return entries;
   }

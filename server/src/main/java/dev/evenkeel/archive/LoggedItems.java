@@ -10,13 +10,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Writes the items of a backup through the log of a table's groups. That is how a restoration goes
-/// on that an earlier version has begun: its groups began empty, and cannot be preloaded. Blocks.
+/// Restores a backup by writing its items through the logs of the table's groups. Used to finish
+/// restores started by an earlier version, whose groups started empty and cannot be preloaded.
+/// Blocks.
 record LoggedItems(ArchiveParts parts, RequestRouter router) {
-  /// Pieces that are written at the same time.
+  /// Number of chunks written concurrently.
   private static final int AT_ONCE = 4;
 
-  /// Of each, what is under way: clients' writes wait behind it in the log.
+  /// Limit on in-flight bytes per chunk, because client writes queue behind them in the log.
   private static final int BYTES_AT_ONCE = 192 << 10;
 
   void write(TableSchema table, List<Piece> pieces) throws IOException {
@@ -48,7 +49,7 @@ record LoggedItems(ArchiveParts parts, RequestRouter router) {
         throw new IOException(
             outcome instanceof WriteOutcome.Unavailable(var why)
                 ? why
-                : "an item was not taken: " + outcome);
+                : "item write was rejected: " + outcome);
       }
     }
   }

@@ -2,5 +2,5 @@ package dev.evenkeel.archive;
 
 import dev.evenkeel.environment.ObjectStore;
 
-/// Where records are written, and how they are packed.
+/// An object store to write records to, and the codec to compress them with.
 record Outlet(ObjectStore objects, Packing packing) {}

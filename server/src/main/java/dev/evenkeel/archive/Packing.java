@@ -16,10 +16,11 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/// How an object of the archive is compressed, checked, and sealed: bound to its name, so that a
-/// sound one in the place of another does not pass. See the package for the forms.
+/// Compresses, checksums and seals archive objects. The seal binds an object to its name, so that
+/// an intact object stored under the wrong name is rejected. See the package documentation for the
+/// formats.
 enum Packing {
-  /// For items and log.
+  /// Used for items and log batches.
   ZSTANDARD(8) {
     @Override
     OutputStream pack(OutputStream object) throws IOException {
@@ -31,13 +32,13 @@ enum Packing {
     InputStream unpack(InputStream object) throws IOException {
       object.skipNBytes(SEAL_FRAME.length);
       if (object.available() == 0) {
-        throw new EOFException("it ends behind its seal");
+        throw new EOFException("truncated after the seal");
       }
       return new ZstdInputStreamNoFinalizer(object);
     }
   },
 
-  /// For what nodes of earlier versions may have to read.
+  /// Used for objects that nodes running earlier versions may need to read.
   GZIP(4) {
     @Override
     OutputStream pack(OutputStream object) throws IOException {
@@ -50,26 +51,26 @@ enum Packing {
     }
   };
 
-  /// What is packed or unpacked in one call of native code, which the collector may have to wait
-  /// for.
+  /// Bytes compressed or decompressed per native call. The garbage collector may have to wait for
+  /// such a call.
   static final int BUFFER_BYTES = 128 << 10;
 
   private static final int LEVEL = 1;
 
-  /// A skippable frame of four bytes (RFC 8878, 3.1.2).
+  /// A skippable frame with a four-byte payload (RFC 8878, 3.1.2).
   private static final byte[] SEAL_FRAME = {0x50, 0x2a, 0x4d, 0x18, 4, 0, 0, 0, 0, 0, 0, 0};
 
-  /// The first version's backups have no seal.
+  /// Backups written by the first version have no seal.
   private static final int UNSEALED = 0;
 
-  /// A place that the format's own readers pass over.
+  /// Offset of the seal, in a field that standard decoders ignore.
   private final int sealAt;
 
   Packing(int sealAt) {
     this.sealAt = sealAt;
   }
 
-  /// What it gives has to be closed, and the object to be sealed then.
+  /// Returns a compressing stream. The caller must close it and then seal the object.
   abstract OutputStream pack(OutputStream object) throws IOException;
 
   abstract InputStream unpack(InputStream object) throws IOException;
@@ -78,17 +79,18 @@ enum Packing {
     return ByteBuffer.wrap(object).putInt(sealAt, seal(name)).array();
   }
 
-  /// What an object holds, however it is packed. Its checksum is tested where its end is found.
+  /// Opens an object's content, detecting the codec. The checksum is verified at the end of the
+  /// stream.
   ///
-  /// @throws IOException when it is not the object of that name
+  /// @throws IOException if the object was written under a different name
   static InputStream open(String name, byte[] object) throws IOException {
     if (object.length < SEAL_FRAME.length) {
-      throw new EOFException("it ends within its head");
+      throw new EOFException("truncated header");
     }
     Packing packing = object[0] == SEAL_FRAME[0] ? ZSTANDARD : GZIP;
     int seal = ByteBuffer.wrap(object).getInt(packing.sealAt);
     if (seal != seal(name) && !(packing == GZIP && seal == UNSEALED)) {
-      throw new IOException("it was written under another name");
+      throw new IOException("written under a different name");
     }
     return new BufferedInputStream(packing.unpack(new ByteArrayInputStream(object)), BUFFER_BYTES);
   }
@@ -99,7 +101,7 @@ enum Packing {
     return (int) crc.getValue();
   }
 
-  /// Half the processor time for a tenth more bytes.
+  /// Uses the fastest gzip level, which halves the CPU time for about 10% more bytes.
   private static final class QuickGzip extends GZIPOutputStream {
     QuickGzip(OutputStream out) throws IOException {
       super(out, BUFFER_BYTES);

@@ -10,18 +10,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// All that a node stored of a partition, as of one slot, in the archive. The object of that name
-/// is written last, and counts for the rest: it holds how many objects with pairs there are, and
-/// the replica's state.
+/// An archived snapshot of a partition's stored data at one slot. Its manifest is written last and
+/// marks the snapshot as complete. The manifest holds the number of key-value objects and the
+/// replica's state.
 ///
-/// @param micros the greatest commit time up to its slot, µs since 1970
-/// @param chance tells it from others that were taken at the same time
+/// @param micros the highest commit time up to the slot, in µs since the epoch
+/// @param chance a random number that distinguishes snapshots taken at the same time
 record PartitionSnapshot(long micros, long slot, int chance) {
   private static final int NUMBERS = 3;
 
-  /// Writes what a replica stores into the archive.
-  ///
-  /// @return what is written
+  /// Writes a replica's data to the archive and returns the resulting snapshot.
   static PartitionSnapshot write(
       ArchivedLog.Snapshot snapshot, RegionFolder folder, Outlet archive, int chance)
       throws IOException {
@@ -53,21 +51,23 @@ record PartitionSnapshot(long micros, long slot, int chance) {
     return folder.snapshots(group) + text();
   }
 
-  /// The folder of its pairs, without a slash.
+  /// Returns the directory of the key-value objects, without a trailing slash.
   String pairs(RegionFolder folder, long group) {
     return folder.pairs(group) + text();
   }
 
-  /// @throws IOException when it is no such name
+  /// Parses an object name.
+  ///
+  /// @throws IOException if the name is malformed
   static PartitionSnapshot named(String name) throws IOException {
     long[] numbers = RegionFolder.numbers(name, NUMBERS);
     return new PartitionSnapshot(numbers[0], numbers[1], (int) numbers[2]);
   }
 
-  /// Fills a store with it.
+  /// Loads the snapshot into a store.
   ///
-  /// @return the partition as of its slot
-  /// @throws IOException when something of it is missing or damaged
+  /// @return the partition as of the snapshot's slot
+  /// @throws IOException if any of its objects is missing or corrupt
   Replay load(RegionFolder folder, long group, ObjectStore archive, ItemStore store)
       throws IOException {
     List<byte[]> whole = Records.read(archive, name(folder, group));

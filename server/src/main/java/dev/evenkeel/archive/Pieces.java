@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Items as objects of the archive.
+/// Reads and writes the chunks of a backup, which are archive objects containing items.
 final class Pieces {
   private Pieces() {}
 
@@ -24,12 +24,12 @@ final class Pieces {
     return "backups/" + backup.id() + "/";
   }
 
-  /// Saves a partition's items, and makes them a part of a backup unless that has been deleted
-  /// meanwhile, or has got them from somebody else.
+  /// Writes a partition's items and adds them to a backup. Discards them if the backup was deleted
+  /// or another node added the partition first.
   ///
-  /// @param items that the store holds of it
-  /// @param chance tells it from what others may have written who died meanwhile
-  /// @param isClosed whether nobody wants it any more
+  /// @param items a cursor over the partition's stored items
+  /// @param chance a random number that distinguishes this attempt from those of crashed nodes
+  /// @param isClosed whether the write should be aborted
   static void save(
       ArchiveParts parts,
       Backup backup,
@@ -58,18 +58,18 @@ final class Pieces {
         count++;
         bytes += BinaryItem.wrap(item).size();
         if (isClosed.getAsBoolean()) {
-          throw new IOException("the node is about to stop");
+          throw new IOException("the node is shutting down");
         }
       }
       return new Backup.Part(partition, folder, pieces.finish(), count, bytes);
     }
   }
 
-  /// One object of a backup. It has an item at least, and has them in the order of their keys.
+  /// One object of a backup. Contains at least one item, in key order.
   record Piece(String folder, int number) {
-    /// Its items, as writes to a table.
+    /// Returns the chunk's items as writes to a table.
     ///
-    /// @throws IOException when it is missing or damaged
+    /// @throws IOException if the chunk is missing or corrupt
     List<ItemWrite> read(ObjectStore archive, TableSchema table) throws IOException {
       List<ItemWrite> puts = new ArrayList<>();
       for (byte[] item : Series.read(archive, folder, number)) {
@@ -79,7 +79,7 @@ final class Pieces {
     }
   }
 
-  /// Those of some parts, in the order of their keys.
+  /// Returns the chunks of the given backup parts, in key order.
   static List<Piece> of(List<Backup.Part> parts) {
     List<Piece> pieces = new ArrayList<>();
     for (Backup.Part part : parts) {

@@ -22,9 +22,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Reads backups into the replicas that this process has of tables that are being restored.
+/// Loads backups into the local replicas of tables that are being restored.
 public final class Preloader implements AutoCloseable {
-  /// Replicas at a time; each holds a piece in memory.
+  /// Number of replicas loaded concurrently. Each holds one chunk in memory.
   private static final int AT_ONCE = 3;
 
   private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
@@ -33,12 +33,12 @@ public final class Preloader implements AutoCloseable {
   private final Tasks tasks;
   private final Semaphore places = new Semaphore(AT_ONCE, true);
 
-  /// Threads that write the stores' files, made when they are first needed and taken in turn.
+  /// Threads that write store files. Created lazily and assigned round-robin.
   private final Map<Integer, Executor> files = new ConcurrentHashMap<>();
 
   private final AtomicInteger begun = new AtomicInteger();
 
-  /// Those that have a thread here.
+  /// Replicas that currently have a loader thread.
   private final Set<StorageReplica> loading = ConcurrentHashMap.newKeySet();
 
   private volatile boolean closed;
@@ -71,7 +71,7 @@ public final class Preloader implements AutoCloseable {
         new Load(range, preload).run();
       }
     } catch (ApiException | CompletionException _) {
-      // The catalogue cannot be read now, or the store not written; the replica is asked again.
+      // The catalogue is unavailable or the store write failed. The load is retried later.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
@@ -84,7 +84,7 @@ public final class Preloader implements AutoCloseable {
         Math.floorMod(begun.getAndIncrement(), AT_ONCE), _ -> tasks.dedicated("preload-files"));
   }
 
-  /// @return null where the view of the catalogue is behind
+  /// Returns the partition's range of the backup, or null if the cached catalogue is stale.
   private @Nullable BackupRange range(Partition partition) {
     @Nullable Table table = parts.catalogue().owner(partition.table());
     if (table == null || table.restoration() == null) {
@@ -97,12 +97,12 @@ public final class Preloader implements AutoCloseable {
     return new BackupRange(parts.archive().objects(), backup.parts(), table.schema(), partition);
   }
 
-  /// That of one replica.
+  /// Loads one replica.
   private final class Load {
     private final BackupRange range;
     private final Preload preload;
 
-    /// Read, and not stored yet.
+    /// Commands that have been read but not yet stored.
     private final Deque<Command> read = new ArrayDeque<>();
 
     Load(BackupRange range, Preload preload) {
@@ -110,7 +110,7 @@ public final class Preloader implements AutoCloseable {
       this.preload = preload;
     }
 
-    /// One that has failed leaves its place to others while it waits.
+    /// Retries until done. A failed load releases its permit while it waits.
     void run() throws InterruptedException {
       try (preload) {
         while (!attempt()) {
@@ -119,7 +119,7 @@ public final class Preloader implements AutoCloseable {
       }
     }
 
-    /// @return whether nothing is left to do for this one
+    /// Runs one attempt and returns whether this load is finished.
     private boolean attempt() throws InterruptedException {
       places.acquire();
       try {
@@ -141,7 +141,7 @@ public final class Preloader implements AutoCloseable {
         read.removeFirst();
         return;
       }
-      // Before anything is read: many replicas may wait for a full disk.
+      // Wait for disk space before reading, because many replicas may be blocked on a full disk.
       preload.awaitRoom();
       if (range.hasNext()) {
         read.addAll(range.next());

@@ -7,20 +7,21 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Up to when the log of each group is archived: a quiet one has no entries that could tell. Each
-/// node writes one small object about the groups that it leads, again and again. Any thread.
+/// Tracks the time up to which each group's log is archived, which an idle group's entries cannot
+/// show. Each node periodically writes one small object for the groups it leads. Thread-safe.
 final class Progress {
   private static final System.Logger LOGGER = System.getLogger(Progress.class.getName());
   private static final int RECORD_BYTES = 3 * Long.BYTES;
 
   private final Map<Long, Mark> marks = new ConcurrentSkipListMap<>();
 
-  /// Whether what a former life of this node has written was taken in. Of whoever writes.
+  /// Whether the watermarks from this node's previous run have been loaded. Accessed only by the
+  /// writer.
   private boolean isResumed;
 
-  /// All that was committed up to a time lies in the log up to a slot, which is archived.
+  /// States that all commits up to `micros` are in the archived log up to `slot`.
   ///
-  /// @param micros µs since 1970
+  /// @param micros µs since the epoch
   record Mark(long micros, long slot) {
     static final Mark NONE = new Mark(0, 0);
   }
@@ -37,7 +38,7 @@ final class Progress {
     marks.keySet().removeIf(groups::test);
   }
 
-  /// @param node its number
+  /// Writes the watermarks to the object of the given node number.
   void write(RegionArchive archive, int node) throws IOException {
     String name = archive.folder().progress() + node;
     if (!isResumed) {
@@ -61,14 +62,15 @@ final class Progress {
     isResumed = true;
   }
 
-  /// Takes in what all nodes say.
+  /// Reads and merges the watermarks of all nodes.
   void read(RegionArchive archive) throws IOException {
     for (String name : Listing.names(archive.objects(), archive.folder().progress(), "")) {
       take(name, archive.objects().get(name));
     }
   }
 
-  /// One that is damaged says nothing: then less can be restored, until it is written again.
+  /// Merges one watermark object. A corrupt object is ignored, which shrinks the recovery window
+  /// until it is rewritten.
   private void take(String name, byte @Nullable [] content) {
     if (content == null) {
       return;

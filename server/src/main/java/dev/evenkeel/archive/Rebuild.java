@@ -9,8 +9,8 @@ import dev.evenkeel.storage.ItemStore;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Puts a table's partitions together as they were at a time: from the youngest snapshot before it,
-/// and the log behind that. One that a split had made by then may come out of its parent's.
+/// Rebuilds a table's partitions as of a point in time, from the latest earlier snapshot and the
+/// log after it. A split child may be rebuilt from its parent's archive.
 final class Rebuild {
 
   private final RegionArchive archive;
@@ -19,13 +19,15 @@ final class Rebuild {
   private final Coverage coverage;
   private final Scratch.Opener stores;
 
-  /// Takes a partition; its store is gone afterwards.
+  /// Receives a rebuilt partition. The store is deleted after the call returns.
   interface Taker {
     void take(ItemStore store, Partition partition) throws IOException;
   }
 
-  /// @param table with all splits that there had been by then; later ones do no harm
-  /// @param micros the time, µs since 1970
+  /// Creates a rebuilder for one table and time.
+  ///
+  /// @param table must include all splits up to the target time; later splits are harmless
+  /// @param micros the target time, in µs since the epoch
   Rebuild(Coverage coverage, Partitioning table, long micros, Scratch.Opener stores) {
     this.archive = coverage.archive();
     this.table = table;
@@ -34,21 +36,21 @@ final class Rebuild {
     this.stores = stores;
   }
 
-  /// All partitions that there were at the time.
+  /// Rebuilds all partitions that existed at the target time.
   ///
-  /// @throws IOException where the archive does not reach so far, yet or any more
+  /// @throws IOException if the archive does not cover that time yet, or no longer does
   void all(Taker taker) throws IOException {
     for (Partition partition : new Partitioning(table.table(), table.begun()).all()) {
       take(partition, taker);
     }
   }
 
-  /// Fills a store with one that was never split.
+  /// Rebuilds a partition that was never split into the given store.
   void fill(Partition partition, ItemStore store) throws IOException {
     replayed(begin(partition, store));
   }
 
-  /// What was in a partition's range at the time.
+  /// Rebuilds the partitions that covered the given partition's key range at the target time.
   private void take(Partition partition, Taker taker) throws IOException {
     long group = partition.group();
     @Nullable Split split = table.end(group);
@@ -67,7 +69,7 @@ final class Rebuild {
     return archive.group(group).snapshot(micros) != null || isWhole(group);
   }
 
-  /// Whether the archive has a group's log from its first entry on.
+  /// Whether the archive has the group's log starting from its first entry.
   private boolean isWhole(long group) throws IOException {
     return archive.group(group).batches(0).stream().anyMatch(batch -> batch.first() == 1);
   }
@@ -79,13 +81,13 @@ final class Rebuild {
       return snapshot.load(archive.folder(), group, archive.objects(), store);
     }
     if (!isWhole(group)) {
-      throw new IOException("the archive has nothing of that time of partition " + group);
+      throw new IOException("the archive has no data at that time for partition " + group);
     }
     return Replay.ofNew(store, partition);
   }
 
-  /// With all that was committed by the time. That the log has no more proves nothing by itself:
-  /// its end may be lost.
+  /// Replays all commits up to the target time. Reaching the end of the archived log does not prove
+  /// completeness, because its tail may be lost.
   private Replay replayed(Replay replay) throws IOException {
     long group = replay.partition().group();
     ArchivedGroup archived = archive.group(group);
@@ -95,9 +97,7 @@ final class Rebuild {
         && !replay.hasEnded()
         && coverage.quietUntil(group, replay.appliedSlot()) < micros) {
       throw new IOException(
-          "the archive lacks the log of partition "
-              + group
-              + " behind slot "
+          "the archive is missing the log of partition " + group + " after slot "
               + replay.appliedSlot());
     }
     return replay;

@@ -10,19 +10,19 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Byte strings in objects of the archive, compressed and under a checksum; see the package for
-/// their form. One thread at a time.
+/// Reads and writes a sequence of byte strings as one compressed, checksummed archive object. See
+/// the package documentation for the format. Not thread-safe.
 final class Records {
   private final List<byte[]> records = new ArrayList<>();
   private long bytes;
 
-  /// @param record must not change afterwards
+  /// Appends a record, which the caller must not modify afterwards.
   void add(byte[] record) {
     records.add(record);
     bytes += record.length;
   }
 
-  /// What was added, before compression.
+  /// Returns the uncompressed size of the records added so far.
   long bytes() {
     return bytes;
   }
@@ -41,16 +41,20 @@ final class Records {
     archive.objects().put(name, packing.sealed(name, object.toByteArray()));
   }
 
-  /// @throws IOException when the object is missing or damaged
+  /// Reads the records of an object.
+  ///
+  /// @throws IOException if the object is missing or corrupt
   static List<byte[]> read(ObjectStore archive, String name) throws IOException {
     byte[] content = archive.get(name);
     if (content == null) {
-      throw new IOException("the archive lacks " + name);
+      throw new IOException("the archive is missing " + name);
     }
     return parse(name, content);
   }
 
-  /// @throws IOException when the object is damaged
+  /// Parses the records in an object's content.
+  ///
+  /// @throws IOException if the object is corrupt
   static List<byte[]> parse(String name, byte[] content) throws IOException {
     List<byte[]> records = new ArrayList<>();
     try (DataInputStream in = new DataInputStream(Packing.open(name, content))) {
@@ -58,12 +62,12 @@ final class Records {
         int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
         byte[] record = in.readNBytes(Math.max(0, length));
         if (record.length != length) {
-          throw new EOFException("it ends within a record");
+          throw new EOFException("truncated record");
         }
         records.add(record);
       }
     } catch (IOException e) {
-      throw new IOException("the archive's " + name + " is damaged: " + e.getMessage(), e);
+      throw new IOException("archive object " + name + " is damaged: " + e.getMessage(), e);
     }
     return records;
   }

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a backup of a table as it was at a time, out of the archived log. Blocks.
+/// Builds a backup of a table as of a point in time from the archived log. Blocks.
 final class Recovery implements AutoCloseable {
   private final ArchiveParts parts;
   private final Backup backup;
@@ -30,10 +30,10 @@ final class Recovery implements AutoCloseable {
   private final int chance;
   private final BooleanSupplier isClosed;
 
-  /// Partitions of the ledger that were needed, as of a moment later.
+  /// Ledger partitions, rebuilt on demand as of slightly after the target time.
   private final Map<Long, Scratch> ledger = new HashMap<>();
 
-  /// @param chance see [Pieces#save], as is `isClosed`
+  /// See [Pieces#save] for `nonce` and `isClosed`.
   Recovery(ArchiveParts parts, Backup backup, int chance, BooleanSupplier isClosed)
       throws IOException {
     Backup.Moment moment = Objects.requireNonNull(backup.moment());
@@ -46,7 +46,9 @@ final class Recovery implements AutoCloseable {
     this.isClosed = isClosed;
   }
 
-  /// @throws IOException where the archive lacks something, be it only for now
+  /// Rebuilds and saves the partitions that the backup does not contain yet.
+  ///
+  /// @throws IOException if required data is missing from the archive, possibly only temporarily
   void run() throws IOException {
     new Rebuild(coverage, backup.table().schema().partitioning(), micros, parts.stores())
         .all(this::save);
@@ -73,7 +75,8 @@ final class Recovery implements AutoCloseable {
     return outcomes;
   }
 
-  /// By the ledger's word, which all partitions go by.
+  /// Whether the transaction committed according to the ledger, which is authoritative for all
+  /// partitions.
   private boolean hasHappened(Transaction transaction) throws IOException {
     byte[] key = StoredKeys.item(ledgers.table(), new S(transaction.ledgerKey()), null);
     long group = PartitionKeys.group(ledgers, key);

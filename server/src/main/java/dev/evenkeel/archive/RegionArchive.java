@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an object store has of one region.
+/// One region's part of the archive.
 ///
-/// @param region its own id, drawn when it was founded
+/// @param region the region's random ID, chosen at bootstrap
 public record RegionArchive(ObjectStore objects, String region) {
   RegionFolder folder() {
     return new RegionFolder(region);
@@ -19,8 +19,8 @@ public record RegionArchive(ObjectStore objects, String region) {
     return new ArchivedGroup(objects, folder(), group);
   }
 
-  /// From which time on the partitions that a split has made of one can be had without it, µs since
-  /// 1970; [Gap#OPEN] where they cannot.
+  /// Returns the earliest time from which all children of a split group can be rebuilt without it,
+  /// in µs since the epoch, or [Gap#OPEN] if they cannot.
   long replacedFrom(Partitioning table, long group) throws IOException {
     @Nullable Split split = table.end(group);
     if (split == null) {
@@ -33,7 +33,7 @@ public record RegionArchive(ObjectStore objects, String region) {
     return from;
   }
 
-  /// The same for one of them.
+  /// Returns the earliest time from which a split child can be rebuilt without its parent.
   long aloneFrom(Partitioning table, long child) throws IOException {
     List<PartitionSnapshot> snapshots = group(child).snapshots();
     return snapshots.isEmpty() ? replacedFrom(table, child) : snapshots.getFirst().micros();

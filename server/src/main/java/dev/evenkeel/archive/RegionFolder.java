@@ -6,33 +6,33 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Where a region's log and snapshots lie in the archive.
+/// The object names of a region's logs and snapshots in the archive.
 ///
-/// @param region its own id, drawn when it was founded: nobody writes under another's
+/// @param region the region's random ID, chosen at bootstrap; no region writes under another's ID
 record RegionFolder(String region) {
-  /// Above those of all regions.
+  /// The parent directory of all regions.
   static final String REGIONS = "regions/";
 
   private static final HexFormat HEX = HexFormat.of();
   private static final Pattern NUMBER = Pattern.compile("[0-9a-f]{16}");
 
-  /// Numbers as names have them, so that these are in the order of the numbers.
+  /// Formats a number as fixed-width hexadecimal, so that names sort in numeric order.
   static String number(long value) {
     return HEX.toHexDigits(value);
   }
 
-  /// Several, with dashes between them.
+  /// Formats several numbers, separated by dashes.
   static String joined(long... values) {
     return Arrays.stream(values).mapToObj(RegionFolder::number).collect(Collectors.joining("-"));
   }
 
-  /// The numbers of which a name consists, behind its last slash.
+  /// Parses the numbers after the last slash of an object name.
   ///
-  /// @throws IOException when it is not so many numbers
+  /// @throws IOException if the name does not consist of exactly `count` numbers
   static long[] numbers(String name, int count) throws IOException {
     String[] parts = name.substring(name.lastIndexOf('/') + 1).split("-", -1);
     if (parts.length != count || !Arrays.stream(parts).allMatch(NUMBER.asMatchPredicate())) {
-      throw new IOException("the archive has something that does not belong there: " + name);
+      throw new IOException("unexpected object in the archive: " + name);
     }
     return Arrays.stream(parts).mapToLong(HexFormat::fromHexDigitsToLong).toArray();
   }
@@ -41,47 +41,47 @@ record RegionFolder(String region) {
     return REGIONS + region + "/" + kind + "/";
   }
 
-  /// Above the logs of all groups.
+  /// Returns the parent directory of all groups' logs.
   String logs() {
     return folder("log");
   }
 
-  /// The batches of a group's log.
+  /// Returns the directory of a group's log batches.
   String log(long group) {
     return logs() + number(group) + "/";
   }
 
-  /// What there is of snapshots of a group's partition: one object for each that is whole.
+  /// Returns the directory of a group's snapshot manifests, one per complete snapshot.
   String snapshots(long group) {
     return folder("snapshots") + number(group) + "/";
   }
 
-  /// Above the pairs of all groups.
+  /// Returns the parent directory of all groups' snapshot data.
   String pairs() {
     return folder("pairs");
   }
 
-  /// The pairs of a group's snapshots.
+  /// Returns the directory of the key-value pairs of a group's snapshots.
   String pairs(long group) {
     return pairs() + number(group) + "/";
   }
 
-  /// Where logs miss entries.
+  /// Returns the directory of markers for gaps in the logs.
   String gaps() {
     return folder("gaps");
   }
 
-  /// Since when groups are archived no more.
+  /// Returns the directory of markers that record when archiving of a group ended.
   String unneeded() {
     return folder("unneeded");
   }
 
-  /// How the last rehearsal of each node went.
+  /// Returns the directory of each node's latest verification result.
   String rehearsals() {
     return folder("rehearsals");
   }
 
-  /// How far nodes have archived what they lead.
+  /// Returns the directory of each node's archive watermarks.
   String progress() {
     return folder("progress");
   }

@@ -17,9 +17,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Shows again and again that the archive can be used: the smallest table, the largest and one by
-/// chance are put together from it, as far as their partitions are led in this process, and
-/// compared with the living ones.
+/// Periodically verifies that the archive can be restored. Rebuilds the locally led partitions of
+/// the smallest table, the largest table and a random table, and compares them with the live data.
 public final class Rehearsals implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Rehearsals.class.getName());
   private static final Duration LOOK_MAX = Duration.ofMinutes(1);
@@ -35,11 +34,11 @@ public final class Rehearsals implements AutoCloseable {
   private final Routine routine;
   private volatile Last last = Last.NEVER;
 
-  /// How the last one went.
+  /// The result of the latest verification.
   ///
-  /// @param millis when it ended, wall-clock milliseconds since 1970; 0 for never
-  /// @param partitions that were compared
-  /// @param problem empty where all were equal
+  /// @param millis when it ended, in wall-clock milliseconds since the epoch; 0 if it never ran
+  /// @param partitions the number of partitions compared
+  /// @param problem empty if all partitions matched
   public record Last(long millis, int partitions, String problem) {
     static final Last NEVER = new Last(0, 0, "");
 
@@ -52,7 +51,7 @@ public final class Rehearsals implements AutoCloseable {
       try {
         return new Last(Long.parseLong(parts[0]), Integer.parseInt(parts[1]), parts[2]);
       } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-        throw new IOException("the archive's note of the last rehearsal is damaged", e);
+        throw new IOException("the stored result of the last archive verification is damaged", e);
       }
     }
   }
@@ -79,7 +78,7 @@ public final class Rehearsals implements AutoCloseable {
     routine.close();
   }
 
-  /// How the last one went that this node remembers. Any thread.
+  /// Returns this node's latest verification result. Thread-safe.
   public Last last() {
     return last;
   }
@@ -102,7 +101,7 @@ public final class Rehearsals implements AutoCloseable {
       }
     } catch (IOException e) {
       if (!routine.isClosed()) {
-        LOGGER.log(System.Logger.Level.WARNING, "a rehearsal waits: " + e.getMessage());
+        LOGGER.log(System.Logger.Level.WARNING, "archive verification postponed: " + e.getMessage());
       }
     }
   }
@@ -122,7 +121,7 @@ public final class Rehearsals implements AutoCloseable {
       }
     }
     if (!problem.isEmpty()) {
-      faults.found(Faults.Kind.REHEARSAL, "the archive differs from what is stored: " + problem);
+      faults.found(Faults.Kind.REHEARSAL, "the archive differs from the stored data: " + problem);
     }
     return new Last(environment.clock().wallMillis(), compared, problem);
   }
@@ -142,7 +141,7 @@ public final class Rehearsals implements AutoCloseable {
     return chosen;
   }
 
-  /// As far as this process has it.
+  /// Returns the size of the table's replicas in this process.
   private long bytes(Table table) {
     long bytes = 0;
     for (StorageNode node : parts.here()) {
@@ -154,24 +153,24 @@ public final class Rehearsals implements AutoCloseable {
     return bytes;
   }
 
-  /// The archive follows what is stored by some seconds.
+  /// Compares a replica with the archive, allowing for the archive to lag by a few seconds.
   ///
-  /// @throws IOException where nothing can be said now: the archive is away or far behind, or the
-  ///   node stops
+  /// @throws IOException if the result is inconclusive because the archive is unreachable or far
+  ///     behind, or the node is shutting down
   private String difference(StorageReplica replica) throws IOException, InterruptedException {
     try (ArchivedLog.Snapshot snapshot = replica.progress().archived().snapshot()) {
       @Nullable String problem = null;
       for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
         if (routine.isClosed()) {
-          throw new IOException("the node is about to stop");
+          throw new IOException("the node is shutting down");
         }
         if (replica.progress().archived().released() >= snapshot.state().appliedSlot()) {
           try {
             return comparison.of(snapshot);
           } catch (IOException | RuntimeException e) {
-            // It is the archive's fault only if its store answers.
+            // Blame the archive only if the object store is reachable. Otherwise this call throws.
             parts.archive().objects().get(name());
-            problem = "it cannot be used: " + e.getMessage();
+            problem = "the archive is unusable: " + e.getMessage();
           }
         }
         environment.tasks().pause(AGAIN_AFTER);

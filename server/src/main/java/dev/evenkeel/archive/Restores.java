@@ -20,26 +20,26 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Sees to it that tables get the items of the backups that they are made of, where the system
-/// partition is led; and deletes the objects of backups that nobody wants any more.
+/// Drives the loading of backups into tables that are being restored, and deletes the objects of
+/// deleted backups. Runs on the system leader.
 public final class Restores implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Restores.class.getName());
   private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
 
-  /// A time that is younger may not be archived yet, and nothing is wrong.
+  /// A restore time this recent may not be archived yet, so failures are not reported.
   private static final Duration YOUNG = Duration.ofSeconds(10);
 
-  /// From one question to the replicas that are being preloaded to the next, at least.
+  /// Minimum interval between polls of the replicas being preloaded.
   private static final Duration ASKED_AFTER = Duration.ofMillis(20);
 
-  /// It is not worth mentioning that a table's first snapshots take so long, or as long as its
-  /// items did.
+  /// A table's first snapshots are reported as late after this time or the time its items took to
+  /// load, whichever is longer.
   private static final Duration SNAPSHOTS_WITHIN = Duration.ofMinutes(1);
 
-  /// Of the time that a table has taken so far, it waits this part until the next question.
+  /// The poll interval is the time a restore has taken so far, divided by this number.
   private static final int PATIENCE_DIVISOR = 50;
 
-  /// How far it has come is noted after so many pieces.
+  /// Progress is recorded after this many chunks.
   private static final int NOTED_AFTER = 32;
 
   private final ArchiveParts parts;
@@ -48,32 +48,33 @@ public final class Restores implements AutoCloseable {
   private final RandomGenerator random;
   private final Routine routine;
 
-  /// Of tables, by their numbers. The routine's.
+  /// Retry cooldowns by table ID. Accessed only by the background task.
   private final Rests<Long> rests;
 
-  /// Tables that are being preloaded, by their numbers. The routine's.
+  /// Tables being preloaded, by table ID. Accessed only by the background task.
   private final Map<Long, Preloading> preloading = new HashMap<>();
 
-  /// What was logged last. The routine's.
+  /// The last logged message. Accessed only by the background task.
   private String told = "";
 
-  /// Founds the groups of a table. Blocks.
+  /// Creates the replication groups of a table. Methods block.
   public interface Groups {
-    /// With the items of a backup.
+    /// Creates the groups preloaded with the items of a backup.
     ///
-    /// @return takes them a step further at each call; null where they were founded empty
+    /// @return a function that advances the preload on each call, or null if the groups were
+    ///     created empty
     @Nullable Supplier<NodeMessage.Preloaded> preload(Partitioning table) throws IOException;
 
-    /// Makes them ready for requests.
+    /// Makes the groups ready to serve requests.
     void open(Partitioning table) throws IOException, InterruptedException;
   }
 
-  /// Times are on the monotonic clock.
+  /// The state of one table's preload. Times are on the monotonic clock.
   private static final class Preloading {
     final Supplier<NodeMessage.Preloaded> step;
     final long since;
 
-    /// When a group was last found not to be done.
+    /// When a group was last seen unfinished.
     long unfinishedAt;
 
     Preloading(Supplier<NodeMessage.Preloaded> step, long now) {
@@ -128,7 +129,8 @@ public final class Restores implements AutoCloseable {
     return table != null && table.isLoading();
   }
 
-  /// A small table is done at once, and a large one is not asked for all the time.
+  /// Returns the delay until the next poll. It grows with elapsed time, so small tables finish
+  /// promptly and large ones are not polled constantly.
   private Duration rest() {
     long now = parts.time().monotonicNanos();
     long least =
@@ -139,7 +141,7 @@ public final class Restores implements AutoCloseable {
     return Duration.ofNanos(Math.max(least / PATIENCE_DIVISOR, ASKED_AFTER.toNanos()));
   }
 
-  /// @return whether nothing is left to delete
+  /// Removes the objects and records of deleted backups, and returns whether none remain.
   private boolean areForgotten() {
     try {
       for (Backup backup : parts.backups().all()) {
@@ -153,7 +155,7 @@ public final class Restores implements AutoCloseable {
       }
       return true;
     } catch (ApiException | IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "a deleted backup stays for now: " + e.getMessage());
+      LOGGER.log(System.Logger.Level.WARNING, "cannot remove a deleted backup, will retry: " + e.getMessage());
       return false;
     }
   }
@@ -169,7 +171,7 @@ public final class Restores implements AutoCloseable {
     }
   }
 
-  /// Says in the log, and in the table's job, what it waits for.
+  /// Reports why a restore is stalled, in the log and in the table's job.
   private void tell(Table table, String problem) {
     Restoration restoration = Objects.requireNonNull(table.restoration());
     boolean isYoung =
@@ -178,7 +180,7 @@ public final class Restores implements AutoCloseable {
     if (isYoung || problem.equals(restoration.problem()) || routine.isClosed()) {
       return;
     }
-    String line = "the restoration of table " + table.name() + " waits: " + problem;
+    String line = "restore of table " + table.name() + " is stalled: " + problem;
     if (!line.equals(told)) {
       LOGGER.log(System.Logger.Level.WARNING, line);
       told = line;
@@ -186,19 +188,19 @@ public final class Restores implements AutoCloseable {
     try {
       parts.catalogue().replace(table, table.withRestoration(restoration.waiting(problem)));
     } catch (ApiException _) {
-      // The catalogue cannot be written now; the next failure is told again.
+      // The catalogue is temporarily unwritable. The next failure is reported again.
     }
   }
 
-  /// @return whether the table has all its items
+  /// Advances the restore by one step and returns whether the table has all its items.
   private boolean load(Table table) throws IOException, InterruptedException {
     Restoration restoration = Objects.requireNonNull(table.restoration());
     @Nullable Backup backup = parts.backups().find(restoration.backup());
     if (backup == null) {
-      throw new IOException("its backup is gone");
+      throw new IOException("its backup no longer exists");
     }
     if (backup.waits()) {
-      throw new IOException("its backup waits: " + backup.problem());
+      throw new IOException("its backup is stalled: " + backup.problem());
     }
     if (backup.state() != Backup.State.AVAILABLE) {
       if (backup.moment() != null) {
@@ -247,14 +249,14 @@ public final class Restores implements AutoCloseable {
     return false;
   }
 
-  /// No log has its items. If it were in use without snapshots, the region could not be brought
-  /// back to any time from then on.
+  /// Whether the table's first snapshots are archived. Preloaded items are in no log, so using the
+  /// table before then would make the region unrestorable to any later time.
   private boolean isArchived(Table table) throws IOException {
     return !parts.options().isWhole()
         || new Coverage(parts.archive()).latest(table.schema().partitioning()) > 0;
   }
 
-  /// See [LoggedItems].
+  /// Writes the next chunks through the log. See [LoggedItems].
   private boolean writeNext(Table table, Backup backup) throws IOException, InterruptedException {
     groups.open(table.schema().partitioning());
     int done = Objects.requireNonNull(table.restoration()).done();
@@ -276,7 +278,8 @@ public final class Restores implements AutoCloseable {
     }
   }
 
-  /// Its partitions are told before any client comes, and take no items of a backup from then on.
+  /// Marks the table as loaded. Its partitions are notified before any client can use it, and
+  /// reject backup items from then on.
   private boolean finish(Table table, Backup backup) {
     Restoration loaded =
         Objects.requireNonNull(table.restoration())

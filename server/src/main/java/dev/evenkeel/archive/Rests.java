@@ -4,23 +4,25 @@ import dev.evenkeel.environment.Clock;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Keeps a job that has failed from being tried again for some times as long as it took: a large
-/// one that fails again and again leaves the archive to others. One thread at a time.
+/// Delays the retry of a failed job by a multiple of its running time, so that a large job that
+/// keeps failing does not monopolize the archive. Not thread-safe.
 ///
-/// @param <J> what names a job
+/// @param <J> the job identifier
 final class Rests<J> {
   private static final int FACTOR = 3;
 
   private final Clock clock;
 
-  /// On the monotonic clock.
+  /// When each cooldown ends, on the monotonic clock.
   private final Map<J, Long> until = new HashMap<>();
 
   Rests(Clock clock) {
     this.clock = clock;
   }
 
-  /// @param begun when the attempt was, on the monotonic clock
+  /// Records a failed attempt and starts the job's cooldown.
+  ///
+  /// @param begun when the attempt started, on the monotonic clock
   void failed(J job, long begun) {
     long now = clock.monotonicNanos();
     until.put(job, now + FACTOR * (now - begun));

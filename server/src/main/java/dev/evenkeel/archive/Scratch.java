@@ -4,14 +4,14 @@ import dev.evenkeel.storage.ItemStore;
 import dev.evenkeel.storage.MemoryItemStore;
 import java.io.IOException;
 
-/// A store that is used for a while; what it holds is gone when this is closed.
+/// A temporary item store. Its contents are deleted when it is closed.
 public interface Scratch extends AutoCloseable {
   ItemStore store();
 
   @Override
   void close();
 
-  /// One that takes as much memory as what it holds.
+  /// Returns a scratch store that keeps all its data in memory.
   static Scratch inMemory() {
     ItemStore store = MemoryItemStore.create();
     return new Scratch() {
@@ -27,7 +27,7 @@ public interface Scratch extends AutoCloseable {
     };
   }
 
-  /// Makes one that is empty.
+  /// Creates empty scratch stores.
   @FunctionalInterface
   interface Opener {
     Scratch open() throws IOException;

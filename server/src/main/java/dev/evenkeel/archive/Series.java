@@ -6,11 +6,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/// Records that are too many for one object, as numbered objects of a folder. What was written is
-/// deleted again unless it is finished: else a store that is nearly full would be filled by
-/// attempts. One thread at a time; blocks.
+/// Writes a record sequence that is too large for one object as numbered objects in a directory.
+/// Closing without finishing deletes them, so that failed attempts do not fill a nearly full object
+/// store. Not thread-safe. Methods block.
 final class Series implements Closeable {
-  /// Before compression; what goes beyond it is the last of an object.
+  /// Target size of an object before compression. The records that exceed it are the last in the
+  /// object.
   private static final int OBJECT_BYTES = 4 << 20;
 
   private final Outlet archive;
@@ -19,13 +20,15 @@ final class Series implements Closeable {
   private int objects;
   private boolean isFinished;
 
-  /// @param folder without a slash at its end; nobody else writes there
+  /// Starts a new sequence.
+  ///
+  /// @param folder the directory, without a trailing slash; it must have no other writer
   Series(Outlet archive, String folder) {
     this.archive = archive;
     this.folder = folder;
   }
 
-  /// @param together go into the same object
+  /// Appends records that must be stored in the same object.
   void add(byte[]... together) throws IOException {
     for (byte[] record : together) {
       records.add(record);
@@ -40,7 +43,7 @@ final class Series implements Closeable {
     records = new Records();
   }
 
-  /// @return how many objects there are
+  /// Writes any buffered records and returns the number of objects.
   int finish() throws IOException {
     if (records.bytes() > 0) {
       write();
@@ -56,7 +59,9 @@ final class Series implements Closeable {
     }
   }
 
-  /// @throws IOException when that object is missing or damaged
+  /// Reads the records of one numbered object.
+  ///
+  /// @throws IOException if the object is missing or corrupt
   static List<byte[]> read(ObjectStore archive, String folder, int object) throws IOException {
     return Records.read(archive, name(folder, object));
   }

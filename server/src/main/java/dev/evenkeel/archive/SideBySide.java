@@ -9,19 +9,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Work that waits for the object store, some at a time, each on a thread of its own.
+/// Runs jobs that block on the object store in parallel, on a bounded number of threads.
 final class SideBySide {
   private SideBySide() {}
 
-  /// One piece of the work.
+  /// A unit of work.
   interface Job {
     void run() throws IOException;
   }
 
-  /// Does all, also where one fails.
+  /// Runs all jobs, even if some fail.
   ///
-  /// @param name of the threads
-  /// @throws IOException that of the last which failed
+  /// @param name the thread name
+  /// @throws IOException wrapping the last failure
   static void run(Tasks tasks, String name, int atOnce, List<Job> jobs) throws IOException {
     AtomicInteger next = new AtomicInteger();
     AtomicReference<@Nullable Exception> failure = new AtomicReference<>();

@@ -9,25 +9,25 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Which tables are archived, by what the catalogue says. One thread at a time.
+/// Determines from the catalogue which tables are archived. Not thread-safe.
 final class WantedTables {
-  /// For so long a table is archived after nobody wants it any more: a restoration may wait for its
-  /// last seconds, and reads the ledger further still.
+  /// How long archiving continues after a table no longer requires it. A restore may be waiting for
+  /// the table's last seconds of log, and reads the ledger further still.
   private static final Duration LINGERS = Duration.ofSeconds(15);
 
   private final ArchiveParts parts;
 
-  /// By the tables' numbers.
+  /// Keyed by table ID.
   private final Map<Long, Seen> seen = new HashMap<>();
 
-  /// @param at when it was wanted last, on the monotonic clock
+  /// A table's requirement and when it last applied, on the monotonic clock.
   private record Seen(Wanted wanted, long at) {}
 
   WantedTables(ArchiveParts parts) {
     this.parts = parts;
   }
 
-  /// By their numbers.
+  /// Returns the current requirements by table ID.
   Map<Long, Wanted> now() {
     Map<Long, Wanted> all = new HashMap<>();
     parts.archived().forEach(table -> all.put(table.id(), of(table)));

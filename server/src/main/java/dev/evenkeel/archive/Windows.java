@@ -14,8 +14,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Tells those who may not wait long what the archive has of a table. While the object store is
-/// slow or away that is what it had last. Any thread; all methods block, for [#PATIENCE] at most.
+/// Looks up a table's recovery window for callers that cannot wait long. Returns the last known
+/// window while the object store is slow or unreachable. Thread-safe. Methods block for at most
+/// [#PATIENCE].
 public final class Windows {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final Duration LOOK = Duration.ofMillis(20);
@@ -28,10 +29,12 @@ public final class Windows {
   private final Partitioning ledger;
   private final Semaphore asking = new Semaphore(ASKING_MAX);
 
-  /// By the tables' numbers.
+  /// The last known windows, by table ID.
   private final Map<Long, RecoveryWindow> known = new ConcurrentHashMap<>();
 
-  /// @param ledger how the transactions' ledger is divided
+  /// Creates an empty cache.
+  ///
+  /// @param ledger the partitioning of the transaction ledger
   public Windows(Tasks tasks, RegionArchive archive, ArchiveOptions options, Partitioning ledger) {
     this.tasks = tasks;
     this.archive = archive;
@@ -43,13 +46,13 @@ public final class Windows {
     boolean isAnswered(Coverage coverage) throws IOException;
   }
 
-  /// Of a table with point-in-time recovery. Where that was just turned on, waits for its first
-  /// snapshots; until they are there it has none.
+  /// Returns the recovery window of a table with point-in-time recovery. If recovery was just
+  /// enabled, waits for the first snapshots. The window is empty until they exist.
   public RecoveryWindow of(Table table) {
     long since =
         TimeUnit.MILLISECONDS.toMicros(
             Objects.requireNonNull(table.settings().recovery()).sinceMillis());
-    // Progress keeps a margin, and is told by another clock.
+    // Watermarks include a safety margin and come from a different clock.
     long begun = since - 2 * Coverage.CLOCKS - Coverage.DECIDED_WITHIN;
     if (known.size() > REMEMBERED_MAX) {
       known.clear();
@@ -63,11 +66,11 @@ public final class Windows {
     return window.latest() >= begun ? window : RecoveryWindow.NONE;
   }
 
-  /// Waits for the last of the log of a table that is being deleted: the seconds before that are
-  /// the ones that people want back.
+  /// Waits for the end of a deleted table's log to be archived. The last seconds before a deletion
+  /// are the ones users most want to restore.
   ///
   /// @param neededMicros the latest time that a pending restore needs, or 0
-  /// @return false while the archive lacks log that a restore needs
+  /// @return false while log that a restore needs is missing from the archive
   public boolean awaitEnd(Table table, long neededMicros) {
     Partitioning partitions = table.schema().partitioning();
     AtomicBoolean hasNeeded = new AtomicBoolean(neededMicros == 0);
@@ -110,7 +113,7 @@ public final class Windows {
     try {
       return question.isAnswered(new Coverage(archive));
     } catch (IOException _) {
-      // The archivist tells the operator.
+      // The log archiver reports this failure to the operator.
       return false;
     }
   }

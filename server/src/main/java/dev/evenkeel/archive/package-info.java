@@ -1,70 +1,75 @@
-/// The archive: what the region keeps outside its own disks, in an object store.
+/// The archive: the logs, snapshots and backups that a region keeps in an object store, off its own
+/// disks.
 ///
 /// ```
-/// the log of each group ─▶ Archivist ─▶ batches, and snapshots now and then
-///                                           │ Rebuild: a snapshot, then the log up to a time
-///                                           ▼
-/// a table's leaders ─▶ BackupWriter ─▶   a backup   ─▶ Preloader ─▶ the replicas of another table
-///                      Recovery ──────▶
+/// each group's log ─▶ LogArchiver ─▶ batches and periodic snapshots
+///                                        │ PartitionRebuilder: snapshot + log up to a time
+///                                        ▼
+///                             PointInTimeBackupBuilder
+///                                        ▼
+/// a table's leaders ─▶ BackupWriter ─▶ backup ─▶ Preloader ─▶ replicas of the new table
 /// ```
 ///
 /// ```
-/// backups/<id>/<group>-<chance>/000000 …                items of one partition
-/// keys/…                                                see auth.ArchivedKeys
+/// backups/<id>/<group>-<nonce>/000000 …                 items of one partition
+/// keys/…                                                see ArchivedKeys
 /// regions/<region>/log/<group>/<last slot>-<first slot>-<time>-<bytes>-<digest>
-/// regions/<region>/snapshots/<group>/<time>-<slot>-<chance>              written last, counts for:
-/// regions/<region>/pairs/<group>/<time>-<slot>-<chance>/000000 …         key, value, key, value …
-/// regions/<region>/gaps/<group>-<slot>-<from>-<to>      times that the log lacks; empty
-/// regions/<region>/unneeded/<group>-<time>              since when it is archived no more; empty
-/// regions/<region>/progress/<node>      up to when the groups are archived that it leads
-/// regions/<region>/rehearsals/<node>    how its last rehearsal went
+/// regions/<region>/snapshots/<group>/<time>-<slot>-<nonce>         manifest, written last, for:
+/// regions/<region>/pairs/<group>/<time>-<slot>-<nonce>/000000 …    key, value, key, value …
+/// regions/<region>/gaps/<group>-<slot>-<from>-<to>      time range missing from the log; empty
+/// regions/<region>/unneeded/<group>-<time>              when archiving of the group ended; empty
+/// regions/<region>/progress/<node>      archive watermarks of the groups the node leads
+/// regions/<region>/rehearsals/<node>    result of the node's last archive verification
 ///
-/// records  = (length of a record (4) ‖ record)*             some 4 MB
+/// records  = (record length (4) ‖ record)*                  about 4 MB
 /// seal     = crc32c of the object's name
 /// object   = skippable frame (seal) ‖ zstd (records)        with zstd's checksum
-///          = gzip (records), the seal in its time's place   progress; all of earlier versions
-/// entry    = paxos.RecordFormat, without its ballot
-/// snapshot = (how many objects with pairs (4)), replica's state
+///          = gzip (records), seal in the MTIME field        progress; all in earlier versions
+/// entry    = RecordFormat, without the ballot
+/// snapshot = (number of objects with pairs (4)), replica state
 /// progress = (group (8) ‖ time (8) ‖ slot (8))*
 /// ```
 ///
-/// Numbers in names are hexadecimal, with 16 digits: names are in the order of the numbers. A
-/// region's folder has the name that was drawn when it was founded
-/// ([dev.evenkeel.catalogue.RegionId]), and nobody writes into another's.
+/// Numbers in object names are 16-digit hexadecimal, so names sort in numeric order. A region's
+/// directory is named after the random ID chosen at bootstrap ([dev.evenkeel.catalogue.RegionId]).
+/// No region writes to another region's directory.
 ///
-/// **The log.** Whoever leads a group puts its applied entries into the archive, all of them, every
-/// few seconds; the node's log keeps them until then. A group that is old when it is archived first
-/// begins with a snapshot, and gets another when the log behind the last one has grown longer than
-/// the partition. What is chosen never changes, so batches may overlap: where a leader does not
-/// archive, another replica does, and nobody has to know who was first. Other replicas compare the
-/// digests with their own log ([GroupArchivist]).
+/// **Log archiving.** Every few seconds, each group's leader uploads all newly applied entries. The
+/// node's log retains them until then. If a group already has history when archiving starts, its
+/// archive begins with a snapshot. Another snapshot is taken when the log since the last one
+/// outgrows the partition. Chosen entries never change, so batches may overlap: if a leader fails
+/// to archive, another replica takes over without coordination. Followers compare the digests with
+/// their own log ([GroupArchivist]).
 ///
-/// **A time.** [Rebuild] puts partitions together in a store of their own, by the code that applies
-/// the log everywhere ([dev.evenkeel.replica.Replay]). Locks that are left are settled by what the
-/// ledger of transactions says of a moment later: a transaction has happened in all partitions or
-/// in none. The result is saved as a backup, and goes into a table like any other.
+/// **Point-in-time recovery.** [Rebuild] rebuilds partitions in a scratch store, using the same
+/// code that applies the log on replicas ([dev.evenkeel.replica.Replay]). Remaining locks are
+/// resolved against the transaction ledger as of a slightly later time, so a transaction is applied
+/// in all partitions or in none. The result is saved as a backup and restored like any other.
 ///
-/// **Restoring.** Every replica of the new table reads its range of the backup itself
-/// ([Preloader]), so the items pass through no log and no single node. [Restores] asks them how far
-/// they are.
+/// **Restoring.** Each replica of the new table reads its own range of the backup ([Preloader]), so
+/// the items pass through neither a log nor a single node. [Restores] polls the replicas for
+/// progress.
 ///
-/// **Rehearsals.** Again and again a node puts partitions together that it leads and compares them
-/// with what it stores, pair by pair ([Comparison]).
+/// **Verification.** Each node periodically rebuilds partitions that it leads and compares them
+/// with the stored data, pair by pair ([Comparison]).
 ///
 /// Invariants:
-/// - Only what is chosen is archived, in slot order, with no slot left out but where a [Gap] says
-///   so. [Coverage] makes of gaps and progress the times that can be restored.
-/// - A log has all of a time only if it goes on behind it, or progress names its last slot.
-/// - A snapshot serves for times after its newest entry only; a part of a backup is one partition's
-///   items at one moment.
-/// - A table that is being restored is CREATING until a quorum of each group has its items durably,
-///   and its indexes are filled.
-/// - Every step can be taken again: what a node left that died meanwhile is never read.
-/// - Log and snapshots go only when no time needs them any more that can be restored ([Cleaner]).
 ///
-/// Threads: one loop each, straight-line code on virtual threads; a store that is slow or away
-/// delays nothing but these. Not here: what clients ask (`api`), where objects are kept
-/// (`runtime`), bringing a region back (`node`).
+/// - Only chosen entries are archived, in slot order. No slot is skipped unless a [Gap] records it.
+///   [Coverage] derives the restorable times from gaps and watermarks.
+/// - A log is complete up to a given time only if it continues past that time or a watermark names
+///   its last slot.
+/// - A snapshot is valid only for times after its newest entry. Each part of a backup holds one
+///   partition's items at a single instant.
+/// - A table being restored stays CREATING until a quorum of each group has stored its items
+///   durably and its indexes are backfilled.
+/// - Every step can be retried. Partial output left by a crashed node is never read.
+/// - Log batches and snapshots are deleted only when no restorable time depends on them
+///   ([Cleaner]).
+///
+/// Threading: each task is a loop of blocking code on a virtual thread, so a slow or unreachable
+/// object store delays only these tasks. Client requests, object store implementations and
+/// whole-region restore are implemented in other packages.
 @NullMarked
 package dev.evenkeel.archive;
 

@@ -2,11 +2,11 @@ package dev.evenkeel.auth;
 
 import java.time.Instant;
 
-/// An access key: public id and secret.
+/// An access key: a public ID and a secret.
 ///
-/// @param created when it was added, to the second
+/// @param created when the key was added, truncated to seconds
 public record AccessKey(String id, String secret, Instant created) {
-  /// Leaves the secret out.
+  /// Omits the secret.
   @Override
   public String toString() {
     return "AccessKey[" + id + ", created " + created + "]";

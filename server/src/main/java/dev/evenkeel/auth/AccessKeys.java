@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The access keys of a server, kept in files that a running server and the command line share.
+/// A server's access keys, stored in files shared by the running server and the CLI.
 public final class AccessKeys {
   private static final System.Logger LOG = System.getLogger(AccessKeys.class.getName());
   private static final Pattern ID = Pattern.compile("\\w{4,128}");
@@ -33,13 +33,13 @@ public final class AccessKeys {
   private final SecureRandom random;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// What the file held when it was last read.
+  /// The contents of the key file when it was last read.
   private volatile KeyRing ring = KeyRing.NONE;
 
-  /// The keys of that, by id, in their order.
+  /// The active keys in `ring`, by ID, in insertion order.
   private volatile Map<String, AccessKey> keys = Map.of();
 
-  /// Of the file when it was last read; guarded by `lock`.
+  /// The version of the key file when it was last read. Guarded by `lock`.
   private @Nullable Object version;
 
   private AccessKeys(KeyFiles files, Clock clock, SecureRandom random) {
@@ -48,10 +48,10 @@ public final class AccessKeys {
     this.random = random;
   }
 
-  /// Reads the keys in `folder`. A folder that does not exist holds none, and is created by the
-  /// first [#add()].
+  /// Loads the keys in `directory`. A missing directory counts as empty and is created by the first
+  /// [#add()].
   ///
-  /// @throws IOException with a text for the operator when the files cannot be used
+  /// @throws IOException with a message for the operator if the files are unusable
   public static AccessKeys open(Path folder, Clock clock) throws IOException {
     SecureRandom random = new SecureRandom();
     AccessKeys keys = new AccessKeys(new KeyFiles(folder, random), clock, random);
@@ -59,43 +59,43 @@ public final class AccessKeys {
     return keys;
   }
 
-  /// Whether there is any key in `folder`.
+  /// Whether `directory` contains at least one key.
   ///
-  /// @throws IOException as [#open]
+  /// @throws IOException for the same reasons as [#open]
   public static boolean areIn(Path folder) throws IOException {
     return !new KeyFiles(folder, new SecureRandom()).read().keys().isEmpty();
   }
 
-  /// Adds a key with a new id (`AKIA` and 16 characters) and a new secret of 40 characters.
+  /// Adds a key with a random ID (`AKIA` plus 16 characters) and a random 40-character secret.
   public AccessKey add() throws IOException {
     String id = ID_PREFIX + random(ID_ALPHABET, ID_CHARS - ID_PREFIX.length());
     return add(id, random(SECRET_ALPHABET, SECRET_CHARS));
   }
 
-  /// Adds a key that the caller chose.
+  /// Adds a key with the given ID and secret.
   ///
   /// @param id 4 to 128 letters, digits and underscores
   /// @param secret 16 to 128 visible ASCII characters
-  /// @throws IllegalArgumentException with a text for the operator when either has another form or
-  ///   the id exists
+  /// @throws IllegalArgumentException with a message for the operator if either value is malformed
+  ///     or the ID already exists
   public AccessKey add(String id, String secret) throws IOException {
-    require(ID.matcher(id).matches(), "an access key id has 4 to 128 letters, digits or _");
-    require(SECRET.matcher(secret).matches(), "a secret has 16 to 128 visible ASCII characters");
+    require(ID.matcher(id).matches(), "an access key ID must be 4 to 128 letters, digits or underscores");
+    require(SECRET.matcher(secret).matches(), "a secret must be 16 to 128 visible ASCII characters");
     Instant now = Instant.ofEpochSecond(Math.floorDiv(clock.wallMillis(), 1_000L));
     AccessKey key = new AccessKey(id, secret, now);
     change(all -> {
-      require(!all.keys().containsKey(id), "there is an access key " + id + " already");
+      require(!all.keys().containsKey(id), "access key " + id + " already exists");
       return all.with(key, clock.wallMillis());
     });
     return key;
   }
 
-  /// All keys in the order in which they were added.
+  /// Returns all keys in the order they were added.
   public List<AccessKey> list() {
     return new ArrayList<>(keys.values());
   }
 
-  /// Removes a key; false when there is none of that id.
+  /// Removes a key. Returns false if no key has this ID.
   public boolean remove(String id) throws IOException {
     return change(all -> all.keys().containsKey(id) ? all.without(id, clock.wallMillis()) : all);
   }
@@ -108,27 +108,27 @@ public final class AccessKeys {
     return ring;
   }
 
-  /// There is one from the first change on. Blocks on the disk.
+  /// Reads the master key, which is created by the first change to the keys. Blocks on disk I/O.
   byte[] masterKey() throws IOException {
     return files.masterKey();
   }
 
-  /// The key of that id, or null.
+  /// Returns the key with this ID, or null.
   public @Nullable AccessKey find(String id) {
     return keys.get(id);
   }
 
-  /// Joins what is known here with what another node knows. Blocks on the disk.
+  /// Merges another node's keys into the local keys. Blocks on disk I/O.
   ///
-  /// @param others in the form that this method returns; empty for nothing
-  /// @return all that both know
-  /// @throws IOException when the files cannot be used, or the text has another form
+  /// @param others the other node's keys in the format this method returns; may be empty
+  /// @return the merged keys
+  /// @throws IOException if the files are unusable or the text is malformed
   public String join(String others) throws IOException {
     KeyRing theirs;
     try {
       theirs = KeyRing.parse(others);
     } catch (IllegalArgumentException e) {
-      throw new IOException("access keys in a form that this program does not know", e);
+      throw new IOException("received access keys in an unsupported format", e);
     }
     if (!ring.joined(theirs).equals(ring)) {
       change(all -> all.joined(theirs));
@@ -136,9 +136,9 @@ public final class AccessKeys {
     return ring.toString();
   }
 
-  /// Reads the file again when it was replaced since; true when it was. Blocks on the disk.
+  /// Reloads the key file if it has been replaced, and returns whether it was. Blocks on disk I/O.
   ///
-  /// @throws IOException when the files cannot be used; the keys stay as they were
+  /// @throws IOException if the files are unusable; the loaded keys remain unchanged
   public boolean refresh() throws IOException {
     lock.lock();
     try {
@@ -156,9 +156,9 @@ public final class AccessKeys {
     }
   }
 
-  /// Refreshes now and then, on a virtual thread, until the environment shuts down.
+  /// Reloads the keys periodically on a virtual thread until the environment shuts down.
   ///
-  /// @param changed called when there was something new
+  /// @param changed called after a changed key file has been loaded
   public void watch(Tasks tasks, Duration every, Runnable changed) {
     tasks.fork(
         "access-keys",
@@ -171,7 +171,7 @@ public final class AccessKeys {
         });
   }
 
-  /// False when the environment shuts down.
+  /// Sleeps for the given time. Returns false if the environment is shutting down.
   private static boolean paused(Tasks tasks, Duration time) {
     try {
       tasks.pause(time);
@@ -186,16 +186,16 @@ public final class AccessKeys {
     try {
       boolean isNew = refresh();
       if (isNew) {
-        LOG.log(System.Logger.Level.INFO, "access keys changed, there are now {0}", keys.size());
+        LOG.log(System.Logger.Level.INFO, "access keys reloaded; {0} active", keys.size());
       }
       return isNew;
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.ERROR, "access keys stay as they were", e);
+      LOG.log(System.Logger.Level.ERROR, "failed to reload access keys; keeping the current keys", e);
       return false;
     }
   }
 
-  /// @return whether there was something to change
+  /// Applies a change under the file lock. Returns whether it modified the keys.
   private boolean change(UnaryOperator<KeyRing> change) throws IOException {
     boolean[] changed = new boolean[1];
     lock.lock();

@@ -9,8 +9,8 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A node's access keys in the archive, encrypted with its master key, which never goes there.
-/// Blocks.
+/// Stores a node's access keys in the archive, encrypted with the node's master key. The master key
+/// itself is never archived. All methods block.
 ///
 /// ```
 /// keys/<16 digits of the master key's SHA-256> = nonce (12) ‖ AES-256-GCM (KeyRing)
@@ -22,7 +22,7 @@ public final class ArchivedKeys {
   private final AccessKeys keys;
   private final ObjectStore archive;
 
-  /// What the archive has, and whether the last attempt failed. Of whoever saves.
+  /// The keys last archived, and whether the last attempt failed. Accessed only by [#save].
   private KeyRing saved = KeyRing.NONE;
 
   private boolean hasFailed;
@@ -32,7 +32,7 @@ public final class ArchivedKeys {
     this.archive = archive;
   }
 
-  /// Brings the archive up to date where the keys have changed; to be called again and again.
+  /// Archives the keys if they have changed. Call this periodically.
   public void save() {
     KeyRing ring = keys.ring();
     if (ring.equals(saved)) {
@@ -52,42 +52,43 @@ public final class ArchivedKeys {
       hasFailed = false;
     } catch (IOException e) {
       if (!hasFailed) {
-        LOG.log(System.Logger.Level.WARNING, "access keys wait to be archived: " + e.getMessage());
+        LOG.log(System.Logger.Level.WARNING, "failed to archive access keys, will retry: " + e.getMessage());
       }
       hasFailed = true;
     }
   }
 
-  /// Takes over the keys that another node has archived.
+  /// Imports the keys that another node archived.
   ///
   /// @param masterKey a copy of that node's `master.key`
-  /// @throws IOException with a text for the operator
+  /// @throws IOException with a message for the operator
   public void restore(Path masterKey) throws IOException {
     if (!Files.isReadable(masterKey) || Files.isDirectory(masterKey)) {
-      throw new IOException(masterKey + " is no file that can be read");
+      throw new IOException(masterKey + " is not a readable file");
     }
     byte[] master = KeyFiles.masterKey(masterKey);
     byte @Nullable [] object = archive.get(name(master));
     if (object == null) {
-      throw new IOException("the archive has no access keys that " + masterKey + " opens");
+      throw new IOException("the archive has no access keys encrypted with " + masterKey);
     }
     keys.join(open(object, master));
   }
 
-  /// What is there already stays: this node may have begun with a copy of a lost one's master key.
+  /// Reads the keys already archived, so that saving preserves them. This node may have started
+  /// with a copy of a lost node's master key.
   private KeyRing former(byte[] master) throws IOException {
     byte @Nullable [] object = archive.get(name(master));
     try {
       return object == null ? KeyRing.NONE : KeyRing.parse(open(object, master));
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.WARNING, "access keys are archived anew: " + e.getMessage());
+      LOG.log(System.Logger.Level.WARNING, "replacing unreadable access keys in the archive: " + e.getMessage());
       return KeyRing.NONE;
     }
   }
 
   private static String open(byte[] object, byte[] master) throws IOException {
     if (object.length < SecretBox.SEALED_BYTES_MIN) {
-      throw new IOException("the archive's " + name(master) + " is damaged");
+      throw new IOException("archive object " + name(master) + " is damaged");
     }
     byte[] nonce = Arrays.copyOf(object, SecretBox.NONCE_BYTES);
     byte[] text = Arrays.copyOfRange(object, nonce.length, object.length);

@@ -3,7 +3,7 @@ package dev.evenkeel.auth;
 import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.ApiException.Kind;
 
-/// The refusals, in AWS's words.
+/// Authentication errors, with AWS's messages.
 final class AuthErrors {
   private AuthErrors() {}
 

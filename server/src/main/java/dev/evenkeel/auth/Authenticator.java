@@ -2,29 +2,29 @@ package dev.evenkeel.auth;
 
 import dev.evenkeel.environment.Clock;
 
-/// Decides whether a request may be served at all.
+/// Authenticates a request before it is served.
 @FunctionalInterface
 public interface Authenticator {
-  /// Returns when the request may be served.
+  /// Returns normally if the request is authenticated.
   ///
-  /// @param body the body as it was sent, before any decoding
-  /// @throws dev.evenkeel.model.ApiException when it may not
+  /// @param body the body as received, before any decoding
+  /// @throws dev.evenkeel.model.ApiException if authentication fails
   void authenticate(RequestHead head, byte[] body);
 
-  /// Accepts everything. Only for a server that is reachable from its own machine alone.
+  /// Accepts every request. Use only for a server that listens on loopback.
   static Authenticator anyCaller() {
     return (head, body) -> {};
   }
 
-  /// Requires a valid signature by one of `keys`. Without any key nothing is accepted.
+  /// Requires a valid signature from one of `keys`. Rejects every request if there are no keys.
   ///
-  /// @param region the region that signatures have to be scoped to
+  /// @param region the region that signatures must be scoped to
   static Authenticator signatureV4(AccessKeys keys, String region, Clock clock) {
     return SignatureV4.ofTarget(keys::find, region, clock);
   }
 
-  /// Accepts everything while there is no key and requires a signature as soon as there is one.
-  /// Only for a server that is reachable from its own machine alone.
+  /// Accepts every request while there are no keys, and requires a signature once a key exists. Use
+  /// only for a server that listens on loopback.
   static Authenticator whenConfigured(AccessKeys keys, String region, Clock clock) {
     Authenticator signed = signatureV4(keys, region, clock);
     return (head, body) -> {

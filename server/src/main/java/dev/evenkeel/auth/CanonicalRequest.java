@@ -2,7 +2,7 @@ package dev.evenkeel.auth;
 
 import java.util.List;
 
-/// The text over which the signature of a request is computed.
+/// Builds the canonical request, the text from which a request's signature is computed.
 ///
 /// Source: [Create a canonical
 /// request](https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv-create-signed-request.html#create-canonical-request)
@@ -11,9 +11,9 @@ final class CanonicalRequest {
 
   private CanonicalRequest() {}
 
-  /// Every character of the result stands for one byte.
+  /// Returns the canonical request. Each character represents one byte.
   ///
-  /// @param bodyHash lower-case hexadecimal SHA-256 of the body
+  /// @param bodyHash the SHA-256 of the body in lowercase hexadecimal
   static String of(RequestHead head, List<String> signedHeaders, String bodyHash) {
     StringBuilder text = new StringBuilder(TEXT_CHARS);
     text.append(head.method()).append('\n');
@@ -43,7 +43,7 @@ final class CanonicalRequest {
     }
   }
 
-  /// Without spaces at either end, and with one space for each run of them.
+  /// Appends the value, trimmed and with each run of spaces collapsed to a single space.
   private static void collapse(StringBuilder text, String value) {
     if (value.indexOf("  ") < 0) {
       text.append(value.strip());

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the [SignatureClaim] of a request from its `Authorization` header or its query.
+/// Parses a request's [SignatureClaim] from its `Authorization` header or query string.
 final class ClaimReader {
   private static final DateTimeFormatter BASIC =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'");
@@ -31,7 +31,7 @@ final class ClaimReader {
 
   private ClaimReader() {}
 
-  /// @throws ApiException when there is no claim, two, or an incomplete one
+  /// @throws ApiException if the signature is missing, incomplete or present in both forms
   static SignatureClaim read(RequestHead head) {
     List<String> authorizations = head.headers("authorization");
     boolean presigned = head.query().contains("X-Amz-Algorithm=");
@@ -125,7 +125,7 @@ final class ClaimReader {
     }
   }
 
-  /// Without the parameter a presigned request holds as long as clocks may differ.
+  /// Returns the validity period of a presigned request. Defaults to the allowed clock skew.
   private static long expires(QueryParameters query) {
     String expires = query.value("X-Amz-Expires");
     if (expires == null) {
@@ -143,7 +143,7 @@ final class ClaimReader {
     return seconds;
   }
 
-  /// `Name=value` pairs separated by commas.
+  /// Parses comma-separated `Name=value` pairs.
   private static Map<String, String> headerParameters(String text) {
     Map<String, String> parameters = new HashMap<>();
     for (String part : split(text)) {
@@ -175,7 +175,7 @@ final class ClaimReader {
     return parts;
   }
 
-  /// `X-Amz-Date` wins over `Date`. Null when there is neither.
+  /// Returns the `X-Amz-Date` header, falling back to `Date`, or null if both are absent.
   private static @Nullable String dateHeader(RequestHead head) {
     List<String> dates = head.headers("x-amz-date");
     if (dates.isEmpty()) {
@@ -184,7 +184,7 @@ final class ClaimReader {
     return dates.isEmpty() ? null : String.join(",", dates);
   }
 
-  /// ISO 8601 basic format, or for a `Date` header the format of HTTP.
+  /// Parses a time in ISO 8601 basic format, or in the HTTP date format used by the `Date` header.
   private static Instant time(String sent) {
     try {
       if (sent.length() == BASIC_CHARS) {

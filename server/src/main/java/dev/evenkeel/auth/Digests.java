@@ -8,8 +8,7 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// SHA-256 and HMAC-SHA-256 with the objects of the calling thread, so that none is made per
-/// request.
+/// Thread-local SHA-256 and HMAC-SHA-256 instances, which avoid allocating them per request.
 final class Digests {
   private static final String HMAC = "HmacSHA256";
   private static final ThreadLocal<Digests> OF_THREAD = ThreadLocal.withInitial(Digests::new);
@@ -22,7 +21,7 @@ final class Digests {
       sha256 = MessageDigest.getInstance("SHA-256");
       hmac = Mac.getInstance(HMAC);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 
@@ -30,17 +29,17 @@ final class Digests {
     return OF_THREAD.get();
   }
 
-  /// Lower-case hexadecimal.
+  /// Returns the SHA-256 hash in lowercase hexadecimal.
   String sha256(byte[] bytes) {
     return HexFormat.of().formatHex(sha256.digest(bytes));
   }
 
-  /// @param text every character stands for one byte
+  /// @param text the input; each character represents one byte
   byte[] hmac(SecretKeySpec key, String text) {
     try {
       hmac.init(key);
     } catch (InvalidKeyException e) {
-      throw new IllegalStateException("a key of bytes fits every HMAC", e);
+      throw new IllegalStateException("HMAC rejected a raw key", e);
     }
     return hmac.doFinal(text.getBytes(StandardCharsets.ISO_8859_1));
   }

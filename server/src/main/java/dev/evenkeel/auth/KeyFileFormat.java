@@ -14,7 +14,7 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// The content of `access-keys.json`; the format is in the package's specification.
+/// Reads and writes `access-keys.json`. The package documentation describes the format.
 final class KeyFileFormat {
   private static final int VERSION = 1;
   private static final JsonFactory JSON = new JsonFactory();
@@ -57,10 +57,10 @@ final class KeyFileFormat {
     json.writeEndObject();
   }
 
-  /// @throws IOException when the content has another form, or a secret does not open
+  /// @throws IOException if the content is malformed or a secret cannot be decrypted
   static KeyRing parse(byte[] content, SecretBox box) throws IOException {
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), content)) {
-      require(json.nextToken() == JsonToken.START_OBJECT, "no object");
+      require(json.nextToken() == JsonToken.START_OBJECT, "expected a JSON object");
       Map<String, KeyRing.Change> changes = new LinkedHashMap<>();
       boolean hasKeys = false;
       int version = 0;
@@ -77,17 +77,17 @@ final class KeyFileFormat {
           default -> json.skipChildren();
         }
       }
-      require(version == VERSION, "it has format version " + version + ", this program reads 1");
-      require(hasKeys, "it holds no list of keys");
+      require(version == VERSION, "unsupported format version " + version + " (expected 1)");
+      require(hasKeys, "'keys' is missing");
       return new KeyRing(changes);
     } catch (JacksonException e) {
-      throw new IOException("it is not well-formed JSON: " + e.getOriginalMessage(), e);
+      throw new IOException("invalid JSON: " + e.getOriginalMessage(), e);
     }
   }
 
   private static void keys(JsonParser json, SecretBox box, Map<String, KeyRing.Change> changes)
       throws IOException {
-    require(json.currentToken() == JsonToken.START_ARRAY, "its keys are not a list");
+    require(json.currentToken() == JsonToken.START_ARRAY, "'keys' must be an array");
     while (json.nextToken() == JsonToken.START_OBJECT) {
       KeyRing.Change change = key(json, box);
       changes.put(present(change.key(), "secret").id(), change);
@@ -96,7 +96,7 @@ final class KeyFileFormat {
 
   private static void removed(JsonParser json, Map<String, KeyRing.Change> changes)
       throws IOException {
-    require(json.currentToken() == JsonToken.START_OBJECT, "its removed keys are no object");
+    require(json.currentToken() == JsonToken.START_OBJECT, "'removed' must be an object");
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String id = json.currentName();
       json.nextToken();
@@ -131,7 +131,7 @@ final class KeyFileFormat {
 
   private static <T> T present(@Nullable T value, String member) throws IOException {
     if (value == null) {
-      throw new IOException("a key in it has no " + member);
+      throw new IOException("a key is missing its " + member);
     }
     return value;
   }

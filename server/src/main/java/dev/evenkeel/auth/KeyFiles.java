@@ -25,12 +25,12 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The files of [AccessKeys]. Every method may block on the disk.
+/// File storage for [AccessKeys]. Every method may block on disk I/O.
 final class KeyFiles {
   private static final Set<OpenOption> CREATE_NEW =
       Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
-  /// A longer file is no master key, however it was saved.
+  /// Upper bound on the size of a master key file in any text encoding.
   private static final int MASTER_BYTES_MAX = 1_024;
 
   private final Path folder;
@@ -45,7 +45,7 @@ final class KeyFiles {
     this.random = random;
   }
 
-  /// Something that is another whenever the file was replaced; null when there is no file.
+  /// Returns a token that changes whenever the key file is replaced, or null if there is no file.
   @Nullable Object version() throws IOException {
     try {
       BasicFileAttributes file = Files.readAttributes(keys, BasicFileAttributes.class);
@@ -55,9 +55,9 @@ final class KeyFiles {
     }
   }
 
-  /// Empty when there is no file.
+  /// Reads the key file. Returns an empty key ring if there is no file.
   ///
-  /// @throws IOException with a text for the operator when a file is broken
+  /// @throws IOException with a message for the operator if a file is corrupt
   KeyRing read() throws IOException {
     byte[] content;
     try {
@@ -87,7 +87,7 @@ final class KeyFiles {
     sync(folder);
   }
 
-  /// Runs `change` while no other process changes these files.
+  /// Runs `change` under a lock that excludes writers in other processes.
   void exclusively(Change change) throws IOException {
     createFolder();
     Path lockFile = folder.resolve("access-keys.lock");
@@ -102,7 +102,7 @@ final class KeyFiles {
     }
   }
 
-  /// A change of the files.
+  /// A modification of the key files.
   interface Change {
     void run() throws IOException;
   }
@@ -124,7 +124,7 @@ final class KeyFiles {
       writeNew(master, Base64.getEncoder().encode(key));
       sync(folder);
     } catch (FileAlreadyExistsException e) {
-      // The one that exists is the one to use.
+      // Keep the existing master key.
       return;
     }
   }
@@ -142,16 +142,16 @@ final class KeyFiles {
     try {
       key = Base64.getDecoder().decode(text);
     } catch (IllegalArgumentException e) {
-      throw new IOException(master + " is not base64", e);
+      throw new IOException(master + " is not valid Base64", e);
     }
     if (key.length != SecretBox.KEY_BYTES) {
-      throw new IOException(master + " does not hold " + SecretBox.KEY_BYTES + " bytes");
+      throw new IOException(master + " does not contain a " + SecretBox.KEY_BYTES + "-byte key");
     }
     return key;
   }
 
-  /// Gives what was made here to the owner of the data directory: root may well add the keys of a
-  /// server that runs as somebody else, who must be able to read them.
+  /// Transfers a new file to the owner of the data directory. Root may add keys for a server that
+  /// runs as another user, and that user must be able to read them.
   private void handOver(Path made) throws IOException {
     Path directory = Objects.requireNonNull(folder.toAbsolutePath().getParent());
     UserPrincipal owner = Files.getOwner(directory);
@@ -159,7 +159,7 @@ final class KeyFiles {
       try {
         Files.setOwner(made, owner);
       } catch (FileSystemException e) {
-        // Only root may give files away; everybody else is the one who reads them.
+        // Only root can change ownership. Any other user is the one who will read the file.
         return;
       }
     }

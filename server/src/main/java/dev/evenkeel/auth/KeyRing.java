@@ -10,35 +10,35 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Access keys, and the ids of those that were removed. What two nodes know can be joined, in any
-/// order and any number of times: of an id the latest change counts, so no removed key comes back.
+/// A set of access keys plus tombstones for removed IDs. Merging two key rings is commutative and
+/// idempotent: the latest change to each ID wins, so a removed key never reappears.
 ///
-/// A text is its form in messages between nodes, a line for each id:
+/// Nodes exchange key rings as text, with one line per ID:
 ///
 /// ```
 /// <id> <changed, epoch ms> <created, epoch s> <secret>
 /// <id> <removed, epoch ms>
 /// ```
 ///
-/// @param changes by id, in the order in which they came here
+/// @param changes the latest change to each ID, in order of arrival
 record KeyRing(Map<String, Change> changes) {
   static final KeyRing NONE = new KeyRing(Map.of());
 
   private static final int REMOVED_FIELDS = 2;
   private static final int KEY_FIELDS = 4;
 
-  /// Of two at the same time one and the same counts everywhere.
+  /// Orders changes by time, breaking ties the same way on every node.
   private static final Comparator<Change> LATER =
       Comparator.comparingLong(Change::millis)
           .thenComparing(change -> change.key == null)
           .thenComparing(change -> change.key == null ? "" : change.key.secret());
 
-  /// What was done last to an id.
+  /// The latest change to an access key ID.
   ///
-  /// @param key null where it was removed
-  /// @param millis when, by the clock of the machine where it was done
+  /// @param key the key, or null if it was removed
+  /// @param millis the time of the change, by the clock of the machine that made it
   record Change(@Nullable AccessKey key, long millis) {
-    /// A key that nobody has changed since it was made.
+    /// Returns the change for a key that is unmodified since its creation.
     static Change made(AccessKey key) {
       return new Change(key, key.created().toEpochMilli());
     }
@@ -48,7 +48,7 @@ record KeyRing(Map<String, Change> changes) {
     changes = Collections.unmodifiableMap(new LinkedHashMap<>(changes));
   }
 
-  /// The keys that there are, by id.
+  /// Returns the active keys by ID.
   Map<String, AccessKey> keys() {
     Map<String, AccessKey> keys = new LinkedHashMap<>();
     changes.forEach((id, change) -> {
@@ -67,7 +67,8 @@ record KeyRing(Map<String, Change> changes) {
     return with(id, null, nowMillis);
   }
 
-  /// Later than what was before it, whatever the clock shows.
+  /// Records a change with a timestamp later than the previous change to this ID, even if the clock
+  /// has gone backwards.
   private KeyRing with(String id, @Nullable AccessKey key, long nowMillis) {
     Map<String, Change> next = new LinkedHashMap<>(changes);
     Change before = next.remove(id);
@@ -83,13 +84,13 @@ record KeyRing(Map<String, Change> changes) {
     return new KeyRing(all);
   }
 
-  /// @throws IllegalArgumentException when the text has another form
+  /// @throws IllegalArgumentException if the text is malformed
   static KeyRing parse(String text) {
     Map<String, Change> changes = new LinkedHashMap<>();
     for (String line : text.lines().toList()) {
       String[] fields = line.split(" ", -1);
       if (fields.length != REMOVED_FIELDS && fields.length != KEY_FIELDS) {
-        throw new IllegalArgumentException("an access key of " + fields.length + " fields");
+        throw new IllegalArgumentException("malformed access key entry with " + fields.length + " fields");
       }
       AccessKey key =
           fields.length == REMOVED_FIELDS
@@ -101,7 +102,7 @@ record KeyRing(Map<String, Change> changes) {
     return new KeyRing(changes);
   }
 
-  /// The same text for all that know the same.
+  /// Returns the canonical text form, which is identical for equal key rings.
   @Override
   public String toString() {
     List<String> ids = new ArrayList<>(changes.keySet());

@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The parameters of a query, in their canonical encoding: every byte but the unreserved characters
-/// of RFC 3986 as `%XX`, in upper case.
+/// Query parameters in canonical encoding: every byte except the unreserved characters of RFC 3986
+/// is written as uppercase `%XX`.
 final class QueryParameters {
   private static final String SIGNATURE = "X-Amz-Signature";
   private static final String UNRESERVED = "-._~";
@@ -35,9 +35,9 @@ final class QueryParameters {
     return new QueryParameters(parameters);
   }
 
-  /// The decoded value of the only parameter of that name; null when there is none.
+  /// Returns the decoded value of a parameter, or null if it is absent.
   ///
-  /// @throws dev.evenkeel.model.ApiException when there are several
+  /// @throws dev.evenkeel.model.ApiException if the parameter occurs more than once
   @Nullable String value(String name) {
     String found = null;
     for (Parameter parameter : parameters) {
@@ -62,7 +62,7 @@ final class QueryParameters {
     return value;
   }
 
-  /// Sorted by name, then by value, without the signature itself.
+  /// Returns the canonical query string: sorted by name, then by value, excluding the signature.
   String canonical() {
     List<Parameter> sorted = new ArrayList<>(parameters);
     sorted.sort(Comparator.comparing(Parameter::name).thenComparing(Parameter::value));
@@ -76,7 +76,7 @@ final class QueryParameters {
     return text.toString();
   }
 
-  /// A `%` that no two hexadecimal digits follow stands for itself.
+  /// Decodes percent escapes. A `%` that is not followed by two hexadecimal digits is kept as is.
   private static byte[] decode(String text) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length());
     for (int at = 0; at < text.length(); at++) {
@@ -106,7 +106,7 @@ final class QueryParameters {
     return text.toString();
   }
 
-  /// A path that came encoded is encoded once more, as every service but S3 wants it.
+  /// Encodes an already encoded path a second time, as every AWS service except S3 requires.
   static String encodePath(String path) {
     StringBuilder text = new StringBuilder(path.length());
     for (int at = 0; at < path.length(); at++) {

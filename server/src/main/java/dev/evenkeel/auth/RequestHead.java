@@ -4,23 +4,23 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What came before the body. Every character stands for one byte (ISO 8859-1), so that what was
-/// signed can be rebuilt to the byte.
+/// The request line and headers. Each character represents one byte (ISO 8859-1), so the signed
+/// bytes can be reconstructed exactly.
 public interface RequestHead {
   String method();
 
-  /// The path as sent, still encoded, without the query.
+  /// Returns the path as sent, still encoded and without the query string.
   String path();
 
-  /// What stood behind the `?`, as sent; empty when there was none.
+  /// Returns the query string as sent, or an empty string if there is none.
   String query();
 
-  /// The first value of that header, names compared without case; null when there is none.
+  /// Returns the first value of a header, or null if it is absent. Names are case-insensitive.
   @Nullable String header(String name);
 
-  /// All values of that header in the order sent; empty when there is none.
+  /// Returns all values of a header in the order sent, or an empty list if it is absent.
   List<String> headers(String name);
 
-  /// The names of all headers, in any case.
+  /// Returns the names of all headers. Their case is not normalized.
   Set<String> names();
 }

@@ -2,15 +2,15 @@ package dev.evenkeel.auth;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a signature has to be made for.
+/// The region and service that a signature must be scoped to.
 record Scope(String region, String service) {
   /// The last element of every credential scope.
   static final String TERMINATOR = "aws4_request";
 
-  /// How the target of Application Auto Scaling's operations begins.
+  /// The `X-Amz-Target` prefix of Application Auto Scaling operations.
   private static final String SCALING = "AnyScaleFrontendService.";
 
-  /// Of all requests but those on auto scaling.
+  /// Returns the scope of all requests except auto scaling requests.
   static Scope tables(String region) {
     return new Scope(region, "dynamodb");
   }

@@ -9,7 +9,7 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Seals secrets for storage with AES-256-GCM.
+/// Encrypts secrets for storage with AES-256-GCM.
 final class SecretBox {
   static final int KEY_BYTES = 32;
   private static final String CIPHER = "AES/GCM/NoPadding";
@@ -20,7 +20,7 @@ final class SecretBox {
   private final SecretKey key;
   private final SecureRandom random;
 
-  /// A secret as it is stored.
+  /// An encrypted secret.
   @SuppressWarnings("ArrayRecordComponent")
   record Sealed(byte[] nonce, byte[] text) {}
 
@@ -29,7 +29,8 @@ final class SecretBox {
     this.random = random;
   }
 
-  /// @param owner bound into the seal: another's cannot be put in its place
+  /// @param owner authenticated as associated data, so that secrets cannot be swapped between
+  ///     owners
   Sealed seal(String secret, String owner) {
     byte[] nonce = new byte[NONCE_BYTES];
     random.nextBytes(nonce);
@@ -37,17 +38,18 @@ final class SecretBox {
       Cipher cipher = cipher(Cipher.ENCRYPT_MODE, nonce, owner);
       return new Sealed(nonce, cipher.doFinal(secret.getBytes(StandardCharsets.UTF_8)));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has AES-GCM", e);
+      throw new IllegalStateException("AES-GCM is not available", e);
     }
   }
 
-  /// @throws IOException when it was not sealed with this key for this owner, or was changed since
+  /// @throws IOException if the secret was encrypted with another key or for another owner, or has
+  ///     been modified
   String open(Sealed sealed, String owner) throws IOException {
     try {
       Cipher cipher = cipher(Cipher.DECRYPT_MODE, sealed.nonce(), owner);
       return new String(cipher.doFinal(sealed.text()), StandardCharsets.UTF_8);
     } catch (GeneralSecurityException e) {
-      throw new IOException("the secret of " + owner + " does not open with the master key", e);
+      throw new IOException("cannot decrypt the secret of " + owner + " with the master key", e);
     }
   }
 

@@ -15,15 +15,15 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Who is signed in at the console: a person gives an access key once, and the browser keeps a
-/// cookie from which the secret cannot be had.
+/// Console sessions. The user enters an access key once, and the browser stores a cookie from which
+/// the secret cannot be recovered.
 ///
 /// ```
-/// evenkeel-session=<access key id>.<end, epoch s>.<HMAC-SHA-256 of both under the secret, hex>
+/// evenkeel-session=<access key id>.<expiry, epoch s>.<hex HMAC-SHA-256 of both under the secret>
 /// ```
 ///
-/// Nothing is kept here, so that each node that knows the key knows the session. It ends at its
-/// time, and when the key is removed.
+/// Sessions are stateless, so any node that has the key can verify them. A session ends when it
+/// expires or its key is removed.
 public final class Sessions implements Authenticator {
   private static final JsonFactory JSON = new JsonFactory();
   private static final String COOKIE = "evenkeel-session=";
@@ -34,29 +34,29 @@ public final class Sessions implements Authenticator {
   private final BooleanSupplier needed;
   private final Clock clock;
 
-  /// @param keys yields the access key of an id, or null
-  /// @param needed whether one has to sign in now
+  /// @param keys returns the access key for an ID, or null
+  /// @param needed whether sign-in is currently required
   public Sessions(Function<String, @Nullable AccessKey> keys, BooleanSupplier needed, Clock clock) {
     this.keys = keys;
     this.needed = needed;
     this.clock = clock;
   }
 
-  /// Whether one has to sign in.
+  /// Whether sign-in is required.
   public boolean areNeeded() {
     return needed.getAsBoolean();
   }
 
-  /// A session that has begun.
+  /// A newly created session.
   ///
-  /// @param user id of the access key
-  /// @param cookie the value of `Set-Cookie`
+  /// @param user the access key ID
+  /// @param cookie the value of the `Set-Cookie` header
   public record Begun(String user, String cookie) {}
 
-  /// Begins a session of whoever names an access key and its secret.
+  /// Creates a session for the given access key ID and secret.
   ///
   /// @param body `{"id":"…","secret":"…"}`
-  /// @throws ApiException when there is no such key
+  /// @throws ApiException if the credentials are invalid
   public Begun signIn(RequestHead head, byte[] body) {
     requireSameOrigin(head);
     Credentials sent = Credentials.read(body);
@@ -68,17 +68,18 @@ public final class Sessions implements Authenticator {
     return new Begun(key.id(), cookie(key.id() + "." + end + "." + seal(key, end)));
   }
 
-  /// The value of `Set-Cookie` that ends the session of a browser.
+  /// Returns the `Set-Cookie` value that ends a browser's session.
   public static String signOut() {
     return cookie("") + "; Max-Age=0";
   }
 
-  /// Only this page's scripts reach it, and only by their requests.
+  /// Builds a cookie that scripts cannot read and that is sent only with the console's own
+  /// requests.
   private static String cookie(String value) {
     return COOKIE + value + "; Path=/console; HttpOnly; SameSite=Strict";
   }
 
-  /// The id of the access key that is signed in; null when nobody is.
+  /// Returns the ID of the signed-in access key, or null if the request has no valid session.
   public @Nullable String user(RequestHead head) {
     for (String header : head.headers("Cookie")) {
       for (String cookie : header.split("; ?", -1)) {
@@ -108,13 +109,13 @@ public final class Sessions implements Authenticator {
     return HexFormat.of().formatHex(seal);
   }
 
-  /// Takes as long whatever differs.
+  /// Compares two strings in constant time.
   private static boolean isSame(String expected, String sent) {
     return MessageDigest.isEqual(
         expected.getBytes(StandardCharsets.UTF_8), sent.getBytes(StandardCharsets.UTF_8));
   }
 
-  /// Serves the console's own requests, from a browser that is signed in where that is needed.
+  /// Accepts same-origin requests, provided that the user is signed in if sign-in is required.
   @Override
   public void authenticate(RequestHead head, byte[] body) {
     requireSameOrigin(head);
@@ -123,18 +124,18 @@ public final class Sessions implements Authenticator {
     }
   }
 
-  /// Other sites may have a browser send requests here, even from another port of this machine with
-  /// the cookie; the browser then names the site that they come from.
+  /// Guards against cross-site requests. A page served from another port of this machine can even
+  /// make the browser send the cookie, but the `Origin` header identifies that page.
   private static void requireSameOrigin(RequestHead head) {
     String origin = head.header("Origin");
     if (origin != null && !origin.replaceFirst("^https?://", "").equals(head.header("Host"))) {
       throw ApiException.of(
-          ApiException.Kind.ACCESS_DENIED, "The console takes no requests from other sites.");
+          ApiException.Kind.ACCESS_DENIED, "The console does not accept cross-origin requests.");
     }
   }
 
   private record Credentials(String id, String secret) {
-    /// What is missing is empty, and then no key's.
+    /// Parses the credentials. Missing members become empty strings, which match no key.
     static Credentials read(byte[] body) {
       String id = "";
       String secret = "";
@@ -148,7 +149,7 @@ public final class Sessions implements Authenticator {
           json.skipChildren();
         }
       } catch (JacksonException e) {
-        throw ApiException.validation("The access key is sent as JSON");
+        throw ApiException.validation("The access key must be sent as JSON");
       }
       return new Credentials(id, secret);
     }

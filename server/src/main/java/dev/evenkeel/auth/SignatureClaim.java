@@ -3,19 +3,19 @@ package dev.evenkeel.auth;
 import java.time.Instant;
 import java.util.List;
 
-/// What a request says about its own signature.
+/// The signature parameters of a request, before verification.
 ///
-/// @param keyId the access key
-/// @param scopeDate day of the credential scope, `yyyyMMdd`
-/// @param region region of the credential scope
-/// @param service service of the credential scope
-/// @param terminator last element of the credential scope
-/// @param time when it was signed
-/// @param timestamp the same in ISO 8601 basic format, as it was signed
-/// @param validSeconds how long it holds, or [#CLOCK_WINDOW] for the form that does not say
-/// @param signedHeaders names in the order sent
-/// @param signature lower-case hexadecimal
-/// @param presigned in the query, not in the header
+/// @param keyId the access key ID
+/// @param scopeDate the date of the credential scope, `yyyyMMdd`
+/// @param region the region of the credential scope
+/// @param service the service of the credential scope
+/// @param terminator the last element of the credential scope
+/// @param time when the request was signed
+/// @param timestamp the signing time in ISO 8601 basic format, as it was signed
+/// @param validSeconds how long the signature is valid, or [#CLOCK_WINDOW] if unspecified
+/// @param signedHeaders the header names in the order sent
+/// @param signature the signature in lowercase hexadecimal
+/// @param presigned whether the signature is in the query string rather than the header
 record SignatureClaim(
     String keyId,
     String scopeDate,
@@ -28,12 +28,12 @@ record SignatureClaim(
     List<String> signedHeaders,
     String signature,
     boolean presigned) {
-  /// Of [#validSeconds]: as far as clocks may differ.
+  /// A value of [#validSeconds] meaning that the signature is valid for the allowed clock skew.
   static final long CLOCK_WINDOW = -1;
 
   static final String ALGORITHM = "AWS4-HMAC-SHA256";
 
-  /// The scope as it is signed.
+  /// Returns the credential scope as it appears in the string to sign.
   String scope() {
     return scopeDate + "/" + region + "/" + service + "/" + terminator;
   }

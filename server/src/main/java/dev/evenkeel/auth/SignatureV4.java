@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Verifies AWS Signature Version 4, in the header and in the query.
+/// Verifies AWS Signature Version 4 in the `Authorization` header or the query string.
 final class SignatureV4 implements Authenticator {
   private static final Duration CLOCK_WINDOW = Duration.ofMinutes(15);
   private static final DateTimeFormatter BASIC =
@@ -28,7 +28,7 @@ final class SignatureV4 implements Authenticator {
   private final Clock clock;
   private final SigningKeys signingKeys;
 
-  /// @param keys yields the access key of an id, or null
+  /// @param keys returns the access key for an ID, or null
   SignatureV4(Function<String, @Nullable AccessKey> keys, Scope scope, Clock clock) {
     this.keys = keys;
     this.scope = scope;
@@ -36,7 +36,8 @@ final class SignatureV4 implements Authenticator {
     this.signingKeys = new SigningKeys(scope);
   }
 
-  /// Has each request signed for the service that its target names.
+  /// Returns an authenticator that requires each request to be signed for the service named by its
+  /// `X-Amz-Target` header.
   static Authenticator ofTarget(
       Function<String, @Nullable AccessKey> keys, String region, Clock clock) {
     Authenticator tables = new SignatureV4(keys, Scope.tables(region), clock);
@@ -131,10 +132,10 @@ final class SignatureV4 implements Authenticator {
     }
   }
 
-  /// `Host` and everything that AWS gave a meaning to has to be under the signature.
+  /// Requires the signature to cover `Host` and every `x-amz-` header.
   ///
-  /// @param signedHeaders each once, in order: a name that is repeated would make the canonical
-  ///   text many times as long as the request
+  /// @param signedHeaders must be sorted and unique; repeated names could make the canonical
+  ///     request many times larger than the request
   private static void requireSigned(RequestHead head, List<String> signedHeaders) {
     for (int at = 1; at < signedHeaders.size(); at++) {
       if (signedHeaders.get(at - 1).compareTo(signedHeaders.get(at)) >= 0) {

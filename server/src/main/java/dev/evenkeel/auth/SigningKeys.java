@@ -5,20 +5,20 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.charset.StandardCharsets;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Signing keys derived from secrets. One holds for a day of one access key, so the last ones are
-/// kept.
+/// Derives signing keys from secrets. A signing key is valid for one access key and one day, so
+/// recently used ones are cached.
 ///
 /// Source: [Calculate the
 /// signature](https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv-create-signed-request.html#calculate-signature)
 final class SigningKeys {
-  /// Some 200 bytes each.
+  /// Each cache entry takes about 200 bytes.
   private static final int KEPT_MAX = 10_000;
 
   private final Scope scope;
   private final Cache<DayOfKey, SecretKeySpec> kept =
       Caffeine.newBuilder().maximumSize(KEPT_MAX).executor(Runnable::run).build();
 
-  /// Holds the whole access key, so that an id added again with another secret is another key.
+  /// Includes the whole access key, so that an ID added again with a new secret gets a new entry.
   private record DayOfKey(AccessKey key, String date) {}
 
   SigningKeys(Scope scope) {

@@ -20,11 +20,11 @@ import java.util.SortedMap;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Has provisioned tables and indexes scale as their owners have asked, minute by minute. One
-/// thread.
+/// Applies the auto scaling policies of provisioned tables and indexes once per minute. Not
+/// thread-safe.
 ///
-/// What was consumed of late is kept in memory only: whoever begins to look after a table sees 15
-/// minutes of it before anything is decreased.
+/// Recent usage is kept only in memory, so a node that takes over a table observes it for 15
+/// minutes before decreasing capacity.
 final class AutoScaling {
   private final Catalogue catalogue;
   private final Scalings scalings;
@@ -32,7 +32,7 @@ final class AutoScaling {
   private final Rescaling rescaling;
   private final Clock clock;
 
-  /// By meter, see [Use#meter]: of those that this process looks after.
+  /// Usage history of the meters that this process is responsible for. See [Use#meter].
   private final Map<Long, MinutesOfUse> used = new HashMap<>();
 
   AutoScaling(Catalogue catalogue, Scalings scalings, DroppedNumbers dropped, Clock clock) {
@@ -43,11 +43,11 @@ final class AutoScaling {
     this.clock = clock;
   }
 
-  /// A minute is over.
+  /// Records one minute of usage and scales tables if needed.
   ///
-  /// @param consumed half units in all, by meter
-  /// @param seconds how long it was
-  /// @param isOurs which meters this process hears all of
+  /// @param consumed total half capacity units, by meter
+  /// @param seconds the actual length of the interval
+  /// @param isOurs whether this process receives all usage reports for a meter
   void passed(Map<Long, Long> consumed, double seconds, LongPredicate isOurs) {
     SortedMap<Long, Scaling> all = scalings.all();
     forgetDropped(all.keySet());
@@ -64,8 +64,8 @@ final class AutoScaling {
     }
   }
 
-  /// What was asked of a table or an index goes with it. One that the catalogue does not show may
-  /// just be new.
+  /// Removes the scaling settings of dropped tables and indexes. Absence from the catalogue is not
+  /// enough, because the table may be new.
   private void forgetDropped(Set<Long> meters) {
     List<Long> unknown =
         meters.stream()
@@ -79,7 +79,7 @@ final class AutoScaling {
     }
   }
 
-  /// After the scheduled actions that are due.
+  /// Applies any scheduled actions that are due and returns the resulting settings.
   private Scaling scheduled(long meter, Scaling scaling) {
     long now = clock.wallMillis();
     @Nullable ScalableTarget target = scaling.target();

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Autoadmin's loops, of a process that keeps replicas; others only ask for what they do.
+/// Assembles and starts the autoadmin loops. They run only in processes that store replicas.
 public final class Autoadmin implements AutoCloseable {
   private final Setup setup;
   private final DeletedTables deleted;
@@ -29,16 +29,16 @@ public final class Autoadmin implements AutoCloseable {
   private final Jobs jobs;
   private final Surveyor surveyor;
 
-  /// What ends the loops that were started.
+  /// Actions that stop the started loops.
   private final List<Runnable> ends = new ArrayList<>();
 
-  /// What the loops work with.
+  /// The dependencies of the loops.
   ///
-  /// @param ledger how the transactions' ledger is divided
-  /// @param partitionBytesMax what a partition may hold until it is split; 0 for any size
-  /// @param evens whether what the nodes have is evened out: not where all are in one process
-  /// @param archive waits a little for the archive to have all of a table that is being deleted,
-  ///   and is false while a restore needs more of it; null where there is none
+  /// @param ledger the partitioning of the transaction ledger
+  /// @param partitionBytesMax the size above which a partition is split; 0 for no limit
+  /// @param evens whether to rebalance across nodes; false if all nodes share one process
+  /// @param archive waits briefly for a table that is being deleted to be fully archived, and
+  ///     returns false while a restore needs more of its log; null if there is no archive
   public record Setup(
       Environment environment,
       RegionView region,
@@ -76,8 +76,8 @@ public final class Autoadmin implements AutoCloseable {
     this.surveyor = new Surveyor(setup.region, deleted, setup.dropped, setup.ledger);
   }
 
-  /// Whether a backup of a table is being made that is to be deleted. One that can be restored to a
-  /// point in time leaves what it had last.
+  /// Whether deleting the table must wait for a backup or for the archive. Starts a final backup if
+  /// the table has point-in-time recovery.
   private boolean isSaved(Table table) {
     @Nullable BiPredicate<Table, Long> archive = setup.archive;
     if (archive == null) {
@@ -110,7 +110,7 @@ public final class Autoadmin implements AutoCloseable {
     return backups;
   }
 
-  /// How tables scale by themselves.
+  /// Returns the store of auto scaling settings.
   public Scalings scalings() {
     return scalings;
   }
@@ -135,7 +135,9 @@ public final class Autoadmin implements AutoCloseable {
     return jobs;
   }
 
-  /// @param unneeded what all must say of a partition that was split before it goes
+  /// Starts the loops.
+  ///
+  /// @param unneeded conditions that must all hold before a split parent is dropped
   public void start(List<Predicate<StorageReplica>> unneeded) {
     Environment environment = setup.environment;
     RegionView region = setup.region;
@@ -194,7 +196,7 @@ public final class Autoadmin implements AutoCloseable {
     upkeep.start();
   }
 
-  /// Ends the loops after the steps that they are in.
+  /// Stops the loops after their current steps.
   @Override
   public void close() {
     ends.forEach(Runnable::run);

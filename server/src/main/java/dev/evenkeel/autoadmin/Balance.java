@@ -17,51 +17,54 @@ import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// What evens out the work of a region's nodes. Replicas move within their zone, from the node that
-/// has most to the one that has least; leadership moves to the member whose node leads least. Each
-/// step makes a sum of squares smaller, so that they come to an end.
+/// Plans replica moves and leadership transfers that balance load across nodes. Replicas move
+/// within their zone, from the most loaded node to the least loaded. Leadership moves to the member
+/// whose node has the least leader load. Each step reduces a sum of squares, so the process
+/// terminates.
 ///
-/// What counts are a node's replicas and, once there are many, its bytes and what clients use of
-/// its partitions, each as a share of what the nodes of its zone have in the mean. So the
-/// partitions that a split has made of a busy one go to nodes with room.
+/// A node's load is its replica count and, above a threshold, its stored bytes and client usage,
+/// each relative to the zone's mean. As a result, the children of a hot partition move to nodes
+/// with spare capacity.
 final class Balance {
-  /// Nodes that have fewer bytes in the mean are evened out by replicas alone.
+  /// Stored bytes are ignored while the mean per node is below this.
   private static final long BYTES_LEAST = 64L << 20;
 
-  /// The same of half units a second.
+  /// Usage is ignored while the mean per node is below this many half capacity units per second.
   private static final long USE_LEAST = 1_000;
 
-  /// What gains less stays where it is: a hundredth of a mean, squared.
+  /// Minimum gain that justifies a move: 1% of the mean, squared.
   private static final double LEAST_GAIN = 1e-4;
 
-  /// Partitions of one node whose size is asked for when one is to move.
+  /// Maximum number of a node's partitions whose size is requested when choosing one to move.
   private static final int ASKED_MAX = 32;
 
   private final SortedMap<Long, Route> routes;
 
-  /// The zones of the nodes that could have replicas, by their numbers.
+  /// The zone of each node that can store replicas, by node number.
   private final SortedMap<Integer, String> zones;
 
   private final Map<Integer, Long> bytes;
 
-  /// The table of each group.
+  /// The table ID of each group.
   private final Map<Long, Long> tables = new HashMap<>();
 
   private final LongUnaryOperator sizes;
   private final Map<Long, Long> uses;
   private final Map<Long, Long> known = new HashMap<>();
 
-  /// A replica that goes to another node.
+  /// A move of one replica to another node.
   record Move(long group, int from, int to) {}
 
-  /// A group that gets another leader.
+  /// A transfer of a group's leadership to another node.
   record Handover(long group, int to) {}
 
-  /// @param routes of the groups that are there
-  /// @param bytes that each node stores
-  /// @param tables the number of the table or the index to which a group belongs
-  /// @param sizes how large a group's partition is; may take a while
-  /// @param uses half units a second that clients use of busy groups' partitions
+  /// Creates a planner for the current state of the region.
+  ///
+  /// @param routes the routes of the existing groups
+  /// @param bytes bytes stored by each node
+  /// @param tables maps a group to the ID of its table or index
+  /// @param sizes returns the size of a group's partition; may block
+  /// @param uses client usage of busy groups, in half capacity units per second
   Balance(
       SortedMap<Long, Route> routes,
       SortedMap<Integer, String> zones,
@@ -85,7 +88,7 @@ final class Balance {
     return tables.getOrDefault(group, 0L);
   }
 
-  /// What a node has now, or leads.
+  /// The replicas that one node stores or leads.
   private final class Load {
     private final int node;
     private final Set<Long> groups = new TreeSet<>();
@@ -122,9 +125,10 @@ final class Balance {
     return nodes;
   }
 
-  /// The next replicas to move.
+  /// Returns the next replica moves.
   ///
-  /// @param underway count as done, and their groups stay as they are
+  /// @param underway moves in progress; they count as complete, and their groups are not moved
+  ///     again
   List<Move> moves(Collection<Move> underway, int most) {
     SortedMap<String, List<Load>> byZone = loads();
     Set<Long> busy = new HashSet<>();
@@ -176,7 +180,7 @@ final class Balance {
     }
   }
 
-  /// What nodes have in the mean.
+  /// The mean load of a set of nodes.
   private record Mean(double groups, Map<Long, Double> byTable, double bytes, double use) {
     static Mean of(Collection<Load> loads) {
       Map<Long, Double> byTable = new TreeMap<>();
@@ -193,8 +197,8 @@ final class Balance {
           use < USE_LEAST ? Double.POSITIVE_INFINITY : use);
     }
 
-    /// By how much the sum of the squares becomes smaller, of the nodes' shares, where a partition
-    /// of that table, size and use goes from one to another.
+    /// Returns how much the sum of squared load shares decreases if a partition with the given
+    /// table, size and usage moves between two nodes.
     double gain(Load from, Load to, long table, long size, long used) {
       return gain(from.groups.size() - to.groups.size(), 1, groups)
           + gain(from.of(table) - to.of(table), 1, byTable.getOrDefault(table, 1.0))
@@ -207,7 +211,7 @@ final class Balance {
     }
   }
 
-  /// Takes it into account, too; null where the nodes are even.
+  /// Picks the best move and applies it to `loads`. Returns null if the nodes are balanced.
   private @Nullable Move next(List<Load> loads, Set<Long> busy) {
     Mean mean = Mean.of(loads);
     Move best = null;
@@ -229,7 +233,8 @@ final class Balance {
     return best;
   }
 
-  /// By replicas, by those of each table, and by bytes and use where they count.
+  /// Returns orderings of nodes by total replicas, by replicas of each table and, if significant,
+  /// by bytes and usage.
   private List<Comparator<Load>> orders(Mean mean) {
     List<Comparator<Load>> orders = new ArrayList<>();
     orders.add(Comparator.comparingInt(load -> load.groups.size()));
@@ -248,14 +253,15 @@ final class Balance {
     return orders;
   }
 
-  /// Asked for once, and only where bytes count.
+  /// Returns a group's size, fetched at most once. Returns 0 if bytes are ignored.
   private long size(long group, Mean mean) {
     return Double.isInfinite(mean.bytes)
         ? 0
         : known.computeIfAbsent(group, each -> sizes.applyAsLong(each));
   }
 
-  /// The busiest ones first, of others those that the node does not lead.
+  /// Returns the groups that could move, busiest first. Ties prefer groups that the source node
+  /// does not lead.
   private List<Long> candidates(Load most, Load least, Set<Long> busy) {
     return most.groups.stream()
         .filter(group -> !busy.contains(group) && !least.groups.contains(group))
@@ -277,10 +283,11 @@ final class Balance {
     return route == null ? 0 : NodeIdentity.node(route.leader());
   }
 
-  /// The next groups to get another leader.
+  /// Returns the next leadership transfers.
   ///
-  /// @param able nodes that may lead, by number
-  /// @param moving groups that keep their leader: where a replica moves, its node had to hand over
+  /// @param able the numbers of the nodes eligible to lead
+  /// @param moving groups with a replica move in progress; they keep their leader, because the
+  ///     source node may have had to give up leadership
   List<Handover> handovers(Set<Integer> able, Set<Long> moving, int most) {
     SortedMap<Integer, Load> leads = new TreeMap<>();
     able.forEach(node -> leads.put(node, new Load(node)));

@@ -17,11 +17,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/// The first group of a new region: the system partition.
+/// Creates the system partition, which is the first group of a new region.
 ///
-/// The node with the lowest number makes it, once all nodes of the region are there and none of
-/// them has a replica of it, or may have lost one. A node that comes to a region that has one is
-/// taken in by healing.
+/// The lowest-numbered node creates it once all nodes are connected and none of them has, or may
+/// have lost, a replica of it. Nodes that join an existing region are added by healing.
 public final class Bootstrap {
   private static final Duration LOOK = Duration.ofMillis(20);
   private static final Duration ASK_WITHIN = Duration.ofSeconds(2);
@@ -30,16 +29,18 @@ public final class Bootstrap {
   private final Zones zones;
   private final long group;
 
-  /// @param group the system partition's
+  /// Creates a bootstrap for the given node.
+  ///
+  /// @param group the system partition's group
   public Bootstrap(StorageNode node, Zones zones, long group) {
     this.node = node;
     this.zones = zones;
     this.group = group;
   }
 
-  /// Returns when the region has the group, as far as this node can tell. Blocks.
+  /// Blocks until this node knows that the region has the group.
   ///
-  /// @param pause waits a while, and stops the waiting when the node shuts down
+  /// @param pause sleeps between polls, and aborts the wait when the node shuts down
   public void run(Pause pause) throws InterruptedException {
     while (node.replica(group) == null && node.routes().find(group) == null) {
       node.whereabouts().locate(group, () -> {});
@@ -52,13 +53,13 @@ public final class Bootstrap {
     }
   }
 
-  /// Waits.
+  /// An interruptible sleep.
   @FunctionalInterface
   public interface Pause {
     void of(Duration time) throws InterruptedException;
   }
 
-  /// Those that are there and may have replicas.
+  /// Returns the connected nodes that can store replicas, including this one.
   private SortedSet<Long> nodes() {
     SortedSet<Long> all = new TreeSet<>(node.messenger().connected());
     all.add(node.self());
@@ -70,7 +71,7 @@ public final class Bootstrap {
     return zones.zones().keySet().iterator().next() == NodeIdentity.node(node.self());
   }
 
-  /// Whether all nodes are there and none has the group.
+  /// Whether all nodes are connected and none has the group.
   private boolean isNew() {
     SortedSet<Long> all = nodes();
     if (all.size() < zones.zones().size()) {

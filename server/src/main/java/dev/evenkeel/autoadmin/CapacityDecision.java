@@ -7,19 +7,21 @@ import dev.evenkeel.model.CapacityMode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Whether a region holds its tables to their throughput, where its nodes are not told otherwise:
-/// decided once, so that no update of the program throttles what went well before.
+/// Decides whether a region enforces table throughput limits when its nodes are not configured
+/// explicitly. The decision is made once and stored, so that an upgrade never starts throttling a
+/// workload that worked before.
 public final class CapacityDecision {
-  /// Item of the system table that says so.
+  /// Key of the system item that stores the decision.
   private static final String KEY = "capacity";
 
   private static final String ENFORCED = "enforced";
 
   private CapacityDecision() {}
 
-  /// Blocks. To be called before the ledger is divided, which a region does first of all.
+  /// Returns whether limits are enforced. Blocks. Must be called before the ledger's partitioning
+  /// is decided, which is otherwise a new region's first action.
   ///
-  /// @param isShared whether several processes are the region
+  /// @param isShared whether the region consists of several processes
   public static boolean isEnforced(SystemTable items, CapacityMode wanted, boolean isShared) {
     BinaryItem decided = items.get(KEY);
     if (decided == null) {

@@ -16,17 +16,17 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The numbers of tables, indexes and their groups that are no more: what a node still has of them
-/// may be deleted, and nothing else that it has. All methods block.
+/// Records the IDs of dropped tables, indexes and groups. A node may delete its data for these IDs
+/// and for no others. All methods block.
 ///
-/// It is the item `dropped` of the system table, whose `numbers` are a text such as `2-7 9`:
-/// numbers, and rows of them from the first to the last.
+/// Stored in the system item `dropped`. Its `numbers` attribute is a string of IDs and inclusive
+/// ranges, such as `2-7 9`.
 public final class DroppedNumbers {
   private static final String KEY = "dropped";
   private static final String NUMBERS = "numbers";
   private final SystemTable items;
 
-  /// Rows of numbers: from the first of each to its last; none touches another.
+  /// Disjoint, non-adjacent ID ranges, as a map from each range's first ID to its last.
   private record Rows(NavigableMap<Long, Long> lasts) {
     static Rows of(@Nullable BinaryItem item) {
       NavigableMap<Long, Long> lasts = new TreeMap<>();
@@ -44,7 +44,7 @@ public final class DroppedNumbers {
       return row != null && number <= row.getValue();
     }
 
-    /// With one row more, which becomes one with those that it touches.
+    /// Adds a range, merging it with any overlapping or adjacent ranges.
     void add(long first, long last) {
       long from = first;
       long to = last;
@@ -73,9 +73,9 @@ public final class DroppedNumbers {
     this.items = items;
   }
 
-  /// Before a node serves requests on tables: a region that has no such item yet gets one. There
-  /// every number that was given away and is no table's or index's now was dropped, for nobody
-  /// makes a table meanwhile.
+  /// Creates the item if the region has none. Must run before the node serves table requests. No
+  /// table can be created meanwhile, so every allocated ID that belongs to no table or index must
+  /// have been dropped.
   public void begin() {
     if (items.get(KEY) != null) {
       return;
@@ -86,7 +86,7 @@ public final class DroppedNumbers {
     items.putIf(item(rows, 1), null);
   }
 
-  /// The table or index is no more, nor are its partitions.
+  /// Records a table or index and all its partitions as dropped.
   void add(Partitioning table) {
     add(table.numbers());
   }
@@ -106,7 +106,7 @@ public final class DroppedNumbers {
     }
   }
 
-  /// Those of them that were dropped.
+  /// Returns those of the given IDs that were dropped.
   List<Long> among(Collection<Long> groups) {
     Rows rows = Rows.of(items.get(KEY));
     return groups.stream().filter(rows::contains).toList();

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The list of the region's nodes, as the item `nodes` of the system table says it. Each node puts
-/// itself into it, and finds there who has joined, or listens somewhere else by now.
+/// Maintains the list of the region's nodes in the system item `nodes`. Each node registers itself,
+/// and polls the list to discover new nodes and changed addresses.
 public final class Enrolment implements AutoCloseable {
   private static final Duration LOOK = Duration.ofSeconds(1);
   private static final String KEY = "nodes";
@@ -30,8 +30,10 @@ public final class Enrolment implements AutoCloseable {
   private final Routine routine;
   private int looks;
 
-  /// @param node the number of this one
-  /// @param readJobs reads what the region is doing, for those who may not wait for it
+  /// Creates the registry for one node.
+  ///
+  /// @param node this node's number
+  /// @param readJobs refreshes the cached job list for callers that cannot block
   public Enrolment(SystemTable items, Zones zones, int node, Runnable readJobs, Tasks tasks) {
     this.readJobs = readJobs;
     this.items = items;
@@ -57,7 +59,7 @@ public final class Enrolment implements AutoCloseable {
       if (place != null && !place.equals(listed.place(node)) && !listed.gone().contains(node)) {
         listed = listed.with(node, place);
         if (!items.putIf(item(listed), item)) {
-          // Another node was faster; the next look comes.
+          // Another node updated the item first. Retry on the next poll.
           return;
         }
       }
@@ -66,13 +68,13 @@ public final class Enrolment implements AutoCloseable {
         readJobs.run();
       }
     } catch (ApiException _) {
-      // The system partition has no leader now; the next look comes.
+      // The system partition has no leader. Retry on the next poll.
     }
   }
 
-  /// Changes the list. Blocks.
+  /// Updates the list. Blocks.
   ///
-  /// @param change makes the next one of the newest
+  /// @param change computes the new list from the latest one
   public void change(UnaryOperator<Roster> change) {
     boolean isStored = false;
     while (!isStored) {

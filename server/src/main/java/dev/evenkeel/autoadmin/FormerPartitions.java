@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Ends partitions that were split, when nobody needs them any more: every index has all of their
-/// changes, their streams are over for a day, and every member has the children too, so that none
-/// is left that could only learn of them here. Looks after those that are led in this process.
+/// Drops locally led split parents that are no longer needed. A parent can go once every index has
+/// applied its changes, its streams have been closed for a day, and every member has the children,
+/// so that no replica still depends on the parent to learn of the split.
 public final class FormerPartitions implements AutoCloseable {
   private static final Duration LOOK = Duration.ofMillis(500);
 
@@ -23,8 +23,10 @@ public final class FormerPartitions implements AutoCloseable {
   private final List<Predicate<StorageReplica>> unneeded;
   private final Routine routine;
 
-  /// @param here the storage nodes of this process
-  /// @param unneeded what all must say of a partition that goes
+  /// Creates the cleaner.
+  ///
+  /// @param here the storage nodes in this process
+  /// @param unneeded conditions that must all hold before a parent is dropped
   public FormerPartitions(
       List<StorageNode> here,
       Splits splits,
@@ -68,7 +70,7 @@ public final class FormerPartitions implements AutoCloseable {
         && isKnownToAll(node, replica);
   }
 
-  /// Whether every member has the split durably in its store, or the children do without it.
+  /// Whether every member has stored the split durably or is not a member of the children.
   private static boolean isKnownToAll(StorageNode node, StorageReplica replica) {
     return replica.lineage().withoutEnd().join().stream()
         .allMatch(member ->
@@ -85,7 +87,7 @@ public final class FormerPartitions implements AutoCloseable {
     try {
       splits.settle(group);
     } catch (ApiException | IOException _) {
-      // The catalogue cannot be changed for the moment; the next look comes.
+      // The catalogue is temporarily unwritable. Retry on the next poll.
     }
   }
 }

@@ -1,11 +1,11 @@
 package dev.evenkeel.autoadmin;
 
-/// A change of the region that takes its time.
+/// A long-running change to the region.
 ///
-/// @param number never used again
-/// @param done how much of it, of `total`: bytes of a partition that moves, replicas of a node
-/// @param sinceMillis when it was asked for, by the wall clock
-/// @param reason why it is done, or why it does not go on
+/// @param number a unique ID that is never reused
+/// @param done progress out of `total`: bytes for a partition move, replicas for a job on a node
+/// @param sinceMillis wall-clock time at which the job was requested
+/// @param reason why the job was started, or why it is not progressing
 public record Job(
     long number,
     Kind kind,
@@ -15,19 +15,19 @@ public record Job(
     long total,
     long sinceMillis,
     String reason) {
-  /// What is done.
+  /// The type of job.
   public enum Kind {
-    /// A replica of a partition goes from one node to another.
+    /// Moves a partition's replica from one node to another.
     MOVE,
-    /// A node gives away all that it has.
+    /// Moves all replicas off a node.
     DRAIN,
-    /// Others take the place of a node that is lost.
+    /// Replaces the replicas of a lost node.
     REPAIR
   }
 
-  /// How far it is.
+  /// The status of a job.
   public enum State {
-    /// Nobody can go on with it at present.
+    /// The job cannot make progress at the moment.
     WAITING,
     RUNNING,
     DONE,
@@ -38,12 +38,12 @@ public record Job(
     }
   }
 
-  /// What it is about.
+  /// The target of a job.
   ///
-  /// @param table its name; empty where it is about a node
-  /// @param partition its group; 0 where it is about a node
-  /// @param from number of the node that gives something away; 0 for none
-  /// @param to number of the node that gets it; 0 for none
+  /// @param table the table name; empty for a job on a node
+  /// @param partition the partition's group; 0 for a job on a node
+  /// @param from the source node's number, or 0 if there is none
+  /// @param to the destination node's number, or 0 if there is none
   public record Subject(String table, long partition, int from, int to) {
     public static Subject node(int number) {
       return new Subject("", 0, number, 0);

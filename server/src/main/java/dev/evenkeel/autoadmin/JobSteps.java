@@ -13,9 +13,9 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Takes jobs a step further, by how the region is at one moment. A step only ever asks a group's
-/// leader for the next change of the configuration that is known, so it may be repeated, and done
-/// by two at once.
+/// Advances jobs by one step, based on a snapshot of the region. A step only requests the next
+/// change to a known configuration from a group's leader, so it is idempotent and safe to run
+/// concurrently.
 final class JobSteps {
   private static final Duration ASK_WITHIN = Duration.ofSeconds(1);
 
@@ -43,7 +43,7 @@ final class JobSteps {
     Job.Subject subject = job.subject();
     @Nullable Route route = routes.get(subject.partition());
     if (route == null) {
-      return job.ended(State.FAILED, "the partition is no more");
+      return job.ended(State.FAILED, "the partition no longer exists");
     }
     Configuration configuration = route.configuration();
     long from = RegionView.member(configuration, subject.from());
@@ -58,8 +58,8 @@ final class JobSteps {
       return job.ended(
           State.FAILED,
           to != 0
-              ? "node " + subject.to() + " got a replica otherwise"
-              : "node " + subject.from() + " has none any more");
+              ? "node " + subject.to() + " already received a replica by other means"
+              : "node " + subject.from() + " no longer has a replica");
     }
     @Nullable String objection = region.objection(configuration, subject.from(), subject.to());
     if (objection != null) {
@@ -67,13 +67,13 @@ final class JobSteps {
     }
     long target = region.steady(subject.to());
     if (target == 0) {
-      return job.with(State.WAITING, job.done(), "node " + subject.to() + " is away");
+      return job.with(State.WAITING, job.done(), "node " + subject.to() + " is unreachable");
     }
     region.ask(subject.partition(), route, from, target);
     return job.with(State.RUNNING, job.done(), job.reason());
   }
 
-  /// Bytes that have come to a replica that is being rebuilt. Blocks.
+  /// Returns the bytes received so far by a replica that is being rebuilt. Blocks.
   private long fetched(long node, long group) {
     CompletableFuture<Long> bytes = new CompletableFuture<>();
     region
@@ -96,13 +96,13 @@ final class JobSteps {
   private Job drain(Job job) {
     int node = job.subject().from();
     if (!region.zones().said().leaving().contains(node)) {
-      return job.ended(State.FAILED, "the node is to keep what it has");
+      return job.ended(State.FAILED, "the drain was cancelled");
     }
     Job next = emptied(job, region.counting(surveyor.survey(), node));
-    // Nobody tells the members of a group that has had no leader yet.
+    // The members of a group that has never had a leader are not reported.
     return next.state() == State.DONE
             && region.catalogue().tables().stream().anyMatch(Table::isLoading)
-        ? job.with(State.WAITING, job.total(), "a table that is being restored may count on it")
+        ? job.with(State.WAITING, job.total(), "a table that is being restored may depend on this node")
         : next;
   }
 
@@ -124,6 +124,6 @@ final class JobSteps {
     return job.with(
         isStuck ? State.WAITING : State.RUNNING,
         Math.max(0, job.total() - left.groups()),
-        isStuck ? "no other node can take what is left: add one in its zone" : job.reason());
+        isStuck ? "no other node can take the remaining replicas; add a node in the same zone" : job.reason());
   }
 }

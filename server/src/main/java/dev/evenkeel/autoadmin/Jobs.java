@@ -19,14 +19,14 @@ import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The region's jobs, as the item `jobs` of the system table says them: one item, so that a look at
-/// all costs one read however many tables there are. Methods block, but for [#latest].
+/// Stores the region's jobs in the system item `jobs`. Using a single item makes listing cost one
+/// read, however many tables there are. All methods block except [#latest].
 public final class Jobs {
   private static final String KEY = "jobs";
   private static final String LIST = "list";
   private static final String NEXT = "next";
 
-  /// Jobs that have ended and are still shown.
+  /// Number of finished jobs that are retained for display.
   private static final int ENDED_MAX = 30;
 
   private final SystemTable items;
@@ -38,20 +38,20 @@ public final class Jobs {
     this.clock = clock;
   }
 
-  /// What was read last, for those who may not wait; the newest job last.
+  /// Returns the most recently read jobs, oldest first, without blocking.
   public List<Job> latest() {
     return latest;
   }
 
-  /// The newest last.
+  /// Reads all jobs, oldest first.
   ///
-  /// @throws dev.evenkeel.model.ApiException when the system table cannot be read
+  /// @throws dev.evenkeel.model.ApiException if the system table cannot be read
   public List<Job> all() {
     latest = read(items.get(KEY));
     return latest;
   }
 
-  /// Asks for something, unless the same is under way.
+  /// Adds a job, or returns the existing one if an identical job is in progress.
   public Job add(Job.Kind kind, Subject subject, long total, String reason) {
     Job[] added = new Job[1];
     change((jobs, next) -> {
@@ -69,8 +69,8 @@ public final class Jobs {
     return added[0];
   }
 
-  /// Takes each a step further. Where others have changed them meanwhile, that is for the next
-  /// time.
+  /// Advances each open job by one step. If the list was changed concurrently, the result is
+  /// discarded until the next call.
   void step(UnaryOperator<Job> step) {
     @Nullable BinaryItem item = items.get(KEY);
     List<Job> before = read(item);
@@ -82,9 +82,11 @@ public final class Jobs {
     }
   }
 
-  /// Makes the next list of the newest.
+  /// An update to the job list.
   private interface Change {
-    /// @param next number of a job that is added
+    /// Returns the new list, given the latest one.
+    ///
+    /// @param next the number to assign to an added job
     List<Job> apply(List<Job> jobs, long next);
   }
 

@@ -13,14 +13,13 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Opens the partitions of the transactions' ledger when the region begins: done by whoever leads
-/// the system partition, which knows a node in each zone; repeatable, like the opening of a table's
-/// partitions.
+/// Opens the partitions of the transaction ledger when the region is bootstrapped. Runs on the
+/// system leader, which knows a node in each zone. Idempotent, like opening a table's partitions.
 public final class LedgerOpening implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(LedgerOpening.class.getName());
   private static final Duration LOOK = Duration.ofMillis(50);
 
-  /// Item of the system table that says how many partitions the ledger has.
+  /// Key of the system item that stores the ledger's partition count.
   private static final String KEY = "ledger";
 
   private static final String PARTITIONS = "partitions";
@@ -37,16 +36,17 @@ public final class LedgerOpening implements AutoCloseable {
     this.routine = new Routine(tasks, "ledger-opening", LOOK, this::look);
   }
 
-  /// Whether that was decided: so it is in any region that is not new.
+  /// Whether the ledger's partitioning has been decided, which is true in every region that is not
+  /// new.
   static boolean isDecided(SystemTable items) {
     return items.get(KEY) != null
         || Placement.find(new Partitioning(ReservedGroups.LEDGER, 1), items) != null;
   }
 
-  /// How the ledger of the region is divided: decided once. One that is older than this decision
-  /// has one partition. Blocks.
+  /// Returns the ledger's partitioning, deciding it on first use. A ledger that predates this
+  /// setting has one partition. Blocks.
   ///
-  /// @param wanted partitions of a new one
+  /// @param wanted the partition count for a new ledger
   public static Partitioning decide(SystemTable items, int wanted) {
     BinaryItem decided = items.get(KEY);
     if (decided == null) {
@@ -61,10 +61,10 @@ public final class LedgerOpening implements AutoCloseable {
     if (decided != null && decided.get(PARTITIONS) instanceof AttributeValue.N(var count)) {
       return new Partitioning(ReservedGroups.LEDGER, count.intValueExact());
     }
-    throw new IllegalStateException("the ledger's item does not say how it is divided");
+    throw new IllegalStateException("the system item 'ledger' has no partition count");
   }
 
-  /// Starts the loop, which ends when the partition has a leader; returns at once.
+  /// Starts the loop without blocking. The loop ends once every ledger partition has a leader.
   void start() {
     routine.start();
   }
@@ -91,8 +91,8 @@ public final class LedgerOpening implements AutoCloseable {
     try {
       partitions.create(ledger);
     } catch (IOException | ApiException e) {
-      // Tried again at the next look.
-      LOGGER.log(System.Logger.Level.INFO, "the ledger of transactions waits: " + e.getMessage());
+      // Retried on the next poll.
+      LOGGER.log(System.Logger.Level.INFO, "cannot open the transaction ledger yet: " + e.getMessage());
     }
   }
 }

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Drops replicas and routes of partitions that are no more, on nodes that were away when they were
-/// dropped.
+/// Deletes the replicas and routes of partitions that were dropped while this node was unreachable.
 public final class Leftovers implements AutoCloseable {
   private static final Duration LOOK = Duration.ofSeconds(10);
 
@@ -19,7 +18,6 @@ public final class Leftovers implements AutoCloseable {
   private final DroppedNumbers dropped;
   private final Routine routine;
 
-  /// @param here the storage nodes of this process
   public Leftovers(List<StorageNode> here, DroppedNumbers dropped, Tasks tasks) {
     this.here = here;
     this.dropped = dropped;
@@ -46,7 +44,7 @@ public final class Leftovers implements AutoCloseable {
           }
         }
       } catch (ApiException _) {
-        // The catalogue cannot be read now; the next look comes.
+        // The catalogue is temporarily unavailable. Retry on the next poll.
       }
     }
   }

@@ -43,7 +43,7 @@ final class LegacyInventories {
       CompletableFuture<NodeMessage> description,
       CompletableFuture<NodeMessage> claim) {}
 
-  /// Blocks.
+  /// Returns the inventories of the given nodes. Blocks.
   Map<Long, Inventory> of(List<Long> nodes) {
     Map<Long, Inventory> inventories = new TreeMap<>();
     for (long node : nodes) {
@@ -89,7 +89,7 @@ final class LegacyInventories {
   }
 
   private static Inventory.@Nullable Replica parent(long node, Probe probe) {
-    // Who the members were does not matter for a split parent.
+    // The membership of a split parent is irrelevant.
     Configuration alone = Configuration.first(List.of(new Member(node, Member.Kind.STORAGE)));
     return isComplete(probe) ? replica(Inventory.State.SPLIT_PARENT, alone) : null;
   }

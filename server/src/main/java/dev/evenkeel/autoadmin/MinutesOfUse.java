@@ -3,11 +3,11 @@ package dev.evenkeel.autoadmin;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// How many units a second were consumed in each of the last minutes.
+/// The average capacity units consumed per second in each of the last few minutes.
 final class MinutesOfUse {
   private static final int KEPT = 15;
 
-  /// The newest first.
+  /// One sample per minute, newest first.
   private final Deque<Double> perSecond = new ArrayDeque<>(KEPT);
 
   void add(double units) {
@@ -17,19 +17,19 @@ final class MinutesOfUse {
     }
   }
 
-  /// Whether it was more than that in each of so many minutes.
+  /// Whether usage exceeded `units` in each of the last `minutes` minutes.
   boolean isAbove(double units, int minutes) {
     return perSecond.size() >= minutes
         && perSecond.stream().limit(minutes).allMatch(each -> each > units);
   }
 
-  /// Whether it was less than that in each of so many minutes.
+  /// Whether usage was below `units` in each of the last `minutes` minutes.
   boolean isBelow(double units, int minutes) {
     return perSecond.size() >= minutes
         && perSecond.stream().limit(minutes).allMatch(each -> each < units);
   }
 
-  /// In the busiest of so many minutes.
+  /// Returns the highest usage in the last `minutes` minutes.
   double most(int minutes) {
     return perSecond.stream().limit(minutes).mapToDouble(each -> each).max().orElse(0);
   }

@@ -13,18 +13,18 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Asks storage nodes about their replicas, those of this process and others alike.
+/// Sends replica management requests to storage nodes, whether local or remote.
 ///
-/// @param here the storage nodes of this process
+/// @param here the storage nodes in this process
 record NodeCalls(List<StorageNode> here) {
-  /// Partitions whose members are asked at the same time.
+  /// Number of partitions whose members are contacted concurrently.
   static final int AT_ONCE = 100;
 
   private static final Duration ASK_WITHIN = Duration.ofSeconds(2);
 
-  /// Blocks while those of this process work.
+  /// Sends a request to several nodes. Blocks while local nodes process it.
   ///
-  /// @return the answer of each node; a [NodeMessage.Done] that says why where none comes
+  /// @return each node's response; if a node does not respond, a [NodeMessage.Done] with the reason
   Map<Long, CompletableFuture<NodeMessage>> ask(Collection<Long> nodes, NodeMessage request) {
     Map<Long, CompletableFuture<NodeMessage>> answers = new LinkedHashMap<>();
     for (long node : nodes) {
@@ -36,7 +36,7 @@ record NodeCalls(List<StorageNode> here) {
             .call(node, request, ASK_WITHIN, outcome -> answer.complete(answer(outcome)));
       }
     }
-    // Those that are asked by message work meanwhile.
+    // Remote nodes process the request in the meantime.
     answers.forEach((node, answer) -> {
       @Nullable StorageNode local = local(node);
       if (local != null) {
@@ -51,12 +51,13 @@ record NodeCalls(List<StorageNode> here) {
     return Objects.requireNonNull(ask(List.of(node), request).get(node));
   }
 
-  /// Empty where it was done, or goes on; else why not.
+  /// Returns the error in a response, or an empty string if the operation succeeded or is in
+  /// progress.
   static String problem(NodeMessage answer) {
     return switch (answer) {
       case NodeMessage.Done(var problem) -> problem;
       case NodeMessage.Preloaded preloaded -> preloaded.problem();
-      default -> "it answered something else";
+      default -> "unexpected response";
     };
   }
 
@@ -66,7 +67,7 @@ record NodeCalls(List<StorageNode> here) {
       case NodeMessage.Drop(var group) -> new NodeMessage.Done(local.drop(group));
       case NodeMessage.Preloads(var group) -> local.preloading().answer(group);
       case NodeMessage.GetInventory() -> new NodeMessage.InventoryReport(Inventories.of(local));
-      default -> throw new IllegalArgumentException("not asked here: " + request);
+      default -> throw new IllegalArgumentException("unsupported request: " + request);
     };
   }
 
@@ -74,7 +75,7 @@ record NodeCalls(List<StorageNode> here) {
     return switch (outcome) {
       case CallOutcome.Answered<NodeMessage>(var answer) -> answer;
       case CallOutcome.Failed<NodeMessage>(var reason) ->
-          new NodeMessage.Done("no answer: " + reason);
+          new NodeMessage.Done("no response: " + reason);
     };
   }
 

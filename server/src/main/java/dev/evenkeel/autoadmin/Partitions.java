@@ -5,28 +5,28 @@ import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.Split;
 import java.io.IOException;
 
-/// The partitions of tables and of global indexes on the storage nodes. All methods block, and do
-/// nothing when what they are asked for is already so.
+/// Manages the partitions of tables and global indexes on the storage nodes. All methods block and
+/// are idempotent.
 public interface Partitions {
-  /// Makes all partitions of a table or an index ready for requests.
+  /// Creates all partitions of a table or index and waits until they can serve requests.
   void create(Partitioning table) throws IOException, InterruptedException;
 
-  /// Ends them and deletes all that they hold.
+  /// Drops all partitions of a table or index and deletes their data.
   void drop(Partitioning table) throws IOException;
 
-  /// Has a partition end and its children go on in its place.
+  /// Splits a partition, replacing it with its children.
   ///
-  /// @return whether it can be split so at all
-  /// @throws IOException where that cannot be done now; to be tried again
+  /// @return false if the partition rejects this split permanently
+  /// @throws IOException if the split cannot be done now and should be retried
   boolean split(Split split) throws IOException;
 
-  /// Ends a partition that was split, when nobody needs its changes any more.
+  /// Drops a split parent whose change records are no longer needed.
   void dropFormer(Partitioning table, long group) throws IOException;
 
-  /// Ends what they do with changes and deletes their items: only their streams can be read from
-  /// here on.
+  /// Stops change processing on the partitions and deletes their items. Only their streams remain
+  /// readable.
   void retire(Partitioning table) throws IOException;
 
-  /// Tells them what to do with changes of their items from here on.
+  /// Sends the partitions the schema that determines how they process item changes from now on.
   void configure(Partitioning table, PartitionSchema schema) throws IOException;
 }

@@ -22,16 +22,18 @@ import java.util.SequencedSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Where the groups of a table or an index begin, as the item `placement/<number>` of the system
-/// table says it: `nodes`, one in each zone, for a table of one partition; for one of several
-/// `zones`, the nodes of each, among which the groups spread by their numbers. Groups that begin
-/// with a backup's items have `preloaded` in the place of `zones`: a version that knows nothing of
-/// that must not open them empty.
+/// The initial nodes of the groups of a table or index, stored in the system item
+/// `placement/<number>`.
 ///
-/// @param byZone nodes of the region
-/// @param item what says so
+/// A single-partition table stores `nodes`, one per zone. A table with several partitions stores
+/// `zones`, the nodes of each zone, and its groups are spread over them by group number. Groups
+/// preloaded from a backup use `preloaded` instead of `zones`, so that a version without preloading
+/// cannot open them empty.
+///
+/// @param byZone the region's nodes, grouped by zone
+/// @param item the stored item
 record Placement(List<List<Long>> byZone, BinaryItem item) {
-  /// Storage replicas of a group, each in a zone of its own.
+  /// Number of storage replicas per group, each in a different zone.
   private static final int REPLICAS_MAX = 3;
 
   private static final String PREFIX = "placement/";
@@ -39,10 +41,10 @@ record Placement(List<List<Long>> byZone, BinaryItem item) {
   private static final String ZONES = "zones";
   private static final String PRELOADED = "preloaded";
 
-  /// Decided now, unless it was before. Blocks.
+  /// Returns the table's placement, deciding it first if necessary. Blocks.
   ///
-  /// @param known the nodes of the region by zone
-  /// @param preloads whether the groups are to begin with items
+  /// @param known the region's nodes, grouped by zone
+  /// @param preloads whether the groups are preloaded from a backup
   static Placement of(
       Partitioning table, SystemTable items, Supplier<List<List<Long>>> known, boolean preloads)
       throws IOException {
@@ -52,12 +54,12 @@ record Placement(List<List<Long>> byZone, BinaryItem item) {
       placed = find(table, items);
     }
     if (placed == null) {
-      throw new IOException("the placement of a partition is gone");
+      throw new IOException("partition placement not found");
     }
     return placed;
   }
 
-  /// Null where none was decided. Blocks.
+  /// Returns the table's placement, or null if none has been decided. Blocks.
   static @Nullable Placement find(Partitioning table, SystemTable items) {
     BinaryItem item = items.get(PREFIX + table.table());
     if (item == null) {
@@ -71,11 +73,11 @@ record Placement(List<List<Long>> byZone, BinaryItem item) {
       zones.forEach(zone -> byZone.add(zone instanceof L(var nodes) ? numbers(nodes) : List.of()));
       return new Placement(byZone, item);
     }
-    throw new IllegalStateException("a placement without nodes");
+    throw new IllegalStateException("placement has no nodes");
   }
 
-  /// The members with which a group begins. Those of a table of one partition were chosen when the
-  /// placement was decided, and keep their order.
+  /// Returns a group's initial members. For a single-partition table, these were chosen when the
+  /// placement was decided and keep their order.
   Configuration first(long group) {
     List<Long> nodes =
         item.get(NODES) == null
@@ -89,7 +91,7 @@ record Placement(List<List<Long>> byZone, BinaryItem item) {
     return item.get(PRELOADED) != null;
   }
 
-  /// What the first members of a group are told.
+  /// Returns the request that opens a group on its initial members.
   NodeMessage.Open opening(Partition partition) {
     Configuration first = first(partition.group());
     return isPreloaded()
@@ -97,13 +99,13 @@ record Placement(List<List<Long>> byZone, BinaryItem item) {
         : new NodeMessage.Open(partition, 0, false, first);
   }
 
-  /// Blocks.
+  /// Deletes the stored placement. Blocks.
   void forget(SystemTable items) {
     items.deleteIf(item);
   }
 
-  /// One node in each zone, by the group's number, so that groups spread; where there are fewer
-  /// than three zones, more than one.
+  /// Chooses one node per zone, rotating by group number to spread the groups. With fewer than
+  /// three zones, a zone may provide several nodes.
   static List<Long> chosen(List<List<Long>> byZone, long group) {
     SequencedSet<Long> chosen = new LinkedHashSet<>();
     int most = byZone.stream().mapToInt(List::size).max().orElse(0);

@@ -15,17 +15,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// The groups of a table that begin with the items of a backup. No log has those items, so a group
-/// is done only when a quorum of its members has them durably in their stores. One thread at a
-/// time.
+/// Tracks the groups of a table that is preloaded from a backup. The items are in no log, so a
+/// group is done only when a quorum of its members has stored them durably. Not thread-safe.
 final class PreloadedGroups {
   private final NodeCalls calls;
   private final Placement placement;
 
-  /// Those that are not done, in the order of their keys.
+  /// The unfinished partitions, in key order.
   private final List<Partition> left;
 
-  /// Of the items of the others.
+  /// Total item bytes of the finished partitions.
   private long bytesDone;
 
   PreloadedGroups(NodeCalls calls, Placement placement, Partitioning table) {
@@ -34,9 +33,9 @@ final class PreloadedGroups {
     this.left = new ArrayList<>(table.all());
   }
 
-  /// Takes the next groups a step further. Blocks.
+  /// Advances the next unfinished groups by one step. Blocks.
   ///
-  /// @return how far the whole table is
+  /// @return the progress of the whole table
   NodeMessage.Preloaded advance() {
     List<Partition> next = left.stream().limit(NodeCalls.AT_ONCE).toList();
     List<Answers> opened = next.stream().map(this::open).toList();
@@ -57,7 +56,8 @@ final class PreloadedGroups {
     return new NodeMessage.Preloaded(bytesDone + bytes, left.isEmpty(), problem);
   }
 
-  /// Once a group has had a leader, its members open the replicas that are missing.
+  /// Opens the group unless it has had a leader. After that, its members open any missing replicas
+  /// themselves.
   private Answers open(Partition partition) {
     NodeMessage.Open open = placement.opening(partition);
     return route(partition).isEmpty()
@@ -86,7 +86,7 @@ final class PreloadedGroups {
     return new Answers(group, calls.ask(nodes, request));
   }
 
-  /// What the members of a group say; each method waits for that.
+  /// The responses of a group's members. Each method waits for them to arrive.
   private record Answers(Configuration group, Map<Long, CompletableFuture<NodeMessage>> byNode) {
     void await() {
       byNode.values().forEach(CompletableFuture::join);
@@ -95,7 +95,7 @@ final class PreloadedGroups {
     private NodeMessage of(long node) {
       @Nullable CompletableFuture<NodeMessage> answer = byNode.get(node);
       return answer == null
-          ? new NodeMessage.Done("it is away, or not upgraded yet")
+          ? new NodeMessage.Done("unreachable or not yet upgraded")
           : answer.join();
     }
 
@@ -113,7 +113,7 @@ final class PreloadedGroups {
           .orElse(0);
     }
 
-    /// Empty while a quorum goes on.
+    /// Returns the members' errors, or an empty string while a quorum is making progress.
     String problem() {
       List<String> problems = new ArrayList<>();
       for (Member member : group.members()) {

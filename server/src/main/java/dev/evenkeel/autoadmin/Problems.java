@@ -1,8 +1,10 @@
 package dev.evenkeel.autoadmin;
 
-/// Told of what went wrong and will be tried again.
+/// Receives failures of steps that will be retried.
 @FunctionalInterface
 public interface Problems {
-  /// @param status where the table is stuck
+  /// Reports a failed step.
+  ///
+  /// @param status the status in which the table is stuck
   void stepFailed(String table, String status, Exception cause);
 }

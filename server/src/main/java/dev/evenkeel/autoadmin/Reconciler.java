@@ -9,13 +9,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// One loop: takes every table for which it is due one step further, whenever the catalogue
-/// changed.
+/// A control loop that runs one step on every matching table whenever the catalogue changes.
 final class Reconciler {
-  /// Until the next attempt after a failed step.
+  /// Delay before a failed step is retried.
   static final Duration RETRY = Duration.ofSeconds(1);
 
-  /// Takes one table one step further. Repeatable.
+  /// Advances one table by one step. Must be idempotent.
   interface Step {
     void take(Table table) throws Exception;
   }
@@ -28,11 +27,13 @@ final class Reconciler {
 
   private final Routine routine;
 
-  /// Why a table's step failed last, which is told once.
+  /// The last failure of each table, so that it is reported only once.
   private final Map<String, String> told = new HashMap<>();
 
-  /// @param name of the loop, for people
-  /// @param due for which tables the step is to be taken
+  /// Creates a loop.
+  ///
+  /// @param name a human-readable name for the loop
+  /// @param due selects the tables that need the step
   Reconciler(
       Tasks tasks,
       Catalogue catalogue,
@@ -48,13 +49,13 @@ final class Reconciler {
     this.routine = Routine.onCall(tasks, "autoadmin-" + name, this::look);
   }
 
-  /// Starts the loop; returns at once.
+  /// Starts the loop without blocking.
   void start() {
     catalogue.onChange(routine::wake);
     routine.start();
   }
 
-  /// Ends the loop after the step that it is in.
+  /// Stops the loop after its current step.
   void stop() {
     routine.close();
   }
@@ -66,7 +67,7 @@ final class Reconciler {
     }
   }
 
-  /// @return whether no step failed
+  /// Runs the step on all matching tables and returns whether every step succeeded.
   private boolean lookOnce() throws InterruptedException {
     boolean good = true;
     for (Table table : catalogue.tables()) {

@@ -31,11 +31,11 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Partitions on the storage nodes of the region: each is a group with a storage replica in each of
-/// three zones.
+/// Manages partitions on the region's storage nodes. Each partition is a group with one storage
+/// replica in each of three zones.
 ///
-/// Where the replicas of a table or an index begin is decided once, by a conditional write of its
-/// [Placement]: steps that are repeated, or taken by two nodes, open the same groups.
+/// The initial nodes of a table or index are decided once, by a conditional write of its
+/// [Placement]. Repeated or concurrent steps therefore open the same groups.
 public final class RegionPartitions implements Partitions {
   private static final Duration LOOK = Duration.ofMillis(5);
   private static final int LOOKS_MAX = 1_000;
@@ -48,7 +48,6 @@ public final class RegionPartitions implements Partitions {
   private final Zones zones;
   private final Tasks tasks;
 
-  /// @param here the storage nodes of this process
   public RegionPartitions(
       List<StorageNode> here,
       RequestRouter router,
@@ -80,16 +79,16 @@ public final class RegionPartitions implements Partitions {
     awaitLeaders(table);
   }
 
-  /// Has the groups of a table begin with the items of a backup. Blocks.
+  /// Starts preloading a table's groups with the items of a backup. Blocks.
   ///
-  /// @return see [PreloadedGroups#advance]; null where they begin empty, since an earlier version
-  ///   has begun the restoration
+  /// @return see [PreloadedGroups#advance]; null if the groups start empty because an earlier
+  ///     version began the restore
   public @Nullable Supplier<NodeMessage.Preloaded> preload(Partitioning table) throws IOException {
     Placement placement = Placement.of(table, items, this::byZone, true);
     return placement.isPreloaded() ? new PreloadedGroups(calls, placement, table)::advance : null;
   }
 
-  /// What the first members of a group answer when they are told to open it.
+  /// The responses of a group's initial members to the request to open it.
   private record Opening(Configuration first, Map<Long, CompletableFuture<NodeMessage>> answers) {
     void requireQuorum() throws IOException {
       List<String> problems = new ArrayList<>();
@@ -135,7 +134,7 @@ public final class RegionPartitions implements Partitions {
     if (placement == null) {
       return;
     }
-    // First of all: a node that cannot be reached drops its replicas when it comes back.
+    // Record the tombstones first, so that an unreachable node drops its replicas when it returns.
     dropped.add(table);
     for (long group : table.allGroups()) {
       drop(group, placement);
@@ -196,12 +195,12 @@ public final class RegionPartitions implements Partitions {
     }
     for (CompletableFuture<WriteOutcome> outcome : outcomes) {
       if (!(outcome.join() instanceof WriteOutcome.Applied)) {
-        throw new IOException("a partition could not be told its schema: " + outcome.join());
+        throw new IOException("cannot update a partition's schema: " + outcome.join());
       }
     }
   }
 
-  /// The nodes of the region that keep replicas, by the names of their zones.
+  /// Returns the region's storage nodes, grouped by zone in order of zone name.
   private List<List<Long>> byZone() {
     SortedMap<String, List<Long>> byZone = new TreeMap<>();
     known()
@@ -212,15 +211,15 @@ public final class RegionPartitions implements Partitions {
     return List.copyOf(byZone.values());
   }
 
-  /// Nodes that are to give their replicas away get no new ones where others are.
+  /// Removes draining nodes from a zone's list, unless no other node would remain.
   private void leaveOut(List<Long> nodes) {
     if (!nodes.stream().allMatch(zones::isLeaving)) {
       nodes.removeIf(zones::isLeaving);
     }
   }
 
-  /// The nodes of the region by number: those that are there, and members of the system partition
-  /// that are not there at the moment.
+  /// Returns the identities of the region's nodes by node number. Includes connected nodes and
+  /// unreachable members of the system partition.
   private SortedMap<Integer, Long> known() {
     SortedMap<Integer, Long> nodes = new TreeMap<>();
     for (StorageNode node : here) {

@@ -23,11 +23,12 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// The region's groups and nodes as this process hears of them: who has what, and who is there.
+/// This process's view of the region: where the replicas are and which nodes are connected.
 ///
-/// @param here the storage nodes of this process
+/// @param here the storage nodes in this process
 public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogue) {
-  /// Whether autoadmin has its seat in this process: the system partition is led here.
+  /// Whether this process leads the system partition, and therefore runs the region's singleton
+  /// tasks.
   public boolean isSeat() {
     for (StorageNode node : here) {
       StorageReplica system = node.replica(SystemPartition.ID);
@@ -42,8 +43,8 @@ public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogu
     return here.getFirst().peers();
   }
 
-  /// Who leads which group, of those that the region has by now. Blocks where this process does not
-  /// keep the map of all partitions.
+  /// Returns the routes of the region's current groups. Blocks if this process does not hold the
+  /// full partition map.
   public SortedMap<Long, Route> routes() {
     Set<Long> groups = new HashSet<>();
     catalogue
@@ -59,7 +60,8 @@ public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogu
     return routes;
   }
 
-  /// The name of the table to which a partition belongs; empty for one of the region's own.
+  /// Returns the name of the table that owns a partition, or an empty string for a system
+  /// partition.
   public String table(long group) {
     return catalogue.tables().stream()
         .filter(table -> table.partitionings().stream().anyMatch(each -> each.has(group)))
@@ -68,7 +70,7 @@ public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogu
         .orElse("");
   }
 
-  /// The identity of the member that a group has on the node of that number; 0 for none.
+  /// Returns the identity of the group's member on the given node number, or 0 if there is none.
   public static long member(Configuration configuration, int node) {
     return configuration.members().stream()
         .mapToLong(Member::node)
@@ -77,15 +79,15 @@ public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogu
         .orElse(0);
   }
 
-  /// The nodes that this process is connected to, and its own.
+  /// Returns the connected nodes, including those in this process.
   public Set<Long> there() {
     Set<Long> there = new HashSet<>(here.getFirst().messenger().connected());
     here.forEach(node -> there.add(node.self()));
     return there;
   }
 
-  /// The identity that the node of that number has now, where it has been there for a while; 0
-  /// else.
+  /// Returns the current identity of the given node number if the node has been connected for a
+  /// while, otherwise 0.
   long steady(int number) {
     return peers().steady().keySet().stream()
         .filter(node -> NodeIdentity.node(node) == number)
@@ -93,19 +95,18 @@ public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogu
         .orElse(0L);
   }
 
-  /// Why a group cannot have a replica on that node in the place of the one on another; null where
-  /// it can.
+  /// Returns why a group's replica cannot move between the given nodes, or null if it can.
   ///
-  /// @param from number of the node that has one; 0 for none
+  /// @param from the source node's number, or 0 if there is none
   public @Nullable String objection(Configuration configuration, int from, int to) {
     if (member(configuration, to) != 0) {
-      return "node " + to + " has a replica of it already";
+      return "node " + to + " already has a replica of this partition";
     }
     if (!zones.places().containsKey(to)) {
-      return "the region has no node " + to + " that keeps replicas";
+      return "the region has no node " + to + " that stores replicas";
     }
     if (zones.said().leaving().contains(to)) {
-      return "node " + to + " gives its own replicas away";
+      return "node " + to + " is being drained";
     }
     for (Member member : configuration.members()) {
       int other = NodeIdentity.node(member.node());
@@ -114,18 +115,20 @@ public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogu
               && zones.of(member.node()).equals(zones.zones().get(to))
               && !zones.of(member.node()).equals(zones.zones().get(from));
       if (isWorse) {
-        return "node " + other + " has a replica of it in the same zone";
+        return "node " + other + " already has a replica in the same zone";
       }
     }
     return null;
   }
 
-  /// The groups that count on a node.
+  /// Counts of the groups that depend on a node.
   ///
-  /// @param stuck those of them in which no other node can take its place now
+  /// @param stuck the number of those groups for which no replacement node is currently available
   public record Counting(int groups, int stuck) {}
 
-  /// @param leaving the members that are to go
+  /// Counts the groups that still have a departing member.
+  ///
+  /// @param leaving selects the members to be removed
   Counting counting(Collection<Route> routes, int node, LongPredicate leaving) {
     List<Configuration> groups =
         routes.stream()
@@ -136,7 +139,7 @@ public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogu
     return new Counting(groups.size(), (int) stuck);
   }
 
-  /// The groups that a drain of the node has to wait for.
+  /// Counts the groups that a drain of the node must wait for.
   public Counting counting(Survey survey, int node) {
     List<Survey.Group> groups = survey.needing(node, zones);
     return new Counting(
@@ -152,8 +155,8 @@ public record RegionView(List<StorageNode> here, Zones zones, Catalogue catalogu
     return configuration != null && group.hasMember(node) && !hasRoom(configuration, node);
   }
 
-  /// Has the leader of a group take the next step, if the configuration is still the one that is
-  /// known here; see [NodeMessage.Move].
+  /// Requests the next step of a move from the group's leader. The leader acts only if its
+  /// configuration still matches the route. See [NodeMessage.Move].
   public void ask(long group, Route route, long from, long to) {
     long generation = route.configuration().generation();
     peers().ask(route.leader(), new NodeMessage.Move(group, generation, from, to));

@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
-/// Drops the partitions of deleted tables when nobody can read their streams any more: a day after
-/// the deletion, or earlier where many tables come and go, as with tests.
+/// Drops the partitions of deleted tables once their streams are no longer readable. This happens a
+/// day after the deletion, or sooner if many tables are deleted, as in tests.
 public final class RetiredPartitions implements AutoCloseable {
-  /// Deleted tables whose streams are kept.
+  /// Maximum number of deleted tables whose streams are retained.
   static final int KEPT_MAX = 100;
 
   private static final Duration LOOK = Duration.ofSeconds(30);
@@ -24,7 +24,9 @@ public final class RetiredPartitions implements AutoCloseable {
   private final Partitions partitions;
   private final Routine routine;
 
-  /// @param clock the region's: one node's may be a day ahead
+  /// Creates the cleaner.
+  ///
+  /// @param clock the region clock, because a single node's clock could be a day ahead
   public RetiredPartitions(Tasks tasks, Clock clock, DeletedTables deleted, Partitions partitions) {
     this.clock = clock;
     this.deleted = deleted;
@@ -41,7 +43,7 @@ public final class RetiredPartitions implements AutoCloseable {
     routine.close();
   }
 
-  /// What cannot be done now is left to the next look.
+  /// Runs one cleanup pass. Work that fails is retried on the next pass.
   void look() {
     try {
       long now = clock.wallMillis();
@@ -57,7 +59,7 @@ public final class RetiredPartitions implements AutoCloseable {
         }
       }
     } catch (ApiException | IOException _) {
-      // The system table cannot be read or changed for the moment.
+      // The system table is temporarily unavailable.
     }
   }
 }

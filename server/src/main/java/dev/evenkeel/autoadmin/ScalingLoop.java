@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Tells [AutoScaling] each minute what was consumed of the tables and indexes that the nodes of
-/// this process follow, as servers of global admission control: each is followed by one node of the
-/// region, which hears of its use from all routers.
+/// Reports consumed capacity to [AutoScaling] every minute. It covers the tables and indexes for
+/// which a local node is the global admission control server. Each has exactly one such server,
+/// which receives usage reports from all routers.
 final class ScalingLoop implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(ScalingLoop.class.getName());
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -24,7 +24,7 @@ final class ScalingLoop implements AutoCloseable {
   private final Clock clock;
   private final Routine routine;
 
-  /// When the last minute ended. The routine's.
+  /// When the previous interval ended. Accessed only by the background task.
   private long since;
 
   ScalingLoop(
@@ -57,7 +57,7 @@ final class ScalingLoop implements AutoCloseable {
     try {
       scaling.passed(consumed, seconds, meter -> isFollowedHere(ring, meter));
     } catch (ApiException e) {
-      LOGGER.log(System.Logger.Level.INFO, "tables scale a minute later: " + e.getMessage());
+      LOGGER.log(System.Logger.Level.INFO, "auto scaling postponed by a minute: " + e.getMessage());
     }
   }
 

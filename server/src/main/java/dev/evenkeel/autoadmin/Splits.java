@@ -14,11 +14,11 @@ import java.io.IOException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Has partitions of tables and global indexes split.
+/// Coordinates partition splits of tables and global indexes.
 ///
-/// A split is planned in the catalogue, with the numbers of the children, before anything happens:
-/// so whoever deletes the table knows of all that there may be, and nobody begins another split of
-/// that partition. A loop carries out what is planned.
+/// A split is first planned in the catalogue, including the children's group numbers. This lets a
+/// table deletion find every partition that may exist, and prevents a second split of the same
+/// partition. A background loop executes the planned splits.
 public final class Splits implements AutoCloseable {
   private final Catalogue catalogue;
   private final Partitions partitions;
@@ -50,13 +50,12 @@ public final class Splits implements AutoCloseable {
     loop.stop();
   }
 
-  /// Plans the split of the partition of that group; blocks.
+  /// Plans a split of the given group's partition. Blocks.
   ///
-  /// @param number of the table or the index
-  /// @return the split, which is to be carried out; null where the table or index has no such
-  ///   partition, or it is being split already
-  /// @throws ApiException where the table has been split too often, or the catalogue cannot be
-  ///   changed
+  /// @param number the ID of the table or index
+  /// @return the planned split, or null if the partition does not exist or is already being split
+  /// @throws ApiException if the table has reached the split limit or the catalogue cannot be
+  ///     updated
   public @Nullable Split plan(Table table, long number, long group, Bytes at) {
     long first = catalogue.newNumbers(Split.CHILDREN);
     Split split = new Split(group, at, first, clock.wallMillis(), Split.State.PLANNED);
@@ -100,7 +99,7 @@ public final class Splits implements AutoCloseable {
             each,
             split,
             (now, known) ->
-                // Another node may have said so already, as of its own clock.
+                // Another node may already have recorded the result, with its own timestamp.
                 !known.equals(split) ? known : isDone ? split.doneAt(doneMillis(now)) : null);
         if (!isDone) {
           dropped.add(split.children());
@@ -109,10 +108,10 @@ public final class Splits implements AutoCloseable {
     }
   }
 
-  /// Changes a split in the catalogue.
+  /// Updates a split in the catalogue.
   ///
-  /// @param change what becomes of it, by the table and the split as they are now; null takes it
-  ///   out
+  /// @param change computes the new split from the current table and split; returning null removes
+  ///     it
   private void change(
       Table table,
       Partitioning divided,
@@ -126,17 +125,17 @@ public final class Splits implements AutoCloseable {
                 before -> before.change(split.first(), known -> change.apply(now, known))));
   }
 
-  /// Later than the beginning of the stream that is on, whatever the clock shows: its shards have
-  /// parents.
+  /// Returns the split's completion time. It is always later than the start of the current stream,
+  /// regardless of the clock, so that the children's shards have parents.
   private long doneMillis(Table table) {
     @Nullable StreamSettings stream = table.derivation().streams().latest();
     long born = stream == null ? 0 : TableStreams.birthMillis(stream.label());
     return Math.max(clock.wallMillis(), born + 1);
   }
 
-  /// Nobody needs the changes any more of a partition that was split: it goes. Blocks; repeatable.
+  /// Drops a split parent whose change records are no longer needed. Blocks. Idempotent.
   ///
-  /// @param group of that partition
+  /// @param group the parent's group
   void settle(long group) throws IOException {
     for (Table table : catalogue.tables()) {
       for (Partitioning each : table.partitionings()) {

@@ -15,20 +15,19 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 
-/// Has partitions split before the traffic comes, when the warm throughput of a table or an index
-/// has risen: spread evenly over the keys, it has to fit into each. Works where autoadmin has its
-/// seat.
+/// Splits partitions in advance when the warm throughput of a table or index increases, until each
+/// partition can serve its share of evenly distributed traffic. Runs on the system leader.
 final class SplitsAhead implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(SplitsAhead.class.getName());
   private static final Duration LOOK = Duration.ofSeconds(2);
 
-  /// Throughput alone asks for no finer division.
+  /// Maximum number of partitions that throughput alone can require.
   private static final int PARTS_MAX = 100;
 
-  /// Splits of one table or index that are under way.
+  /// Maximum number of concurrent splits per table or index.
   private static final int AT_ONCE = 4;
 
-  /// The number of all hashes, by their first four bytes.
+  /// Size of the hash space, using the first four bytes of each hash.
   private static final long HASHES = 1L << Integer.SIZE;
 
   private final RegionView region;
@@ -65,12 +64,13 @@ final class SplitsAhead implements AutoCloseable {
       } catch (ApiException e) {
         LOGGER.log(
             System.Logger.Level.WARNING,
-            "table " + table.name() + " cannot be split for now: " + e.getMessage());
+            "table " + table.name() + " cannot be split right now: " + e.getMessage());
       }
     }
   }
 
-  /// What every table on demand begins with asks for nothing, as when a table is made.
+  /// Plans the splits that the given warm throughput requires. The default for on-demand tables
+  /// requires none, as at table creation.
   private void look(Table table, Partitioning divided, Warm warm) {
     if (!table.servesItems()
         || warm.equals(Warm.ON_DEMAND)
@@ -81,7 +81,7 @@ final class SplitsAhead implements AutoCloseable {
         Math.max(
             Math.ceilDiv(Capacity.HALVES * warm.readUnits(), PartitionUse.READS),
             Math.ceilDiv(Capacity.HALVES * warm.writeUnits(), PartitionUse.WRITES));
-    // Bounds are rounded.
+    // Allow for rounding of the partition bounds.
     long widest = HASHES / Math.clamp(parts, 1, PARTS_MAX) + 2;
     int room = AT_ONCE - divided.planned().size();
     for (Partition partition : divided.all()) {

@@ -23,10 +23,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Has partitions split that are used more than a partition can stand for long, at the key that
-/// halves the requests of late. Looks at the replicas of this process, followers too, which answer
-/// eventually consistent reads; what is the load of one item, or of keys that only grow, no split
-/// would divide.
+/// Splits partitions whose sustained load exceeds a partition's capacity, at the key that halves
+/// recent requests. Checks all local replicas, including followers, which serve eventually
+/// consistent reads. Does not split for a single hot item or for monotonically increasing keys,
+/// where a split would not spread the load.
 public final class SplitsForLoad implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(SplitsForLoad.class.getName());
   private static final Duration LOOK = Duration.ofSeconds(2);
@@ -37,10 +37,9 @@ public final class SplitsForLoad implements AutoCloseable {
   private final Clock clock;
   private final Routine routine;
 
-  /// How the replicas here are used. The routine's.
+  /// The hot-partition detector of each local replica. Accessed only by the background task.
   private Map<StorageReplica, Busyness> known = new HashMap<>();
 
-  /// @param here the storage nodes of this process
   public SplitsForLoad(
       List<StorageNode> here, Catalogue catalogue, Splits splits, Clock clock, Tasks tasks) {
 
@@ -99,17 +98,17 @@ public final class SplitsForLoad implements AutoCloseable {
     try {
       @Nullable Bytes at = place(table, replica);
       if (at != null && splits.plan(table, divided.table(), group, at) != null) {
-        LOGGER.log(System.Logger.Level.INFO, partition + " is much used and is split");
+        LOGGER.log(System.Logger.Level.INFO, partition + " is hot; splitting it");
         return true;
       }
     } catch (ApiException e) {
       LOGGER.log(
-          System.Logger.Level.WARNING, partition + " cannot be split for now: " + e.getMessage());
+          System.Logger.Level.WARNING, partition + " cannot be split right now: " + e.getMessage());
     }
     return false;
   }
 
-  /// Null where no place divides the load.
+  /// Returns the key at which to split, or null if no key divides the load.
   private static @Nullable Bytes place(Table table, StorageReplica replica) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     replica.ask(new Request.Halve(replica.group(), true), Long.MAX_VALUE, outcome::complete);

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Has partitions split that have grown too large. Looks after those that are led in this process.
+/// Splits locally led partitions that exceed the size limit.
 public final class SplitsForSize implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(SplitsForSize.class.getName());
   private static final Duration LOOK = Duration.ofSeconds(2);
 
-  /// One that could not be split is tried again when it has grown by this share of its size.
+  /// A failed split is retried once the partition has grown by its size divided by this number.
   private static final int GROWN_DIVISOR = 8;
 
   private final List<StorageNode> here;
@@ -32,11 +32,13 @@ public final class SplitsForSize implements AutoCloseable {
   private final long bytesMax;
   private final Routine routine;
 
-  /// Groups that could not be split, and how large they were. The routine's.
+  /// The size of each group at its last failed split. Accessed only by the background task.
   private final Map<Long, Long> refused = new HashMap<>();
 
-  /// @param here the storage nodes of this process
-  /// @param bytesMax what a partition may hold; 0 for any size
+  /// Creates the splitter.
+  ///
+  /// @param here the storage nodes in this process
+  /// @param bytesMax the partition size limit; 0 for no limit
   public SplitsForSize(
       List<StorageNode> here,
       Catalogue catalogue,
@@ -98,12 +100,12 @@ public final class SplitsForSize implements AutoCloseable {
       if (at.length() > 0 && splits.plan(table, divided.table(), group, at) != null) {
         refused.remove(group);
         LOGGER.log(
-            System.Logger.Level.INFO, partition + " has " + bytes + " bytes now and is split");
+            System.Logger.Level.INFO, partition + " has " + bytes + " bytes; splitting it");
         return;
       }
     } catch (ApiException e) {
       LOGGER.log(
-          System.Logger.Level.WARNING, partition + " cannot be split for now: " + e.getMessage());
+          System.Logger.Level.WARNING, partition + " cannot be split right now: " + e.getMessage());
     }
     refused.put(group, bytes);
   }

@@ -4,15 +4,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// How much partitions are used, for those who decide where they are. What is measured never rests;
-/// these numbers change only when it has become another by half, so that nothing moves to and fro.
+/// Smooths per-partition usage for placement decisions. A value changes only when the measurement
+/// differs from it by more than a factor of 1.5, so that fluctuations do not move replicas back and
+/// forth.
 final class SteadyUses {
   private static final double OTHER = 1.5;
 
   private final Map<Long, Long> uses = new HashMap<>();
 
-  /// @param measured half units a second, by group
-  /// @return the same, as they count
+  /// Applies new measurements and returns the smoothed usage by group.
+  ///
+  /// @param measured half capacity units per second, by group
   Map<Long, Long> follow(Map<Long, Long> measured) {
     uses.keySet().retainAll(measured.keySet());
     measured.forEach((group, now) -> {

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The groups that the catalogue lists, and the replicas that the nodes actually have of them. The
-/// health verdict, drains and decommissioning all decide from a survey.
+/// The groups listed in the catalogue, together with the replicas that the nodes actually have.
+/// Health checks, drains and decommissioning all base their decisions on a survey.
 ///
 /// @param nodes the inventories of the nodes that responded, by identity
-/// @param groups in the order of their numbers
+/// @param groups ordered by group number
 public record Survey(Map<Long, Inventory> nodes, List<Group> groups) {
   /// A split parent may leave a node once this many other nodes and zones have a copy.
   private static final int COPIES_MIN = 2;
@@ -40,7 +40,7 @@ public record Survey(Map<Long, Inventory> nodes, List<Group> groups) {
       return newest;
     }
 
-    /// The nodes whose replica is in the given state.
+    /// Returns the nodes whose replica is in the given state.
     public List<Long> nodesWith(Inventory.State state) {
       List<Long> found = new ArrayList<>(replicas.size());
       replicas.forEach((node, replica) -> {
@@ -51,7 +51,7 @@ public record Survey(Map<Long, Inventory> nodes, List<Group> groups) {
       return found;
     }
 
-    /// Whether the node with that number is a member. A split parent has no members that count.
+    /// Whether the given node number is a member. Always false for a split parent.
     public boolean hasMember(int node) {
       Configuration configuration = configuration();
       return !isSplitParent && configuration != null && RegionView.member(configuration, node) != 0;
@@ -62,7 +62,7 @@ public record Survey(Map<Long, Inventory> nodes, List<Group> groups) {
     }
   }
 
-  /// Whether the nodes that responded cannot serve the group, whoever leads it.
+  /// Whether the nodes that responded are too few to serve the group under any leader.
   public boolean lacksQuorum(Group group) {
     if (group.isSplitParent) {
       return group.nodesWith(Inventory.State.SPLIT_PARENT).isEmpty();
@@ -71,7 +71,7 @@ public record Survey(Map<Long, Inventory> nodes, List<Group> groups) {
     return configuration == null || !configuration.isQuorum(nodes::containsKey);
   }
 
-  /// The groups that a drain of the node still has to wait for.
+  /// Returns the groups that a drain of the node must still wait for.
   public List<Group> needing(int node, Zones zones) {
     return groups.stream().filter(group -> needs(group, node, zones)).toList();
   }
@@ -79,7 +79,7 @@ public record Survey(Map<Long, Inventory> nodes, List<Group> groups) {
   private boolean needs(Group group, int node, Zones zones) {
     Configuration configuration = group.configuration();
     if (configuration == null) {
-      // Nothing shows that the group can do without the node.
+      // No replica was found, so assume that a group in use still needs the node.
       return group.isInUse;
     }
     if (group.isSplitParent) {
@@ -90,7 +90,7 @@ public record Survey(Map<Long, Inventory> nodes, List<Group> groups) {
     return group.hasMember(node) || (isRebuilding && group.hasReplicaOn(node));
   }
 
-  /// Whether enough of the nodes that stay have a copy of a split parent.
+  /// Whether enough non-draining nodes have a copy of a split parent.
   private boolean isCopied(Group parent, Zones zones) {
     List<String> staying = zonesOfStaying(nodes.keySet(), zones);
     List<String> copies = zonesOfStaying(parent.nodesWith(Inventory.State.SPLIT_PARENT), zones);

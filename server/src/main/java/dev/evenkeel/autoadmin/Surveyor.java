@@ -37,7 +37,7 @@ public final class Surveyor {
   /// A table, a global index or a system table.
   private record Listed(Partitioning partitioning, boolean isInUse) {}
 
-  /// Blocks. A node that does not respond is missing from the result.
+  /// Takes a survey. Blocks. Nodes that do not respond are omitted from the result.
   ///
   /// @throws dev.evenkeel.model.ApiException if the catalogue cannot be read
   public Survey survey() {
@@ -62,7 +62,8 @@ public final class Surveyor {
         }
       }
     }
-    // A group is recorded as dropped before its replicas are deleted, and unlisted only afterwards.
+    // A group is recorded as dropped before its replicas are deleted, and removed from the
+    // catalogue only afterwards.
     dropped.among(groups.keySet()).forEach(groups::remove);
     return new Survey(nodes, List.copyOf(groups.values()));
   }

@@ -16,13 +16,14 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The loops that carry tables through their life.
+/// The control loops that move tables through their lifecycle.
 ///
-/// A step takes time, in which others change the table as well: requests, an index that is filled,
-/// the same step on another node. So it ends by replacing exactly the state that it began with;
-/// where that is no more, the loop looks again and takes the step anew.
+/// While a step runs, the table may be changed by a request, an index backfill or the same step on
+/// another node. Each step therefore ends with a compare-and-set against the state it started from.
+/// If that fails, the loop repeats the step on the new state.
 public final class TableLifecycle implements AutoCloseable {
-  /// A table whose partition has no leader for so long, or no room, is deleted all the same.
+  /// How long to keep trying to retire a table's partitions, which may have no leader or no disk
+  /// space, before dropping them instead.
   private static final Duration RETIRED_WITHIN = Duration.ofSeconds(30);
 
   private final Tasks tasks;
@@ -58,10 +59,10 @@ public final class TableLifecycle implements AutoCloseable {
             loop("DELETING", table -> table.status() == Table.Status.DELETING, this::delete));
   }
 
-  /// Starts the loops, which first finish what a former run left undone.
+  /// Starts the loops, which first finish any work left over from a previous run.
   ///
-  /// @param time the region's
-  /// @param isSaved whether somebody still needs the items of a table that is to be deleted
+  /// @param time the region clock
+  /// @param isSaved whether the items of a table being deleted are still needed
   public static TableLifecycle start(
       Tasks tasks,
       Clock time,
@@ -76,7 +77,7 @@ public final class TableLifecycle implements AutoCloseable {
     return lifecycle;
   }
 
-  /// Ends the loops after the steps that they are in.
+  /// Stops the loops after their current steps.
   @Override
   public void close() {
     loops.forEach(Reconciler::stop);
@@ -88,7 +89,7 @@ public final class TableLifecycle implements AutoCloseable {
 
   private void create(Table table) throws IOException, InterruptedException {
     if (table.restoration() == null) {
-      // Those of a restored table are there, and may have other members by now.
+      // A restored table's partitions already exist, and their membership may have changed.
       partitions.create(table.schema().partitioning());
     }
     for (TableIndex index : table.derivation().globalIndexes()) {
@@ -99,13 +100,14 @@ public final class TableLifecycle implements AutoCloseable {
     catalogue.replace(
         table,
         restoration == null
-            // Its indexes have nothing to be filled with.
+            // The indexes of a new table have nothing to backfill.
             ? configured(table, TableIndex::filled).with(Table.Status.ACTIVE)
             : configured(table, TableIndex::toBeFilled)
                 .withRestoration(restoration.with(Phase.INDEXING)));
   }
 
-  /// One that is restored gets its items first: `archive` sees to that.
+  /// Whether the table's partitions should be created now. A table being restored must load its
+  /// items first.
   private static boolean isToBeMade(Table table) {
     return table.status() == Table.Status.CREATING
         && (table.restoration() == null || table.restoration().phase() == Phase.LOADED);
@@ -118,7 +120,8 @@ public final class TableLifecycle implements AutoCloseable {
         && table.derivation().globalIndexes().stream().allMatch(TableIndex::serves);
   }
 
-  /// No time can be restored at which it had only a part of its items.
+  /// Activates a restored table. Restarts its recovery window, so that it cannot be restored to a
+  /// time when it was only partly loaded.
   private void finish(Table table) {
     TableSettings.@Nullable Recovery before = table.settings().recovery();
     TableSettings.@Nullable Recovery recovery =
@@ -139,7 +142,8 @@ public final class TableLifecycle implements AutoCloseable {
       }
     }
     tell(table);
-    // Nothing is written to an index that its table does not know of any more.
+    // The table's partitions have the new schema, so nothing writes to the deleted indexes any
+    // more.
     for (TableIndex index : indexes) {
       if (index.status() == TableIndex.Status.DELETING) {
         partitions.drop(index.definition().partitioning());
@@ -148,7 +152,7 @@ public final class TableLifecycle implements AutoCloseable {
     catalogue.replace(table, updated(table, time.wallMillis()));
   }
 
-  /// After all that was to be carried out.
+  /// Returns the table's state after all pending updates have been applied.
   private static Table updated(Table table, long millis) {
     Table next =
         configured(
@@ -166,7 +170,8 @@ public final class TableLifecycle implements AutoCloseable {
         .with(Table.Status.ACTIVE);
   }
 
-  /// Other statuses have it done on their way.
+  /// Whether an active table needs its schema sent to its partitions. In other statuses, the
+  /// regular step does this.
   private static boolean isToBeConfigured(Table table) {
     return table.status() == Table.Status.ACTIVE && !table.derivation().isConfigured();
   }
@@ -176,12 +181,12 @@ public final class TableLifecycle implements AutoCloseable {
     catalogue.replace(table, configured(table, UnaryOperator.identity()));
   }
 
-  /// After the partitions were told, and with each index changed.
+  /// Returns the table marked as configured, with `change` applied to each index.
   private static Table configured(Table table, UnaryOperator<TableIndex> change) {
     return table.withDerivation(told -> told.configured(told.generation()).each(change));
   }
 
-  /// Has the table's partition do what the catalogue wants of it.
+  /// Sends the current schema to the table's partitions unless they already have it.
   private void tell(Table table) throws IOException {
     if (!table.derivation().isConfigured()) {
       partitions.configure(table.schema().partitioning(), table.partitionSchema());
@@ -190,7 +195,7 @@ public final class TableLifecycle implements AutoCloseable {
 
   private void delete(Table table) throws IOException {
     if (isSaved.test(table)) {
-      throw new IOException("a backup of it is being made");
+      throw new IOException("a backup of the table is in progress");
     }
     long since = deleted.keep(table, time.wallMillis());
     if (since == DeletedTables.NOTHING) {
@@ -204,9 +209,10 @@ public final class TableLifecycle implements AutoCloseable {
     catalogue.remove(table);
   }
 
-  /// Leaves what streams show to those who read them; [RetiredPartitions] ends that.
+  /// Deletes the items but keeps the streams readable. [RetiredPartitions] drops the partitions
+  /// later.
   ///
-  /// @param since when this was tried first, wall-clock milliseconds since 1970
+  /// @param since the time of the first attempt, in wall-clock milliseconds since the epoch
   private void retire(Table table, long since) throws IOException {
     try {
       partitions.retire(table.schema().partitioning());

@@ -9,20 +9,20 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// How many units a second are to be provisioned, by what was consumed of late.
+/// Computes the capacity to provision from recent consumption (target tracking).
 ///
 /// ```
-/// consumed ÷ provisioned   above the target for 2 minutes             ─▶ more, at once
-///                          notably below the target for 15 minutes    ─▶ less
+/// consumed ÷ provisioned   above the target for 2 minutes        ─▶ scale out
+///                          well below the target for 15 minutes  ─▶ scale in
 /// ```
 ///
-/// Both aim at the target for the busiest of those minutes. Between the two nothing changes, so
-/// that a load that goes up and down a little has the same units all the time.
+/// Both cases choose the capacity that puts the busiest of those minutes at the target. Nothing
+/// changes between the two thresholds, so small fluctuations in load leave the capacity stable.
 final class Tracking {
   private static final int OUT_MINUTES = 2;
   private static final int IN_MINUTES = 15;
 
-  /// Below this part of the target there is something to be saved.
+  /// Scale in only when utilization is below this fraction of the target.
   private static final double NOTABLY = 0.9;
 
   private static final double PERCENT = 100;
@@ -34,7 +34,7 @@ final class Tracking {
   private final MinutesOfUse used;
   private final long nowMillis;
 
-  /// @param target that of `scaling`, with a policy
+  /// `target` must be the target of `scaling` and must have a policy.
   private Tracking(
       ProvisionedUnits units,
       Scaling scaling,
@@ -49,8 +49,9 @@ final class Tracking {
     this.nowMillis = nowMillis;
   }
 
-  /// @param used of these units
-  /// @return null where they are right, or may not be changed now
+  /// Returns the next capacity change, or null if none is needed or allowed now.
+  ///
+  /// @param used the usage history of these capacity units
   static @Nullable Step next(
       ProvisionedUnits units, Scaling scaling, MinutesOfUse used, long nowMillis) {
     @Nullable ScalableTarget target = scaling.target();
@@ -89,12 +90,14 @@ final class Tracking {
         && units.mayDecrease(nowMillis);
   }
 
-  /// So many units that the busiest of those minutes would have been at the target.
+  /// Returns the capacity that would have put the busiest of the last `minutes` minutes at the
+  /// target.
   private long wanted(int minutes) {
     return target.within((long) Math.ceil(used.most(minutes) * PERCENT / policy.percent()));
   }
 
-  /// Times are wall-clock milliseconds since 1970; a clock that was set back makes nobody wait.
+  /// Whether a cooldown has elapsed. Times are wall-clock milliseconds since the epoch. If the
+  /// clock was set back, the cooldown counts as elapsed.
   private boolean isOver(@Nullable Long cooldownSeconds, long lastMillis) {
     return cooldownSeconds == null
         || nowMillis < lastMillis

@@ -27,24 +27,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 
-/// Looks after the region as a whole, where the system partition is led: takes jobs further, says
-/// which nodes are being replaced, and evens out what the others have. It keeps nothing that the
-/// next one to lead there would need.
+/// Runs region-wide maintenance on the system leader: advances jobs, creates repair jobs for lost
+/// nodes and rebalances the remaining nodes. Holds no state that the next system leader would need.
 public final class Upkeep implements AutoCloseable {
   private static final Duration LOOK = Duration.ofSeconds(1);
 
-  /// Moves for the sake of evenness at a time.
+  /// Maximum number of concurrent rebalancing moves.
   private static final int MOVES_MAX = 16;
 
   private static final int HANDOVERS_MAX = 16;
 
-  /// A node that is away for longer is being replaced by others: that is worth a job.
+  /// A node unreachable for longer than this is being replaced, which is tracked as a repair job.
   private static final long LOST_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /// Sizes change though nothing else does.
+  /// Forces a full check after this many idle polls, because sizes change even when routes do not.
   private static final int LOOKS_SKIPPED_MAX = 30;
 
-  private static final String EVENNESS = "so that the nodes of the zone have alike";
+  private static final String EVENNESS = "rebalancing the zone";
 
   private final RegionView region;
   private final Jobs jobs;
@@ -54,18 +53,20 @@ public final class Upkeep implements AutoCloseable {
   private final Clock clock;
   private final Routine routine;
 
-  /// Nodes that groups count on and that are not there, and since when. The routine's.
+  /// When each unreachable group member was first missed, by node number. Accessed only by the
+  /// background task.
   private final Map<Integer, Long> missingSince = new HashMap<>();
 
-  /// What was looked at last. The routine's, as is the next.
+  /// The state at the previous poll. This and the following fields are accessed only by the
+  /// background task.
   private Seen seen = new Seen(-1, new TreeSet<>());
 
   private final SteadyUses uses = new SteadyUses();
   private int looks;
 
-  /// While it is the same, there is nothing new.
+  /// A summary of the region's state, used to skip polls when nothing has changed.
   ///
-  /// @param changes of the routes
+  /// @param changes the change counter of the routes
   private record Seen(long changes, Set<Long> steady) {}
 
   Upkeep(Autoadmin.Setup setup, Jobs jobs, Surveyor surveyor) {
@@ -94,7 +95,8 @@ public final class Upkeep implements AutoCloseable {
       return;
     }
     if (region.here().getFirst().whereabouts().keepMap()) {
-      // The others tell it now what they lead.
+      // This node has just started keeping the partition map. Wait for the other nodes to report
+      // their groups.
       return;
     }
     try {
@@ -103,7 +105,7 @@ public final class Upkeep implements AutoCloseable {
         lookAtAll();
       }
     } catch (ApiException _) {
-      // The system partition has no leader now; the next look comes.
+      // The system partition has no leader. Retry on the next poll.
     }
   }
 
@@ -143,7 +145,7 @@ public final class Upkeep implements AutoCloseable {
     long now = clock.monotonicNanos();
     missing.forEach((node, replicas) -> {
       if (now - missingSince.computeIfAbsent(node, _ -> now) >= LOST_NANOS) {
-        jobs.add(Kind.REPAIR, Subject.node(node), replicas, "the node is away");
+        jobs.add(Kind.REPAIR, Subject.node(node), replicas, "the node is unreachable");
       }
     });
   }
@@ -204,7 +206,7 @@ public final class Upkeep implements AutoCloseable {
     }
   }
 
-  /// The number of the table or the index to which a group belongs.
+  /// Returns a function from a group to the ID of its table or index.
   private LongUnaryOperator tables() {
     Map<Long, Long> tables = new HashMap<>();
     for (Table table : region.catalogue().tables()) {

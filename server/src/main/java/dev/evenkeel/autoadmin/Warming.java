@@ -14,8 +14,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// Notes in the catalogue how far tables on demand have grown, as their warm throughput: so they
-/// take that at once for ever, whoever forgets it.
+/// Records the capacity that on-demand tables have grown to as their warm throughput in the
+/// catalogue. This keeps that capacity instantly available even if a node loses its in-memory
+/// state.
 final class Warming implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Warming.class.getName());
   private static final Duration LOOK = Duration.ofSeconds(10);
@@ -24,7 +25,9 @@ final class Warming implements AutoCloseable {
   private final Catalogue catalogue;
   private final Routine routine;
 
-  /// @param here the storage nodes of this process, which are servers of global admission control
+  /// Creates the recorder.
+  ///
+  /// @param here the storage nodes in this process, which act as global admission control servers
   Warming(List<StorageNode> here, Catalogue catalogue, Tasks tasks) {
     this.here = here;
     this.catalogue = catalogue;
@@ -55,10 +58,10 @@ final class Warming implements AutoCloseable {
       try {
         catalogue.change(table.name(), now -> now.id() == table.id() ? warmed(now, grown) : now);
       } catch (ApiException e) {
-        // Tried again at the next look.
+        // Retried on the next poll.
         LOGGER.log(
             System.Logger.Level.INFO,
-            "the growth of table " + table.name() + " is not noted yet: " + e.getMessage());
+            "cannot record the warm throughput of table " + table.name() + " yet: " + e.getMessage());
       }
     }
   }
@@ -74,7 +77,7 @@ final class Warming implements AutoCloseable {
     return index.warmed(warm(index.id(), grown));
   }
 
-  /// Nothing where it has not grown.
+  /// Returns the throughput that a table or index has grown to, or zero if it has not grown.
   private static Warm warm(long number, Map<Long, Long> grown) {
     return new Warm(
         grown.getOrDefault(Use.meter(number, false), 0L) / Capacity.HALVES,

@@ -1,47 +1,48 @@
-/// Autoadmin: independent loops that bring the region to the state that the catalogue asks for.
+/// Autoadmin: independent control loops that drive the region toward the state recorded in the
+/// catalogue.
 ///
-/// A request changes the catalogue and is answered; what follows from it happens here. Each
-/// [Reconciler] looks again and again for tables that are not yet as they should be, and takes each
-/// one step further:
+/// An API request only updates the catalogue and returns. The resulting work happens here. Each
+/// [Reconciler] repeatedly finds tables that are not in their desired state and advances each by
+/// one step:
 ///
-/// | status   | step                                     | then     |
-/// |----------|------------------------------------------|----------|
-/// | CREATING | open the partitions                      | ACTIVE   |
-/// | UPDATING | put the pending capacity into force      | ACTIVE   |
-/// | DELETING | drop them with all that they held        | gone     |
+/// | Status   | Step                               | Result  |
+/// |----------|------------------------------------|---------|
+/// | CREATING | open the partitions                | ACTIVE  |
+/// | UPDATING | apply the pending capacity         | ACTIVE  |
+/// | DELETING | drop the partitions and their data | removed |
 ///
-/// Where their replicas are is decided once ([Placement]). The partitions of a table that had a
-/// stream are not dropped but retired: without items, they are read for a day more
-/// ([RetiredPartitions]). A node that was away when a partition was dropped drops its replica later
-/// ([Leftovers]).
+/// The initial location of a table's replicas is decided once ([Placement]). If a deleted table had
+/// a stream, its partitions are retired instead of dropped: their items are deleted, but the stream
+/// stays readable for a day ([RetiredPartitions]). A node that was unreachable when a partition was
+/// dropped deletes its replica later ([Leftovers]).
 ///
-/// A split is planned in the catalogue, carried out by [Splits], and over when [FormerPartitions]
-/// has dropped the partition that ended.
+/// A split is planned in the catalogue, executed by [Splits], and complete when [FormerPartitions]
+/// has dropped the parent partition.
 ///
-/// Provisioned tables follow their traffic where their owners have asked for it: each minute the
-/// node that hears of all use of a table ([ScalingLoop]) looks whether its units are right
+/// Provisioned tables with auto scaling follow their traffic. Every minute, the node that receives
+/// all usage reports for a table ([ScalingLoop]) checks whether its capacity should change
 /// ([Tracking]).
 ///
-/// Which nodes there are says the item `nodes`, into which each puts itself ([Enrolment]).
+/// The system item `nodes` lists the region's nodes. Each node registers itself there
+/// ([Enrolment]).
 ///
-/// What takes its time is a [Job], of which the item `jobs` has the list ([Jobs]). Where the system
-/// partition is led, [Upkeep] takes them further ([JobSteps]) and evens out what the nodes have and
-/// lead ([Balance]). It changes nothing itself: it asks the leaders of the groups, who do nothing
-/// where the configuration is another than the one that the step was decided on.
+/// A long-running operation is a [Job], listed in the system item `jobs` ([Jobs]). On the system
+/// leader, [Upkeep] advances the jobs ([JobSteps]) and balances replicas and leadership across
+/// nodes ([Balance]). It makes no changes itself. It sends requests to group leaders, which ignore
+/// them if the group's configuration has changed since the decision.
 ///
-/// Invariant: a replica is deleted only where the catalogue says that its partition was dropped
-/// ([DroppedNumbers]), never because it is missing there.
+/// Invariants:
 ///
-/// Invariant: a step can be repeated, and done by two nodes at once, without harm; so a crash
-/// anywhere in it is healed by the next look after the restart. There is no other state than the
-/// catalogue's items.
+/// - A replica is deleted only if the catalogue records its partition as dropped
+///   ([DroppedNumbers]), never because the partition is missing from the catalogue.
+/// - Every step is idempotent and safe for two nodes to run concurrently. All state is in the
+///   catalogue, so the first iteration after a restart recovers from a crash at any point.
 ///
-/// A loop looks when the catalogue changed, and after a pause when a step failed; a failed step
-/// holds up no other table. Loops run on virtual threads of the environment.
+/// A loop runs when the catalogue changes, and again after a delay if a step failed. A failed step
+/// does not block other tables. Loops run on the environment's virtual threads.
 ///
-/// All loops of a process are started by [Autoadmin]; one that keeps no replicas has none.
-///
-/// Not here: healing (`storagenode`).
+/// [Autoadmin] starts all loops of a process. A process that stores no replicas runs none. Healing
+/// is the storage node's job and is not implemented here.
 @NullMarked
 package dev.evenkeel.autoadmin;
 

@@ -3,20 +3,20 @@ package dev.evenkeel.bench;
 import java.io.PrintStream;
 import java.time.Duration;
 
-/// The door to the load generator.
+/// The entry point of the load generator.
 public final class Bench {
-  /// Exit code of a run that measured something and, for a load, loaded everything.
+  /// Exit status when at least one operation succeeded and, for a load, every item was loaded.
   public static final int EXIT_OK = 0;
 
-  /// Exit code of a run that could not start, or that only failed.
+  /// Exit status when the run could not start, no operation succeeded or a load was incomplete.
   public static final int EXIT_FAILED = 1;
 
   private Bench() {}
 
-  /// Runs a benchmark and prints the result to `out`. A failure to start is one line on `progress`.
+  /// Runs a benchmark and prints the result to `out`. A failure to start is printed to `progress`.
   ///
-  /// @param progress gets a line each second
-  /// @return the exit code
+  /// @param progress receives one line per second
+  /// @return the exit status
   public static int run(BenchOptions options, PrintStream out, PrintStream progress) {
     try {
       BenchResult result = measure(options, progress);
@@ -33,8 +33,8 @@ public final class Bench {
     }
   }
 
-  /// Runs a benchmark. A table that is missing is created, and, unless the workload is the load
-  /// itself, loaded first.
+  /// Runs a benchmark. A missing table is created first, and is also loaded unless the workload is
+  /// the load itself.
   public static BenchResult measure(BenchOptions options, PrintStream progress)
       throws BenchFailure {
     TableSetup setup = new TableSetup(options, BenchRun.signer(options.target()));
@@ -50,7 +50,7 @@ public final class Bench {
     return drive(options, progress);
   }
 
-  /// Runs a benchmark against an endpoint as it is: no table is looked for, created or loaded.
+  /// Runs a benchmark without checking, creating or loading any table.
   public static BenchResult drive(BenchOptions options, PrintStream progress) throws BenchFailure {
     return new BenchRun(options, progress).run();
   }

@@ -19,16 +19,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// `evenkeel bench`: flags to [BenchOptions].
+/// Implements `evenkeel bench`, converting its flags to [BenchOptions].
 @Command(
     name = "bench",
-    description = "Generates load for any DynamoDB endpoint and measures it.",
+    description = "Run a benchmark against any DynamoDB-compatible endpoint.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
       "",
-      "Without --rate the loop is closed: every connection sends as fast as it is answered.",
-      "With --rate it is open: operations are due at fixed times, and latency counts from then.",
+      "Without --rate, each connection sends a request as soon as it gets a response (closed loop).",
+      "With --rate, latency is measured from each operation's scheduled start time (open loop).",
       "Requests are signed when AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY are set."
     })
 public final class BenchCommand implements Callable<Integer> {
@@ -41,14 +41,14 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--endpoint",
       paramLabel = "URL",
       defaultValue = "http://127.0.0.1:8000",
-      description = "Endpoint (default: ${DEFAULT-VALUE}).")
+      description = "Endpoint URL (default: ${DEFAULT-VALUE}).")
   private String endpoint = "";
 
   @Option(
       names = "--region",
       paramLabel = "NAME",
       defaultValue = "${AWS_REGION:-local}",
-      description = "Region to sign for (default: AWS_REGION, else local).")
+      description = "Region used to sign requests (default: AWS_REGION, or local).")
   private String region = "";
 
   @Option(
@@ -56,35 +56,35 @@ public final class BenchCommand implements Callable<Integer> {
       paramLabel = "NAME",
       defaultValue = "a",
       completionCandidates = WorkloadNames.class,
-      description = "One of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+      description = "Workload to run: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   private String workload = "";
 
   @Option(
       names = "--table",
       paramLabel = "NAME",
       defaultValue = "usertable",
-      description = "Table; created and loaded if missing (default: ${DEFAULT-VALUE}).")
+      description = "Table to use; created and loaded if it does not exist (default: ${DEFAULT-VALUE}).")
   private String table = "";
 
   @Option(
       names = "--items",
       paramLabel = "N",
       defaultValue = "100000",
-      description = "Items in the table (default: ${DEFAULT-VALUE}).")
+      description = "Number of items in the table (default: ${DEFAULT-VALUE}).")
   private long items;
 
   @Option(
       names = "--item-bytes",
       paramLabel = "N",
       defaultValue = "1024",
-      description = "Size of an item, names included (default: ${DEFAULT-VALUE}).")
+      description = "Item size in bytes, including attribute names (default: ${DEFAULT-VALUE}).")
   private int itemBytes;
 
   @Option(
       names = "--fields",
       paramLabel = "N",
       defaultValue = "10",
-      description = "Fields of an item next to its key (default: ${DEFAULT-VALUE}).")
+      description = "Number of non-key attributes per item (default: ${DEFAULT-VALUE}).")
   private int fields;
 
   @Option(
@@ -92,85 +92,85 @@ public final class BenchCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "1",
       description =
-          "Items under one partition key; 1: the table has no sort key (default: ${DEFAULT-VALUE}).")
+          "Items per partition key; 1 means no sort key (default: ${DEFAULT-VALUE}).")
   private int collection;
 
   @Option(
       names = "--distribution",
       paramLabel = "NAME",
-      description = "uniform, zipfian or latest (default: the workload's own).")
+      description = "Key distribution: uniform, zipfian or latest (default: depends on the workload).")
   private @Nullable String distribution;
 
-  @Option(names = "--eventual", description = "Read eventually consistent.")
+  @Option(names = "--eventual", description = "Use eventually consistent reads.")
   private boolean eventual;
 
   @Option(
       names = "--connections",
       paramLabel = "N",
       defaultValue = "64",
-      description = "Connections (default: ${DEFAULT-VALUE}).")
+      description = "Number of connections (default: ${DEFAULT-VALUE}).")
   private int connections;
 
   @Option(
       names = "--pipeline",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Requests outstanding on a connection (default: ${DEFAULT-VALUE}).")
+      description = "Maximum in-flight requests per connection (default: ${DEFAULT-VALUE}).")
   private int pipeline;
 
   @Option(
       names = "--threads",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Threads of the generator (default: ${DEFAULT-VALUE}).")
+      description = "Number of load generator threads (default: ${DEFAULT-VALUE}).")
   private int threads;
 
   @Option(
       names = "--rate",
       paramLabel = "N",
       defaultValue = "0",
-      description = "Operations due per second, all in all (default: closed loop).")
+      description = "Target total operations per second (default: closed loop).")
   private double rate;
 
   @Option(
       names = "--warmup",
       paramLabel = "TIME",
       defaultValue = "5s",
-      description = "Not measured (default: ${DEFAULT-VALUE}).")
+      description = "Warm-up time, excluded from the results (default: ${DEFAULT-VALUE}).")
   private String warmup = "";
 
   @Option(
       names = "--duration",
       paramLabel = "TIME",
       defaultValue = "30s",
-      description = "Measured, such as 500ms, 30s, 2m (default: ${DEFAULT-VALUE}).")
+      description = "Measurement time, such as 500ms, 30s or 2m (default: ${DEFAULT-VALUE}).")
   private String duration = "";
 
   @Option(
       names = "--operations",
       paramLabel = "N",
       defaultValue = "0",
-      description = "End after this many measured operations instead.")
+      description = "Stop after this many measured operations instead of after --duration.")
   private long operations;
 
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "10s",
-      description = "A request without an answer is an error (default: ${DEFAULT-VALUE}).")
+      description = "Request timeout (default: ${DEFAULT-VALUE}).")
   private String timeout = "";
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Of every random choice (default: ${DEFAULT-VALUE}).")
+      description = "Random seed (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
 
-  /// The names that `--workload` takes.
+  /// The valid values of `--workload`.
   static final class WorkloadNames implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
@@ -183,9 +183,9 @@ public final class BenchCommand implements Callable<Integer> {
     return Bench.run(options(System.getenv()), System.out, System.err);
   }
 
-  /// The options that the flags and `environment` (credentials) mean.
+  /// Builds the options from the flags and from the credentials in `environment`.
   BenchOptions options(Map<String, String> environment) {
-    require(TableSchema.isName(table), "--table " + table + " is not a table's name");
+    require(TableSchema.isName(table), "--table " + table + " is not a valid table name");
     require(items >= 1 && items < 1_000_000_000_000L, "--items must be 1 to 999999999999");
     require(itemBytes >= 1 && itemBytes <= ITEM_BYTES_MAX, "--item-bytes must be 1 to 409600");
     require(fields >= 1 && fields <= 100, "--fields must be 1 to 100");
@@ -234,10 +234,10 @@ public final class BenchCommand implements Callable<Integer> {
       URI uri = new URI(endpoint.endsWith("/") ? endpoint.replaceAll("/+$", "") : endpoint);
       boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
       boolean bare = uri.getHost() != null && uri.getRawPath().isEmpty();
-      require(http && bare, "--endpoint " + endpoint + " is not like http://host:port");
+      require(http && bare, "--endpoint " + endpoint + " is not a URL of the form http://host:port");
       return uri;
     } catch (URISyntaxException _) {
-      throw wrong("--endpoint " + endpoint + " is not like http://host:port");
+      throw wrong("--endpoint " + endpoint + " is not a URL of the form http://host:port");
     }
   }
 
@@ -247,7 +247,7 @@ public final class BenchCommand implements Callable<Integer> {
         return each;
       }
     }
-    throw wrong("--workload " + workload + " is none of " + String.join(", ", new WorkloadNames()));
+    throw wrong("--workload " + workload + " is not one of " + String.join(", ", new WorkloadNames()));
   }
 
   private @Nullable Distribution distribution() {
@@ -259,7 +259,7 @@ public final class BenchCommand implements Callable<Integer> {
         return each;
       }
     }
-    throw wrong("--distribution " + distribution + " is none of uniform, zipfian, latest");
+    throw wrong("--distribution " + distribution + " is not one of uniform, zipfian, latest");
   }
 
   private @Nullable Credentials credentials(Map<String, String> environment) {
@@ -274,7 +274,7 @@ public final class BenchCommand implements Callable<Integer> {
   private Duration time(String flag, String text) {
     Matcher matcher = TIME.matcher(text.toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
-      throw wrong(flag + " " + text + " is not a time such as 500ms, 30s or 2m");
+      throw wrong(flag + " " + text + " is not a duration such as 500ms, 30s or 2m");
     }
     String unit = matcher.group(2) == null ? "s" : matcher.group(2);
     double millis =
@@ -296,7 +296,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   private ParameterException wrong(String message) {
     if (spec == null) {
-      throw new IllegalStateException("picocli did not fill in the command");
+      throw new IllegalStateException("picocli did not inject the command spec");
     }
     return new ParameterException(spec.commandLine(), message);
   }

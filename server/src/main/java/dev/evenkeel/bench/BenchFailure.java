@@ -2,11 +2,11 @@ package dev.evenkeel.bench;
 
 import java.util.Locale;
 
-/// What keeps a run from starting or finishing, in one line for a person.
+/// A problem that prevents a run from starting or finishing, with a one-line message for the user.
 public final class BenchFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /// A failure that the format and its values explain in full.
+  /// Creates a failure with a formatted message and no stack trace.
   @SuppressWarnings("AnnotateFormatMethod")
   public BenchFailure(String format, Object... values) {
     super(String.format(Locale.ROOT, format, values), null, false, false);

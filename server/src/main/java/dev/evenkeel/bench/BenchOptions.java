@@ -7,19 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Everything a run needs to know.
+/// The configuration of a benchmark run.
 ///
-/// @param json whether the result is JSON instead of text
+/// @param json whether to print the result as JSON instead of text
 public record BenchOptions(Target target, Workload workload, Data data, Pace pace, boolean json) {
 
-  /// Whom to ask.
+  /// The endpoint and table to benchmark.
   ///
-  /// @param endpoint `http` or `https`, host and port
-  /// @param region as signatures name it
-  /// @param credentials to sign with, or null to send a fixed header that carries no valid
-  ///   signature
-  /// @param table created if it is missing
-  /// @param timeout after which a request without an answer counts as an error
+  /// @param endpoint the scheme (`http` or `https`), host and port
+  /// @param region the region used in signatures
+  /// @param credentials the signing credentials, or null to send a fixed header without a valid
+  ///     signature
+  /// @param table the table name; the table is created if it does not exist
+  /// @param timeout how long to wait for a response before counting an error
   public record Target(
       URI endpoint,
       String region,
@@ -27,15 +27,15 @@ public record BenchOptions(Target target, Workload workload, Data data, Pace pac
       String table,
       Duration timeout) {}
 
-  /// What is in the table and how it is asked for.
+  /// The table's contents and the access pattern.
   ///
-  /// @param items keys `0` to `items - 1` exist, or will when they are loaded
-  /// @param itemBytes size of one item by DynamoDB's rules, attribute names included
-  /// @param fields attributes of an item next to its key
-  /// @param collection items that share a partition key; 1 for a table without a sort key
-  /// @param distribution null for the workload's own
+  /// @param items the number of items; keys range from `0` to `items - 1`
+  /// @param itemBytes the item size by DynamoDB's rules, including attribute names
+  /// @param fields the number of non-key attributes per item
+  /// @param collection the number of items per partition key; 1 for a table without a sort key
+  /// @param distribution the key distribution, or null for the workload's default
   /// @param eventual whether reads are eventually consistent
-  /// @param seed of every random choice
+  /// @param seed the seed for all random choices
   public record Data(
       long items,
       int itemBytes,
@@ -45,15 +45,15 @@ public record BenchOptions(Target target, Workload workload, Data data, Pace pac
       boolean eventual,
       long seed) {}
 
-  /// How hard to push and for how long.
+  /// The intensity and length of the run.
   ///
-  /// @param connections in all
-  /// @param pipeline requests outstanding on one connection
-  /// @param threads event loops
-  /// @param rate operations per second that are due (open loop), or 0 for as fast as answers come
-  /// @param warmup not measured
-  /// @param duration measured; ignored where `operations` or the workload says when to end
-  /// @param operations to measure, or 0 for as many as the duration allows
+  /// @param connections the total number of connections
+  /// @param pipeline the maximum number of in-flight requests per connection
+  /// @param threads the number of event loops
+  /// @param rate the target operations per second (open loop), or 0 for a closed loop
+  /// @param warmup the time before measurement starts
+  /// @param duration the measurement time; ignored if `operations` is set or the workload is finite
+  /// @param operations the number of operations to measure, or 0 to run for `duration`
   public record Pace(
       int connections,
       int pipeline,
@@ -62,13 +62,13 @@ public record BenchOptions(Target target, Workload workload, Data data, Pace pac
       Duration warmup,
       Duration duration,
       long operations) {
-    /// Whether operations are due at fixed times.
+    /// Whether operations are scheduled at fixed times.
     boolean isOpenLoop() {
       return rate > 0;
     }
   }
 
-  /// The tables that the workload needs.
+  /// Returns the names of the tables that the workload needs.
   List<String> tables() {
     List<String> tables = new ArrayList<>(List.of(target.table()));
     for (int i = 2; workload == Workload.SPREAD && i <= Operation.TRANSACTED; i++) {
@@ -77,13 +77,13 @@ public record BenchOptions(Target target, Workload workload, Data data, Pace pac
     return tables;
   }
 
-  /// The distribution in force.
+  /// Returns the effective key distribution.
   Distribution distribution() {
     Distribution chosen = data.distribution();
     return chosen == null ? workload.distribution() : chosen;
   }
 
-  /// The same run on another table.
+  /// Returns a copy with a different table.
   BenchOptions withTable(String table) {
     Target other =
         new Target(
@@ -91,17 +91,17 @@ public record BenchOptions(Target target, Workload workload, Data data, Pace pac
     return new BenchOptions(other, workload, data, pace, json);
   }
 
-  /// The same run with another workload.
+  /// Returns a copy with a different workload.
   public BenchOptions withWorkload(Workload other) {
     return new BenchOptions(target, other, data, pace, json);
   }
 
-  /// The same run at another pace.
+  /// Returns a copy with a different pace.
   public BenchOptions withPace(Pace other) {
     return new BenchOptions(target, workload, data, other, json);
   }
 
-  /// The same run on other data.
+  /// Returns a copy with different data options.
   public BenchOptions withData(Data other) {
     return new BenchOptions(target, workload, other, pace, json);
   }

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
 
-/// What a run measured. Latencies in nanoseconds.
+/// The measurements of a run. Latencies are in nanoseconds.
 ///
-/// @param elapsed from the end of the warm-up to the last answer
-/// @param latencies of successful operations, by kind
-/// @param errors operations that failed, by the error's name
-/// @param notFound reads among the successful ones that found no item
-/// @param scannedItems items in the pages of a Scan
-/// @param behind open loop: operations that were due and never started
-/// @param generatorCpu that the generator's whole process used meanwhile
+/// @param elapsed the time from the end of the warm-up to the last response
+/// @param latencies the latencies of successful operations, by kind
+/// @param errors the number of failed operations, by error name
+/// @param notFound the number of successful reads that found no item
+/// @param scannedItems the number of items returned in Scan pages
+/// @param behind in an open loop, the number of operations that were due but never started
+/// @param generatorCpu the CPU time that the generator's process used during the measurement
 public record BenchResult(
     BenchOptions options,
     Duration elapsed,
@@ -24,42 +24,43 @@ public record BenchResult(
     long behind,
     Duration generatorCpu) {
 
-  /// Successful operations.
+  /// Returns the number of successful operations.
   public long operations() {
     return latencies.values().stream().mapToLong(Histogram::getTotalCount).sum();
   }
 
-  /// Successful operations of one kind.
+  /// Returns the number of successful operations of one kind.
   public long count(Operation operation) {
     Histogram histogram = latencies.get(operation);
     return histogram == null ? 0 : histogram.getTotalCount();
   }
 
-  /// Operations that failed.
+  /// Returns the number of failed operations.
   public long failures() {
     return errors.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /// Successful operations per second.
+  /// Returns the successful operations per second.
   public double throughput() {
     return perSecond(operations());
   }
 
-  /// `count` things per second of the measured time.
+  /// Converts `count` to a rate per second of measured time.
   public double perSecond(long count) {
     return elapsed.isPositive() ? count * 1e9 / elapsed.toNanos() : 0;
   }
 
-  /// Latencies of all operations together.
+  /// Returns the combined latencies of all operations.
   public Histogram overall() {
     Histogram all = Measurements.histogram();
     latencies.values().forEach(all::add);
     return all;
   }
 
-  /// [#overall], corrected for coordinated omission. In open loop latencies count from the intended
-  /// start, and there is nothing to correct. In closed loop an answer that took longer than a
-  /// connection's mean interval between two operations stands for the operations that it held up.
+  /// Returns [#overall], corrected for coordinated omission. An open loop needs no correction,
+  /// because its latencies are measured from the scheduled start. In a closed loop, a response
+  /// slower than a connection's mean interval between operations also counts for the operations it
+  /// delayed.
   public Histogram corrected() {
     Histogram all = overall();
     if (options.pace().isOpenLoop() || all.getTotalCount() == 0) {
@@ -70,7 +71,7 @@ public record BenchResult(
     return all.copyCorrectedForCoordinatedOmission(interval);
   }
 
-  /// Processor time of the generator per operation, failed ones included, in microseconds.
+  /// Returns the generator's CPU time per operation in microseconds, including failed operations.
   public double generatorMicrosPerOperation() {
     long count = operations() + failures();
     return count == 0 ? 0 : generatorCpu.toNanos() / 1e3 / count;

@@ -22,7 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// One run: event loops, drivers and connections up, phases, result, down.
+/// A single benchmark run: starts the event loops, drivers and connections, runs the warm-up and
+/// measurement phases, and shuts everything down.
 final class BenchRun {
   private static final Duration FOREVER = Duration.ofDays(365);
   private static final Duration TICK = Duration.ofSeconds(1);
@@ -36,7 +37,7 @@ final class BenchRun {
     this.out = out;
   }
 
-  /// A signer of requests to `target`.
+  /// Creates a signer for requests to `target`.
   static Signer signer(BenchOptions.Target target) {
     URI endpoint = target.endpoint();
     boolean plain = endpoint.getPort() < 0;
@@ -44,7 +45,7 @@ final class BenchRun {
     return new Signer(target.credentials(), target.region(), host, InstantSource.system());
   }
 
-  /// Blocks until the run is over.
+  /// Runs the benchmark and blocks until it finishes.
   BenchResult run() throws BenchFailure {
     EventLoopGroup loops =
         new MultiThreadIoEventLoopGroup(
@@ -122,7 +123,7 @@ final class BenchRun {
     return result(span, progress, Duration.ofNanos(processCpuNanos() - cpu));
   }
 
-  /// Waits for `done`, no longer than to `until`, with a line of progress each second.
+  /// Waits for `done` until the deadline, printing a progress line every second.
   private static boolean await(
       CompletableFuture<Void> done, long until, Progress progress, boolean warming)
       throws InterruptedException {
@@ -133,7 +134,7 @@ final class BenchRun {
       } catch (TimeoutException _) {
         progress.tick(System.nanoTime(), warming);
       } catch (ExecutionException e) {
-        throw new IllegalStateException("a driver only ever completes", e);
+        throw new IllegalStateException("a driver failed unexpectedly", e);
       }
     }
     return false;

@@ -1,18 +1,15 @@
 package dev.evenkeel.bench;
 
-/// One operation in flight. Mutable and reused, so that the generator makes no garbage per
-/// operation.
+/// An in-flight operation. Instances are mutable and reused to avoid allocating per operation.
 final class Call {
-  /// What is being done.
   Operation operation = Operation.READ;
 
-  /// On which key.
   long key;
 
-  /// Nanoseconds: when it was due. Its latency counts from here.
+  /// The scheduled start time in nanoseconds. Latency is measured from this time.
   long dueAt;
 
-  /// Nanoseconds: when its newest request was sent. Its time-out counts from here.
+  /// When the latest request was sent, in nanoseconds. The timeout is measured from this time.
   long sentAt;
 
   /// Whether this is the second request of a read-modify-write.

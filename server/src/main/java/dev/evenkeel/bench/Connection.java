@@ -6,8 +6,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/// One connection: sends requests and matches replies to them in order. Lives on its driver's loop.
-@SuppressWarnings("FutureReturnValueIgnored") // the pipeline hears of failures
+/// Sends requests on one connection and matches responses to them in order. Confined to its
+/// driver's event loop.
+@SuppressWarnings("FutureReturnValueIgnored") // failures are reported to the pipeline
 final class Connection extends ChannelInboundHandlerAdapter {
   private final Driver driver;
   private final ScanCursor cursor;
@@ -16,7 +17,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private @Nullable ChannelHandlerContext context;
   private String lostBecause = "ConnectionClosed";
 
-  /// A connection of `driver` that, where the workload is a scan, goes on at `cursor`.
+  /// Creates a connection for `driver`. In a scan workload, it continues from `cursor`.
   Connection(Driver driver, ScanCursor cursor) {
     this.driver = driver;
     this.cursor = cursor;
@@ -27,12 +28,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     return context != null && context.channel().isActive();
   }
 
-  /// The segment that this connection scans.
+  /// Returns the position in the segment that this connection scans.
   ScanCursor cursor() {
     return cursor;
   }
 
-  /// Puts a request into the connection's buffer; [#flush] sends it.
+  /// Buffers a request until the next [#flush].
   void write(Call call, byte[] request) {
     ChannelHandlerContext to = opened();
     calls.add(call);
@@ -40,12 +41,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     to.write(buffer, to.voidPromise());
   }
 
-  /// Sends what [#write] gathered.
+  /// Sends the requests buffered by [#write].
   void flush() {
     opened().flush();
   }
 
-  /// Gives up where the oldest request was sent before `limit`.
+  /// Closes the connection if its oldest pending request was sent before `limit`.
   void closeIfWaitingSince(long limit) {
     Call oldest = calls.peek();
     if (oldest != null && oldest.sentAt - limit < 0 && isOpen()) {
@@ -54,7 +55,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /// Closes without waiting for replies.
+  /// Closes the connection without waiting for responses.
   void close() {
     if (context != null) {
       context.close();
@@ -73,7 +74,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
       while (in.isReadable()) {
         Call call = calls.peek();
         if (call == null) {
-          throw new java.net.ProtocolException("a reply to no request");
+          throw new java.net.ProtocolException("received a response without a pending request");
         }
         if (reader.read(in, call.operation == Operation.SCAN_PAGE)) {
           calls.remove();

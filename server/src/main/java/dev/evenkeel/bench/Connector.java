@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// Opens connections to the endpoint, and opens another for each that is lost while the run lasts.
-@SuppressWarnings("FutureReturnValueIgnored") // of timers that cannot fail
+/// Opens connections to the endpoint and replaces those that are lost during the run.
+@SuppressWarnings("FutureReturnValueIgnored") // the timers cannot fail
 final class Connector {
   private static final int CONNECT_MILLIS = 5_000;
   private static final long RETRY_MILLIS = 100;
@@ -38,7 +38,7 @@ final class Connector {
     }
   }
 
-  /// The port that an endpoint means.
+  /// Returns the endpoint's port, or the default port of its scheme.
   static int port(URI endpoint) {
     if (endpoint.getPort() >= 0) {
       return endpoint.getPort();
@@ -46,7 +46,7 @@ final class Connector {
     return "https".equals(endpoint.getScheme()) ? 443 : 80;
   }
 
-  /// Opens the first connection of a slot; the result is done when it is there, or has failed.
+  /// Opens an initial connection. The future completes when the attempt succeeds or fails.
   CompletableFuture<Void> open(EventLoop loop, Driver driver, ScanCursor cursor) {
     CompletableFuture<Void> opened = new CompletableFuture<>();
     connect(loop, driver, cursor)

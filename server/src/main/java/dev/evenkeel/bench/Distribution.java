@@ -1,10 +1,10 @@
 package dev.evenkeel.bench;
 
-/// How keys are chosen among those that exist.
+/// The probability distribution from which existing keys are chosen.
 public enum Distribution {
-  /// Every key alike.
+  /// All keys are equally likely.
   UNIFORM,
-  /// YCSB's scrambled Zipfian, exponent 0.99: few hot keys, spread over the key space.
+  /// YCSB's scrambled Zipfian with exponent 0.99: a few hot keys, spread over the key space.
   ZIPFIAN,
   /// Zipfian by age: the newest key is the hottest.
   LATEST

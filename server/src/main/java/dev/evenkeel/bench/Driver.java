@@ -9,18 +9,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Keeps the connections of one event loop busy: gives each free one the next operation that is
-/// due, and measures. Every method but the constructor runs on that loop.
-@SuppressWarnings("FutureReturnValueIgnored") // of timers that cannot fail
+/// Drives the connections of one event loop: assigns each due operation to a free connection and
+/// records the results. Everything except the constructor runs on that event loop.
+@SuppressWarnings("FutureReturnValueIgnored") // the timers cannot fail
 final class Driver {
   private static final Pattern TYPE =
       Pattern.compile("\"__type\"\\s*:\\s*\"(?:[^\"#]*#)?([^\"]*)\"");
   private static final long SWEEP_MILLIS = 250;
 
-  /// The phases of a run, on the monotonic clock.
+  /// The phases of a run, as times on the monotonic clock.
   ///
-  /// @param measureFrom operations due before it are warm-up
-  /// @param end no operation due at or after it starts
+  /// @param measureFrom operations due before this time belong to the warm-up
+  /// @param end operations due at or after this time are not started
   record Span(long start, long measureFrom, long end) {}
 
   private final EventExecutor loop;
@@ -33,7 +33,7 @@ final class Driver {
 
   private final List<Connection> connections = new ArrayList<>();
 
-  /// Connections that can take a request, once for each request that they can take.
+  /// Connections that can accept a request. Each appears once per free pipeline slot.
   private final ArrayDeque<Connection> free = new ArrayDeque<>();
 
   private final ArrayDeque<Connection> dirty = new ArrayDeque<>();
@@ -45,7 +45,7 @@ final class Driver {
   private int outstanding;
   private int scansLeft;
 
-  /// When a sweep last saw a connection.
+  /// The last time a sweep found at least one connection.
   private long connectedAt;
 
   private volatile long lastAnswer;
@@ -65,32 +65,31 @@ final class Driver {
     this.timeoutNanos = options.target().timeout().toNanos();
   }
 
-  /// The loop that everything here runs on.
+  /// Returns the event loop that this driver runs on.
   EventExecutor loop() {
     return loop;
   }
 
-  /// Done when nothing is left to do and nothing in flight.
+  /// Returns a future that completes when the driver has stopped and no requests are in flight.
   CompletableFuture<Void> finished() {
     return finished;
   }
 
-  /// What this driver counts.
   Measurements measurements() {
     return measurements;
   }
 
-  /// When the newest measured operation was answered.
+  /// Returns the time at which the latest measured operation completed.
   long lastAnswer() {
     return lastAnswer;
   }
 
-  /// Operations that were due before the end and never started.
+  /// Returns the number of operations that were due before the end of the run but never started.
   long behind() {
     return behind;
   }
 
-  /// Takes over a new connection.
+  /// Registers a new connection.
   void connected(Connection connection) {
     connections.add(connection);
     if (!running) {
@@ -113,7 +112,7 @@ final class Driver {
     pump();
   }
 
-  /// Starts every operation that is due and has a connection to go to.
+  /// Starts due operations for as long as there are free connections.
   void pump() {
     long now = System.nanoTime();
     while (running && hasFreeConnection()) {
@@ -134,7 +133,7 @@ final class Driver {
     }
   }
 
-  /// A reply to `call` arrived.
+  /// Handles the response to `call`.
   void completed(Connection connection, Call call, ResponseReader reply) {
     long now = System.nanoTime();
     boolean good = reply.status() == 200;
@@ -155,24 +154,24 @@ final class Driver {
     release(connection, 1);
   }
 
-  /// `call` will get no reply.
+  /// Records a failure for a call that will never get a response.
   void failed(Call call, String reason) {
     count(call, reason);
     settle(call);
   }
 
-  /// A connection is gone. The [Connector] opens another while the run lasts.
+  /// Removes a closed connection. The [Connector] replaces it if the run is still in progress.
   void lost(Connection connection) {
     connections.remove(connection);
     free.removeIf(connection::equals);
   }
 
-  /// Whether a lost connection is worth another.
+  /// Whether the run is in progress, so that lost connections should be replaced.
   boolean isRunning() {
     return running;
   }
 
-  /// Lets what is in flight end and starts nothing more.
+  /// Stops starting operations and lets in-flight requests finish.
   void stop() {
     if (running) {
       running = false;
@@ -282,7 +281,7 @@ final class Driver {
     pump();
   }
 
-  /// Looks for time-outs, and for the end where every connection is busy or lost.
+  /// Checks for timeouts, and for the end of the run in case every connection is busy or lost.
   private void sweep() {
     if (finished.isDone()) {
       return;

@@ -3,16 +3,16 @@ package dev.evenkeel.bench;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/// Hands out the numbers of new keys, and knows below which number every key has been answered, so
-/// that a read never asks for an item that is still on its way. Shared by all drivers.
+/// Allocates new key numbers and tracks the highest number below which all inserts have completed.
+/// This keeps reads from requesting an item whose insert is still in flight. Shared by all drivers.
 final class InsertedKeys {
-  /// Inserts in flight at most; far above connections × pipelining depth.
+  /// The maximum number of in-flight inserts; far larger than connections × pipeline depth.
   private static final int WINDOW = 1 << 17;
 
   private final AtomicLong next;
   private final AtomicLong answered;
 
-  /// Slot `key % WINDOW` holds `key + 1` once the insert of `key` has been answered.
+  /// Slot `key % WINDOW` holds `key + 1` once the insert of `key` has completed.
   private final AtomicLongArray window = new AtomicLongArray(WINDOW);
 
   InsertedKeys(long present) {
@@ -20,13 +20,13 @@ final class InsertedKeys {
     answered = new AtomicLong(present);
   }
 
-  /// A key that no one has used.
+  /// Allocates an unused key.
   long take() {
     return next.getAndIncrement();
   }
 
-  /// Marks the insert of `key` as answered, well or badly: one that failed must not hold back the
-  /// rest, and shows as an item not found.
+  /// Marks the insert of `key` as completed, whether or not it succeeded. A failed insert must not
+  /// hold back later keys; it shows up as a read that finds no item.
   void answered(long key) {
     window.set((int) (key % WINDOW), key + 1);
     long low = answered.get();
@@ -39,7 +39,7 @@ final class InsertedKeys {
     }
   }
 
-  /// Every key in `[0, count)` has been answered.
+  /// Returns `count` such that all inserts of keys in `[0, count)` have completed.
   long count() {
     return answered.get();
   }

@@ -1,24 +1,24 @@
 package dev.evenkeel.bench;
 
-/// The items of the benchmark: a key `pk` of 16 characters, where items lie in collections a sort
-/// key `sk`, and fields `field0`, `field1`, … of strings, so long that the whole item has a given
-/// size by DynamoDB's rules (names count).
+/// The layout of benchmark items: a 16-character partition key `pk`, a sort key `sk` if the table
+/// has item collections, and string attributes `field0`, `field1`, and so on. The strings are sized
+/// so that the item has the requested size by DynamoDB's rules, which include attribute names.
 final class ItemShape {
-  /// The key attribute's name.
+  /// The name of the partition key attribute.
   static final String KEY = "pk";
 
-  /// The sort key attribute's name.
+  /// The name of the sort key attribute.
   static final String SORT_KEY = "sk";
 
-  /// Characters of a sort key.
+  /// The length of a sort key.
   static final int SORT_DIGITS = 6;
 
   static final int COLLECTION_MAX = 1_000_000;
 
-  /// Characters that follow [#KEY_PREFIX].
+  /// The number of digits after [#KEY_PREFIX].
   static final int KEY_DIGITS = 12;
 
-  /// Every key starts with it.
+  /// The prefix of every partition key.
   static final String KEY_PREFIX = "user";
 
   private final int[] fieldBytes;
@@ -29,8 +29,8 @@ final class ItemShape {
     this.collection = collection;
   }
 
-  /// Items of `itemBytes` with `fields` fields, so many to a partition key; throws [BenchFailure]
-  /// where they do not fit.
+  /// Returns the layout for items of `itemBytes` bytes with `fields` fields and `collection` items
+  /// per partition key. Throws [BenchFailure] if the fields do not fit.
   static ItemShape of(int itemBytes, int fields, int collection) throws BenchFailure {
     int taken = KEY.length() + KEY_PREFIX.length() + KEY_DIGITS;
     if (collection > 1) {
@@ -52,22 +52,22 @@ final class ItemShape {
     return new ItemShape(sizes, collection);
   }
 
-  /// Items that share a partition key; 1 where there is no sort key.
+  /// Returns the number of items per partition key, or 1 if there is no sort key.
   int collection() {
     return collection;
   }
 
-  /// Fields next to the key.
+  /// Returns the number of non-key attributes.
   int fields() {
     return fieldBytes.length;
   }
 
-  /// Characters of the value of `field`.
+  /// Returns the length of the value of `field`.
   int valueBytes(int field) {
     return fieldBytes[field];
   }
 
-  /// The attribute's name.
+  /// Returns the attribute name of `field`.
   static String name(int field) {
     return "field" + field;
   }

@@ -7,11 +7,10 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// A result for programs: one JSON object. Latencies in microseconds.
+/// Prints a result as a single JSON object. Latencies are in microseconds.
 final class JsonReport {
   private JsonReport() {}
 
-  /// Prints `result`.
   static void print(BenchResult result, PrintStream out) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {

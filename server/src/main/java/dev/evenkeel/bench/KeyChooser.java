@@ -2,12 +2,12 @@ package dev.evenkeel.bench;
 
 import java.util.random.RandomGenerator;
 
-/// Chooses among the keys `[0, count)`, where `count` may grow from call to call.
+/// Chooses a key in `[0, count)`, where `count` may grow between calls.
 sealed interface KeyChooser {
-  /// A key in `[0, count)`.
+  /// Returns a key in `[0, count)`.
   long next(RandomGenerator random, long count);
 
-  /// The chooser for `distribution`.
+  /// Returns a chooser for `distribution`.
   static KeyChooser of(Distribution distribution) {
     return switch (distribution) {
       case UNIFORM -> new Uniform();
@@ -16,7 +16,7 @@ sealed interface KeyChooser {
     };
   }
 
-  /// Every key alike.
+  /// Chooses all keys with equal probability.
   record Uniform() implements KeyChooser {
     @Override
     public long next(RandomGenerator random, long count) {
@@ -24,8 +24,8 @@ sealed interface KeyChooser {
     }
   }
 
-  /// Ranks out of ten thousand million, as YCSB draws them, spread over the keys by a hash: the
-  /// hottest key gets 3.8 % of the draws whatever the number of keys, and growth moves no heat.
+  /// Draws ranks out of 10 billion, as YCSB does, and hashes them to keys. The hottest key gets
+  /// 3.8% of the draws regardless of the number of keys, so adding keys does not change the skew.
   final class ScrambledZipfian implements KeyChooser {
     private static final long RANKS = 10_000_000_000L;
     private final Zipfian ranks = new Zipfian(Zipfian.EXPONENT);
@@ -35,7 +35,7 @@ sealed interface KeyChooser {
       return Long.remainderUnsigned(scramble(ranks.next(random, RANKS)), count);
     }
 
-    /// The finalizer of SplitMix64: a bijection that leaves no pattern of its input.
+    /// Applies the SplitMix64 finalizer, a bijection that destroys patterns in its input.
     static long scramble(long rank) {
       long z = rank + 0x9e3779b97f4a7c15L;
       z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
@@ -44,7 +44,7 @@ sealed interface KeyChooser {
     }
   }
 
-  /// The newest key is the most likely one.
+  /// Favors the most recently inserted keys.
   final class Latest implements KeyChooser {
     private final Zipfian ages = new Zipfian(Zipfian.EXPONENT);
 

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SingleWriterRecorder;
 
-/// What one driver counted. Its event loop writes, the collecting thread reads: [#drain] hands over
-/// what came since the last call, without stopping the writer.
+/// The measurements of one driver. Its event loop writes them and the collecting thread reads them.
+/// [#drain] transfers new latencies without blocking the writer.
 final class Measurements {
   private static final long LATENCY_NANOS_MAX = 3_600_000_000_000L;
 
@@ -24,17 +24,17 @@ final class Measurements {
     }
   }
 
-  /// An empty histogram that fits what [#drain] adds.
+  /// Returns an empty histogram compatible with those that [#drain] produces.
   static Histogram histogram() {
     return new Histogram(1_000, LATENCY_NANOS_MAX, 3);
   }
 
-  /// An operation done, measured or in warm-up: for the progress line.
+  /// Counts a completed operation, including during warm-up, for the progress line.
   void answered() {
     answered.increment();
   }
 
-  /// A measured success.
+  /// Records the latency of a successful measured operation.
   void success(Operation operation, long latencyNanos) {
     long latency = Math.clamp(latencyNanos, 0, LATENCY_NANOS_MAX);
     SingleWriterRecorder recorder = recorders.get(operation);
@@ -43,37 +43,37 @@ final class Measurements {
     }
   }
 
-  /// A measured failure, by name.
+  /// Counts a failed measured operation by error name.
   void error(String type) {
     errors.computeIfAbsent(type, _ -> new LongAdder()).increment();
   }
 
-  /// A measured read that found no item.
+  /// Counts a measured read that found no item.
   void notFound() {
     notFound.increment();
   }
 
-  /// Items that a measured page of a Scan brought.
+  /// Counts the items in a measured Scan page.
   void scanned(long items) {
     scannedItems.add(items);
   }
 
-  /// Operations done since the start, warm-up included.
+  /// Returns the number of operations completed since the start, including warm-up.
   long answeredCount() {
     return answered.sum();
   }
 
-  /// Measured reads that found no item.
+  /// Returns the number of measured reads that found no item.
   long notFoundCount() {
     return notFound.sum();
   }
 
-  /// Items in measured pages of Scans.
+  /// Returns the number of items in measured Scan pages.
   long scannedCount() {
     return scannedItems.sum();
   }
 
-  /// Adds the latencies since the last call to `totals`.
+  /// Adds the latencies recorded since the last call to `totals`.
   void drain(Map<Operation, Histogram> totals) {
     recorders.forEach((operation, recorder) -> {
       Histogram interval = recorder.getIntervalHistogram();
@@ -83,7 +83,7 @@ final class Measurements {
     });
   }
 
-  /// Adds the errors since the start to `totals`.
+  /// Adds all errors counted since the start to `totals`.
   void addErrors(Map<String, Long> totals) {
     errors.forEach((type, count) -> totals.merge(type, count.sum(), Long::sum));
   }

@@ -1,34 +1,34 @@
 package dev.evenkeel.bench;
 
-/// One kind of operation, as results name it.
+/// The kinds of operation that results are broken down by.
 public enum Operation {
   /// GetItem of one key.
   READ("read"),
   /// UpdateItem that sets one field of one item.
   UPDATE("update"),
-  /// PutItem of a key that no one has written before.
+  /// PutItem with a new key.
   INSERT("insert"),
-  /// PutItem of a whole item under a key that exists.
+  /// PutItem that overwrites an existing item.
   WRITE("write"),
-  /// Query of one partition key with a page of 1 MB.
+  /// Query of one partition key, with a page size of 1 MB.
   QUERY("query"),
-  /// BatchWriteItem that puts [#BATCHED] whole items under keys that exist.
+  /// BatchWriteItem that overwrites [#BATCHED] existing items.
   BATCH_WRITE("batch-write"),
-  /// TransactWriteItems that puts [#TRANSACTED] whole items into one table.
+  /// TransactWriteItems that puts [#TRANSACTED] items into one table.
   TRANSACT_WRITE("transact-write"),
-  /// The same, each item into a table of its own.
+  /// TransactWriteItems that puts each item into a different table.
   SPREAD_WRITE("spread-write"),
-  /// Scan of 1 to 100 items from a random key on (YCSB's short scan; keys are in hash order).
+  /// Scan of 1 to 100 items in hash order, starting at a random key (YCSB's short scan).
   SHORT_SCAN("short-scan"),
-  /// GetItem, then UpdateItem of the same key; one latency over both.
+  /// GetItem followed by UpdateItem of the same key, measured as one operation.
   READ_MODIFY_WRITE("read-modify-write"),
-  /// One page of a Scan of the whole table.
+  /// One page of a full table scan.
   SCAN_PAGE("scan-page");
 
-  /// Items of a BatchWriteItem: as many as it takes.
+  /// The number of items per BatchWriteItem, which is the API's maximum.
   public static final int BATCHED = 25;
 
-  /// Items of a TransactWriteItems.
+  /// The number of items per TransactWriteItems.
   public static final int TRANSACTED = 4;
 
   private final String label;
@@ -37,7 +37,7 @@ public enum Operation {
     this.label = label;
   }
 
-  /// Items that one of it writes.
+  /// Returns the number of items that one such operation writes.
   public int writes() {
     return switch (this) {
       case READ, QUERY, SHORT_SCAN, SCAN_PAGE -> 0;
@@ -47,7 +47,7 @@ public enum Operation {
     };
   }
 
-  /// The name in results.
+  /// Returns the name used in reports.
   public String label() {
     return label;
   }

@@ -3,7 +3,8 @@ package dev.evenkeel.bench;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
-/// Decides what to do next and on which key. One per driver; the counters are shared.
+/// Chooses the next operation and its key. Each driver has its own instance, but the counters are
+/// shared.
 final class OperationSource {
   private final Workload workload;
   private final KeyChooser chooser;
@@ -11,7 +12,7 @@ final class OperationSource {
   private final InsertedKeys keys;
   private final AtomicLong budget;
 
-  /// @param budget how many measured operations all drivers may still start
+  /// @param budget the number of measured operations that all drivers together may still start
   OperationSource(
       BenchOptions options, RandomGenerator random, InsertedKeys keys, AtomicLong budget) {
     this.workload = options.workload();
@@ -21,12 +22,12 @@ final class OperationSource {
     this.budget = budget;
   }
 
-  /// Takes one measured operation off the budget; false when there is none left.
+  /// Takes one measured operation from the budget. Returns false if the budget is exhausted.
   boolean takeFromBudget() {
     return budget.getAndDecrement() > 0;
   }
 
-  /// Fills in what `call` is to do.
+  /// Sets the operation and key of `call`.
   void next(Call call) {
     call.operation = workload.operation(random.nextDouble());
     call.second = false;
@@ -38,7 +39,7 @@ final class OperationSource {
         };
   }
 
-  /// Tells that `call` has been answered, well or badly.
+  /// Records that `call` has completed, whether or not it succeeded.
   void answered(Call call) {
     if (call.operation == Operation.INSERT) {
       keys.answered(call.key);

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
-/// Collects what the drivers measure, and says once a second how it goes.
+/// Collects the drivers' measurements and prints a progress line every second.
 final class Progress {
   private final List<Measurements> sources;
   private final PrintStream out;
@@ -26,9 +26,9 @@ final class Progress {
     this.lastNanos = startNanos;
   }
 
-  /// Takes over what came since the last call and prints a line.
+  /// Collects the measurements since the last call and prints a progress line.
   ///
-  /// @param warming whether the measured part has not begun
+  /// @param warming whether the run is still warming up
   void tick(long now, boolean warming) {
     Map<Operation, Histogram> interval = drain();
     Histogram latency = Measurements.histogram();
@@ -55,7 +55,7 @@ final class Progress {
     lastNanos = now;
   }
 
-  /// Takes over what came since the last call.
+  /// Collects the latencies recorded since the last call.
   Map<Operation, Histogram> drain() {
     Map<Operation, Histogram> interval = new EnumMap<>(Operation.class);
     sources.forEach(source -> source.drain(interval));
@@ -64,12 +64,12 @@ final class Progress {
     return interval;
   }
 
-  /// All latencies that were taken over.
+  /// Returns all latencies collected so far.
   Map<Operation, Histogram> latencies() {
     return totals;
   }
 
-  /// All errors so far, by name.
+  /// Returns all error counts so far, by name.
   SortedMap<String, Long> errors() {
     SortedMap<String, Long> errors = new TreeMap<>();
     sources.forEach(source -> source.addErrors(errors));

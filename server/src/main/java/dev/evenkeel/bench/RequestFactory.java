@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The requests of one driver, from one template per operation (and, for updates, per field).
+/// Builds one driver's requests from templates: one per operation and, for updates, one per field.
 final class RequestFactory {
   private static final String DIGITS = "#".repeat(ItemShape.KEY_DIGITS);
   private static final String SORT_DIGITS = "@".repeat(ItemShape.SORT_DIGITS);
@@ -25,10 +25,10 @@ final class RequestFactory {
   private final ItemShape shape;
   private final RandomGenerator random;
 
-  /// Items that there are.
+  /// The number of items in the table.
   private final long items;
 
-  /// Random letters; a field's value is a piece of it.
+  /// Random characters from which field values are sliced.
   private final byte[] pool;
 
   private final Later<Keyed> read;
@@ -39,11 +39,10 @@ final class RequestFactory {
   private final Later<Puts> transaction;
   private final Later<Puts> spread;
 
-  /// By the field that they set.
+  /// The update templates, indexed by the field they set.
   private final List<Later<Filled>> updates = new ArrayList<>();
 
-  /// What is made when it is first asked for: a driver needs the templates of its own workload
-  /// only.
+  /// A lazily created value. A driver needs only the templates for its own workload.
   private static final class Later<T extends Record> {
     private final Supplier<T> maker;
     private @Nullable T made;
@@ -62,10 +61,10 @@ final class RequestFactory {
     }
   }
 
-  /// Where the digits of a key go.
+  /// The offsets of a key's digits in a template.
   ///
-  /// @param sortAt −1 where there is no sort key
-  /// @param collection items that share a partition key
+  /// @param sortAt the offset of the sort key, or −1 if there is none
+  /// @param collection the number of items per partition key
   private record Place(int keyAt, int sortAt, int collection) {
     void write(RequestTemplate template, long key) {
       template.number(keyAt, ItemShape.KEY_DIGITS, key / collection, '0');
@@ -75,7 +74,7 @@ final class RequestFactory {
     }
   }
 
-  /// A template and where its key goes.
+  /// A template and the position of its key.
   private record Keyed(RequestTemplate template, Place place) {
     RequestTemplate with(long key) {
       place.write(template, key);
@@ -83,17 +82,17 @@ final class RequestFactory {
     }
   }
 
-  /// One that has something else to be filled in.
+  /// A keyed template with one more placeholder, at offset `at`.
   private record Filled(Keyed keyed, int at) {}
 
   /// A template that puts items.
   ///
-  /// @param places where the items' keys go
-  /// @param valuesAt where the values of all their fields go, item by item
+  /// @param places the positions of the items' keys
+  /// @param valuesAt the offsets of all field values, item by item
   @SuppressWarnings("ArrayRecordComponent")
   private record Puts(RequestTemplate template, List<Place> places, int[] valuesAt) {}
 
-  /// @param options of whom the tables count, and the items that there are
+  /// @param options supplies the table names and the number of items
   RequestFactory(Signer signer, BenchOptions options, ItemShape shape, RandomGenerator random) {
     this.signer = signer;
     this.table = named(options.target().table());
@@ -118,37 +117,37 @@ final class RequestFactory {
     }
   }
 
-  /// GetItem.
+  /// Builds a GetItem request.
   byte[] read(long key) {
     return read.get().with(key).seal();
   }
 
-  /// PutItem with fresh random values.
+  /// Builds a PutItem request with new random values.
   byte[] put(long key) {
     return put(put.get(), key);
   }
 
-  /// BatchWriteItem of the item and others, spread evenly over all that there are.
+  /// Builds a BatchWriteItem request for `key` and other keys spread evenly over the key space.
   byte[] batch(long key) {
     return put(batch.get(), key);
   }
 
-  /// TransactWriteItems of the same kind.
+  /// Builds a TransactWriteItems request for `key` and other keys spread evenly over the key space.
   byte[] transaction(long key) {
     return put(transaction.get(), key);
   }
 
-  /// The same, each item in a table of its own.
+  /// Builds a TransactWriteItems request that puts each item into a different table.
   byte[] spread(long key) {
     return put(spread.get(), key);
   }
 
-  /// Query of the item's collection.
+  /// Builds a Query request for the item collection that contains `key`.
   byte[] query(long key) {
     return query.get().with(key).seal();
   }
 
-  /// UpdateItem that sets one random field to a fresh random value.
+  /// Builds an UpdateItem request that sets a random field to a new random value.
   byte[] update(long key) {
     int field = random.nextInt(updates.size());
     Filled update = updates.get(field).get();
@@ -157,7 +156,7 @@ final class RequestFactory {
     return template.seal();
   }
 
-  /// Scan of 1 to 100 items from `key` on.
+  /// Builds a Scan request for 1 to 100 items, starting at `key`.
   byte[] shortScan(long key) {
     Filled scan = shortScan.get();
     RequestTemplate template = scan.keyed().with(key);
@@ -165,7 +164,7 @@ final class RequestFactory {
     return template.seal();
   }
 
-  /// One page of a Scan of a segment, from `startKey` (JSON) on.
+  /// Builds a request for one page of a Scan segment, starting at `startKey` (JSON).
   byte[] scanPage(int segment, int segments, @Nullable String startKey) {
     String from = startKey == null ? "" : ",\"ExclusiveStartKey\":" + startKey;
     String part = segments == 1 ? "" : ",\"Segment\":" + segment + ",\"TotalSegments\":" + segments;

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.evenkeel.client.Signer;
 import java.util.Arrays;
 
-/// One HTTP request as bytes, of which a few places change from call to call without changing
-/// length. Reused for every request of one driver; not safe for concurrent use.
+/// An HTTP request as bytes, with a few fixed-length fields that are overwritten for each call. One
+/// driver reuses it for every request. Not thread-safe.
 final class RequestTemplate {
   private final Signer signer;
   private final String target;
@@ -28,7 +28,7 @@ final class RequestTemplate {
     stamped = head.substring(stampAt, stampAt + 16);
   }
 
-  /// A call of `operation`, such as `GetItem`, with `body`, all ASCII.
+  /// Creates a template for `operation`, such as `GetItem`. The `body` must be ASCII.
   static RequestTemplate of(Signer signer, String operation, String body) {
     String target = "DynamoDB_20120810." + operation;
     String stamp = signer.stamp();
@@ -52,12 +52,12 @@ final class RequestTemplate {
     return new RequestTemplate(signer, target, head, body);
   }
 
-  /// Where `placeholder` starts, in the whole request; it must be in the body.
+  /// Returns the offset of `placeholder` from the start of the request. It must occur in the body.
   int find(String placeholder) {
     return find(placeholder, bodyAt);
   }
 
-  /// Where it starts at `from` or behind.
+  /// Returns the offset of the first `placeholder` at or after `from`.
   int find(String placeholder, int from) {
     byte[] wanted = placeholder.getBytes(ISO_8859_1);
     for (int at = from; at + wanted.length <= bytes.length; at++) {
@@ -68,7 +68,7 @@ final class RequestTemplate {
     throw new IllegalArgumentException("no " + placeholder + " in the body of " + target);
   }
 
-  /// Writes `number` right-aligned into `[at, at + width)`, filled up with `fill`.
+  /// Writes `number` right-aligned into `[at, at + width)`, padded with `fill`.
   void number(int at, int width, long number, char fill) {
     long rest = number;
     for (int i = at + width - 1; i >= at; i--) {
@@ -83,7 +83,7 @@ final class RequestTemplate {
     System.arraycopy(source, from, bytes, at, length);
   }
 
-  /// The finished request, date and signature in place; the caller must not keep the array.
+  /// Updates the date and signature and returns the request. The caller must not retain the array.
   byte[] seal() {
     if (signer.signs()) {
       String stamp = signer.stamp();

@@ -7,8 +7,9 @@ import io.netty.buffer.ByteBuf;
 import java.net.ProtocolException;
 import java.util.Arrays;
 
-/// Reads HTTP/1.1 replies from a stream of buffers, however they are cut: status and length always,
-/// the body only where it is wanted or the status is an error. One per connection.
+/// Parses HTTP/1.1 responses from a stream of arbitrarily split buffers. It always reads the status
+/// and length, but keeps the body only on request or for an error. Each connection has its own
+/// instance.
 final class ResponseReader {
   private static final int HEAD_BYTES_MAX = 8 * 1024;
   private static final byte[] CONTENT_LENGTH = "content-length:".getBytes(ISO_8859_1);
@@ -33,10 +34,10 @@ final class ResponseReader {
   private byte[] body = new byte[256];
   private int kept;
 
-  /// Takes from `in` up to the end of one reply.
+  /// Consumes bytes from `in`, up to the end of one response.
   ///
-  /// @param wantBody whether a successful reply's body is to be kept
-  /// @return whether the reply is complete; else more input is needed
+  /// @param wantBody whether to keep the body of a successful response
+  /// @return true if the response is complete, false if more input is needed
   boolean read(ByteBuf in, boolean wantBody) throws ProtocolException {
     if (state == State.HEAD) {
       if (!readHead(in)) {
@@ -51,17 +52,17 @@ final class ResponseReader {
     return readChunks(in);
   }
 
-  /// The status of the newest complete reply.
+  /// Returns the status of the latest complete response.
   int status() {
     return status;
   }
 
-  /// Its body's length.
+  /// Returns the body length of the latest complete response.
   long bodyLength() {
     return bodyLength;
   }
 
-  /// Its body where it was kept, else empty.
+  /// Returns the body of the latest complete response, or an empty string if it was not kept.
   String body() {
     return new String(body, 0, kept, UTF_8);
   }
@@ -77,7 +78,7 @@ final class ResponseReader {
       return false;
     }
     if (headLength < 12 || head[0] != 'H' || head[8] != ' ') {
-      throw new ProtocolException("not an HTTP reply");
+      throw new ProtocolException("not an HTTP response");
     }
     status = (head[9] - '0') * 100 + (head[10] - '0') * 10 + (head[11] - '0');
     left = 0;
@@ -151,7 +152,7 @@ final class ResponseReader {
     }
   }
 
-  /// Whether what lies in `head` is a finished line or head, not the start of the next one.
+  /// Whether `head` holds a complete line or header block, as opposed to the start of the next one.
   private boolean headEnded() {
     return headLength > 0 && head[headLength - 1] == '\n';
   }
@@ -164,7 +165,8 @@ final class ResponseReader {
     headLength = 0;
   }
 
-  /// Gathers in `head` up to an empty line (`whole`) or to the end of one line.
+  /// Accumulates bytes in `head` up to an empty line if `whole` is set, or else to the end of the
+  /// line.
   private boolean readUntil(ByteBuf in, boolean whole) throws ProtocolException {
     int count = Math.min(in.readableBytes(), head.length - headLength);
     in.getBytes(in.readerIndex(), head, headLength, count);
@@ -178,7 +180,7 @@ final class ResponseReader {
     in.skipBytes(count);
     headLength += count;
     if (headLength == head.length) {
-      throw new ProtocolException("head of a reply longer than " + head.length + " bytes");
+      throw new ProtocolException("response headers longer than " + head.length + " bytes");
     }
     return false;
   }
@@ -211,7 +213,7 @@ final class ResponseReader {
       }
     }
     if (digits == 0 || digits > 12) {
-      throw new ProtocolException("a reply without a valid length");
+      throw new ProtocolException("response has no valid length");
     }
     return number;
   }

@@ -2,7 +2,7 @@ package dev.evenkeel.bench;
 
 import org.jspecify.annotations.Nullable;
 
-/// Where a connection stands in its segment of a Scan of the whole table.
+/// A connection's position within its segment of a full table scan.
 final class ScanCursor {
   private static final String LAST_KEY = "\"LastEvaluatedKey\":";
   private static final String SCANNED = "\"ScannedCount\":";
@@ -17,7 +17,7 @@ final class ScanCursor {
     this.segments = segments;
   }
 
-  /// The request for the next page.
+  /// Builds the request for the next page.
   byte[] request(RequestFactory factory) {
     return factory.scanPage(segment, segments, startKey);
   }
@@ -27,14 +27,14 @@ final class ScanCursor {
     return done;
   }
 
-  /// Moves on past a page; returns how many items it held.
+  /// Advances past a page and returns the number of items in it.
   long advance(String page) {
     startKey = lastKey(page);
     done = startKey == null;
     return scanned(page);
   }
 
-  /// Gives the segment up: a page of it was refused.
+  /// Abandons the segment after a page request has failed.
   void abandon() {
     done = true;
   }
@@ -52,7 +52,7 @@ final class ScanCursor {
     return items;
   }
 
-  /// The key to go on from, as JSON, or null after the last page.
+  /// Returns the page's `LastEvaluatedKey` as JSON, or null for the last page.
   private static @Nullable String lastKey(String page) {
     int at = page.lastIndexOf(LAST_KEY);
     if (at < 0) {

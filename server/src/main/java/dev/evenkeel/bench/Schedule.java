@@ -1,11 +1,10 @@
 package dev.evenkeel.bench;
 
-/// When the operations of one driver are due. Pure arithmetic on nanoseconds of the monotonic
-/// clock.
+/// Computes when one driver's operations are due, in nanoseconds on the monotonic clock.
 ///
-/// Open loop: `rate` operations per second in all are dealt out to the drivers in turn; operation
-/// *k* of driver *d* of *n* is due at `start + (k × n + d) / rate`, whatever happened before.
-/// Closed loop: an operation is due whenever it is asked for.
+/// In an open loop, a total of `rate` operations per second is assigned to the drivers round-robin.
+/// Operation *k* of driver *d* of *n* is due at `start + (k × n + d) / rate`, regardless of earlier
+/// operations. In a closed loop, the next operation is always due immediately.
 final class Schedule {
   private final long start;
   private final double offsetNanos;
@@ -18,28 +17,29 @@ final class Schedule {
     this.intervalNanos = intervalNanos;
   }
 
-  /// Operations due at fixed times.
+  /// Returns an open-loop schedule, in which operations are due at fixed times.
   static Schedule open(long startNanos, double rate, int driver, int drivers) {
     double gap = 1e9 / rate;
     return new Schedule(startNanos, gap * driver, gap * drivers);
   }
 
-  /// Operations due at once.
+  /// Returns a closed-loop schedule, in which operations are due immediately.
   static Schedule closed() {
     return new Schedule(0, 0, 0);
   }
 
-  /// When the next operation is due; `now` in closed loop.
+  /// Returns when the next operation is due, which is `now` in a closed loop.
   long due(long now) {
     return intervalNanos == 0 ? now : start + (long) (offsetNanos + issued * intervalNanos);
   }
 
-  /// Moves on to the operation after the one that [#due] spoke of.
+  /// Advances to the next operation.
   void advance() {
     issued++;
   }
 
-  /// How many operations due in `[next, end)` have not been taken; 0 in closed loop.
+  /// Returns the number of operations due before `end` that have not started, or 0 in a closed
+  /// loop.
   long behind(long end) {
     if (intervalNanos == 0) {
       return 0;

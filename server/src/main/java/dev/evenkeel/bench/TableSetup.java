@@ -14,8 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Sees to it that the table is there before the first measured request. Blocking, one request at a
-/// time.
+/// Ensures that the table exists before the run starts. Sends one blocking request at a time.
 final class TableSetup {
   private static final Pattern STATUS = Pattern.compile("\"TableStatus\"\\s*:\\s*\"([A-Z_]+)\"");
   private static final Pattern MESSAGE =
@@ -33,9 +32,9 @@ final class TableSetup {
     this.isSorted = options.data().collection() > 1;
   }
 
-  /// Creates a table where it is missing and waits until it can be used.
+  /// Creates the table if it does not exist, and waits until it is active.
   ///
-  /// @return whether it was created
+  /// @return whether the table was created
   boolean ensure(String table) throws BenchFailure {
     try (HttpClient client =
         HttpClient.newBuilder()
@@ -64,7 +63,7 @@ final class TableSetup {
         return;
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new BenchFailure("table %s does not become ACTIVE", table);
+        throw new BenchFailure("timed out waiting for table %s to become ACTIVE", table);
       }
       pause();
       described = call(client, "DescribeTable", named(table));
@@ -75,7 +74,7 @@ final class TableSetup {
     try {
       boolean never = new CountDownLatch(1).await(POLL.toMillis(), TimeUnit.MILLISECONDS);
       if (never) {
-        throw new IllegalStateException("no one counts this latch down");
+        throw new IllegalStateException("the latch was unexpectedly released");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -104,7 +103,7 @@ final class TableSetup {
     if (reply.statusCode() != 200) {
       Matcher message = MESSAGE.matcher(reply.body());
       throw new BenchFailure(
-          "%s answers %s to %s%s",
+          "%s returned HTTP %s for %s%s",
           target.endpoint(),
           reply.statusCode(),
           operation,
@@ -139,7 +138,7 @@ final class TableSetup {
     }
   }
 
-  /// The failure to reach `endpoint`, in a line.
+  /// Returns a failure with a one-line explanation of why `endpoint` is unreachable.
   static BenchFailure unreachable(URI endpoint, Throwable cause) {
     String why = cause.getMessage();
     if (why == null) {

@@ -4,11 +4,10 @@ import java.io.PrintStream;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
-/// A result for people.
+/// Prints a result in human-readable form.
 final class TextReport {
   private TextReport() {}
 
-  /// Prints `result`.
   static void print(BenchResult result, PrintStream out) {
     BenchOptions options = result.options();
     BenchOptions.Pace pace = options.pace();

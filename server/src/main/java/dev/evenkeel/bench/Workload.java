@@ -14,7 +14,7 @@ import static dev.evenkeel.bench.Operation.TRANSACT_WRITE;
 import static dev.evenkeel.bench.Operation.UPDATE;
 import static dev.evenkeel.bench.Operation.WRITE;
 
-/// A mix of operations: a main one, a second one, and the main one's share.
+/// A mix of two operations, defined by the share of the main one.
 ///
 /// Source: [YCSB core workloads](https://github.com/brianfrankcooper/YCSB/wiki/Core-Workloads)
 public enum Workload {
@@ -30,22 +30,22 @@ public enum Workload {
   D(READ, INSERT, 0.95, LATEST, "YCSB D: 95 % reads of the newest items, 5 % inserts"),
   /// Short scans.
   E(SHORT_SCAN, INSERT, 0.95, ZIPFIAN, "YCSB E: 95 % short scans, 5 % inserts"),
-  /// Read, then modify.
+  /// Read-modify-write.
   F(READ, READ_MODIFY_WRITE, 0.5, ZIPFIAN, "YCSB F: 50 % reads, 50 % read-modify-writes"),
-  /// Reads of any key.
+  /// Reads uniformly chosen keys.
   GET(READ, READ, 1.0, UNIFORM, "GetItem only, uniform"),
-  /// Whole items over existing ones.
+  /// Overwrites existing items.
   WRITE_ONLY(WRITE, WRITE, 1.0, UNIFORM, "PutItem over existing items only, uniform"),
-  /// Collections of items.
+  /// Queries item collections.
   QUERY(Operation.QUERY, Operation.QUERY, 1.0, UNIFORM, "Query of one partition key"),
-  /// Batches of whole items over existing ones.
+  /// Overwrites existing items in batches.
   BATCH(BATCH_WRITE, BATCH_WRITE, 1.0, UNIFORM, "BatchWriteItem of 25 existing items"),
-  /// Transactions in one table.
+  /// Runs transactions within one table.
   TRANSACT(TRANSACT_WRITE, TRANSACT_WRITE, 1.0, UNIFORM, "TransactWriteItems of 4 existing items"),
-  /// Transactions over tables.
-  SPREAD(SPREAD_WRITE, SPREAD_WRITE, 1.0, UNIFORM, "the same over 4 tables"),
-  /// The whole table once, a segment per connection.
-  SCAN(SCAN_PAGE, SCAN_PAGE, 1.0, UNIFORM, "scan the whole table once, a segment per connection");
+  /// Runs transactions that span several tables.
+  SPREAD(SPREAD_WRITE, SPREAD_WRITE, 1.0, UNIFORM, "TransactWriteItems across 4 tables"),
+  /// Scans the whole table once, with one segment per connection.
+  SCAN(SCAN_PAGE, SCAN_PAGE, 1.0, UNIFORM, "scan the whole table once, one segment per connection");
 
   private final Operation main;
   private final Operation second;
@@ -66,27 +66,27 @@ public enum Workload {
     this.description = description;
   }
 
-  /// The name on the command line: in lower case; `write` for [#WRITE_ONLY].
+  /// Returns the command-line name: the lowercase constant name, or `write` for [#WRITE_ONLY].
   public String label() {
     return this == WRITE_ONLY ? "write" : name().toLowerCase(java.util.Locale.ROOT);
   }
 
-  /// What it does, in a few words.
+  /// Returns a short description of the workload.
   public String description() {
     return description;
   }
 
-  /// The operation for a uniform draw from `[0, 1)`.
+  /// Maps a uniform random value in `[0, 1)` to an operation.
   Operation operation(double draw) {
     return draw < mainShare ? main : second;
   }
 
-  /// How keys are chosen unless the user says otherwise.
+  /// Returns the default key distribution.
   Distribution distribution() {
     return distribution;
   }
 
-  /// Whether the run ends by itself when its work is done.
+  /// Whether the run ends when its work is done rather than after a fixed time.
   boolean isFinite() {
     return this == LOAD || this == SCAN;
   }

@@ -2,13 +2,13 @@ package dev.evenkeel.bench;
 
 import java.util.random.RandomGenerator;
 
-/// Draws ranks so that rank *r* (from 0) comes with a probability proportional to `1 / (r + 1)^θ`.
+/// Draws ranks so that rank *r* (from 0) has a probability proportional to `1 / (r + 1)^θ`.
 ///
-/// Inversion in constant time after Gray et al., *Quickly Generating Billion-Record Synthetic
-/// Databases*, SIGMOD 1994, figure 6. The normalising sum is exact for the first terms and an
-/// Euler-Maclaurin estimate for the rest, so any number of ranks costs the same to set up.
+/// Uses the constant-time inversion from Gray et al., *Quickly Generating Billion-Record Synthetic
+/// Databases*, SIGMOD 1994, figure 6. The normalizing sum is exact for the first terms and an
+/// Euler-Maclaurin estimate for the rest, so the setup cost does not depend on the number of ranks.
 final class Zipfian {
-  /// YCSB's constant.
+  /// The exponent that YCSB uses.
   static final double EXPONENT = 0.99;
 
   private static final int EXACT_TERMS = 1_000;
@@ -27,7 +27,7 @@ final class Zipfian {
     this.exactSum = sum(EXACT_TERMS);
   }
 
-  /// A rank in `[0, ranks)`.
+  /// Returns a rank in `[0, ranks)`.
   long next(RandomGenerator random, long ranks) {
     if (ranks != count) {
       resize(ranks);
@@ -44,7 +44,7 @@ final class Zipfian {
     return Math.min(rank, ranks - 1);
   }
 
-  /// The generalised harmonic number: the sum of `1 / i^θ` for `i` in `[1, n]`.
+  /// Returns the generalized harmonic number: the sum of `1 / i^θ` for `i` in `[1, n]`.
   double zeta(long n) {
     if (n <= EXACT_TERMS) {
       return sum(n);

@@ -1,38 +1,39 @@
-/// The load generator behind `evenkeel bench`, for any endpoint that speaks DynamoDB's API.
+/// The load generator behind `evenkeel bench`. It works with any DynamoDB-compatible endpoint.
 ///
 /// ```
 /// BenchCommand ─▶ Bench ─▶ TableSetup     describe, create, wait (blocking)
 ///                   │
-///                   ├─▶ Driver (one per event loop) ─▶ Schedule        when does operation k start?
-///                   │      │                        ─▶ OperationSource which one, on which key?
+///                   ├─▶ Driver (one per event loop) ─▶ Schedule        when operation k starts
+///                   │      │                        ─▶ OperationSource which operation and key
 ///                   │      │                        ─▶ Measurements    latency, errors
 ///                   │      └─▶ Connection ─▶ RequestFactory (templates) ─▶ socket
 ///                   │                     ◀─ ResponseReader             ◀─ socket
 ///                   └─▶ BenchResult ─▶ text or JSON
 /// ```
 ///
-/// **Cheap by construction.** The generator usually shares the machine with the server it measures.
-/// A request is one array copy with a few patched bytes; a reply is looked at for its status and
-/// its length, and its body only where it is an error or a page. No object tree, no JSON library.
+/// **Low overhead.** The generator usually shares a machine with the server it measures. Building a
+/// request takes one array copy and a few patched bytes. Only the status and length of a response
+/// are parsed, plus the body of an error or a page. There is no object tree and no JSON library.
 ///
-/// **No coordinated omission.** With a rate (open loop), operation *k* is due at `start + k / rate`
-/// whatever became of the operations before it, and its latency counts from that moment, so that a
-/// stall of the server shows in every operation it delayed. Without a rate (closed loop) each
-/// connection sends its next request when the last is answered; there is no intended time then, and
-/// the result carries next to the plain percentiles the *corrected* ones, in which a stall counts
-/// once for every operation that would have fallen into it (HdrHistogram's correction, the expected
-/// interval being the connection's mean).
+/// **No coordinated omission.** With a target rate (open loop), operation *k* is due at `start + k
+/// / rate` regardless of earlier operations. Its latency is measured from that time, so a server
+/// stall shows in every operation it delays. Without a rate (closed loop), each connection sends
+/// its next request when the previous response arrives. The result then also includes *corrected*
+/// percentiles, which count a stall once for every operation that would have started during it.
+/// This is HdrHistogram's correction, with the connection's mean latency as the expected interval.
 ///
-/// **Workloads** are YCSB's: load, A to F, and four of our own. The choice of keys follows YCSB:
-/// scrambled Zipfian with exponent 0.99, uniform, or latest. Everything is drawn from one seed.
+/// **Workloads** are YCSB's load and A to F, plus four of our own. Keys follow YCSB's
+/// distributions: scrambled Zipfian with exponent 0.99, uniform, or latest. All random choices
+/// derive from one seed.
 ///
-/// Threads: a [dev.evenkeel.bench.Driver] and its connections live on one event loop and share
-/// nothing with other drivers but the counter of inserted keys; the caller's thread collects.
+/// Threading: a [dev.evenkeel.bench.Driver] and its connections are confined to one event loop.
+/// Drivers share only the counter of inserted keys. The calling thread collects the results.
 ///
-/// Failure: a refused request, a lost connection and a time-out are counted by name and never
-/// retried. What keeps a run from starting is a [dev.evenkeel.bench.BenchFailure], one line.
+/// Errors: rejected requests, lost connections and timeouts are counted by name and never retried.
+/// A problem that prevents a run from starting is reported as a one-line
+/// [dev.evenkeel.bench.BenchFailure].
 ///
-/// Not here: batches, transactions, and the comparison with a bare server (module `bench`).
+/// The comparison with a bare server is in the `bench` module.
 ///
 /// References: Cooper et al., *Benchmarking Cloud Serving Systems with YCSB* (2010); Gray et al.,
 /// *Quickly Generating Billion-Record Synthetic Databases* (1994); Tene, *How NOT to Measure

@@ -20,15 +20,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The backups of the region: an item `backup/<id>` of the system table for each, with the table as
-/// it was and where its items are; `recovery/<id>` where they come out of the archived log. All
-/// methods block.
+/// Stores the region's backup records in the system table. Each record holds the table's
+/// description at backup time and the location of its items. The key is `backup/<id>`, or
+/// `recovery/<id>` for a backup built from the archived log. All methods block.
 ///
-/// Attributes by name: `key`, `version`, `id`, `name`, `created`, `type` (USER where it is
-/// missing), `moment` [region, ledger, time]?, `state`, `table` {as in the catalogue's entry},
-/// `parts` [[group, from, to, folder, pieces, items, bytes]…], `problem`?.
+/// Attributes: `key`, `version`, `id`, `name`, `created`, `type` (USER if absent), `moment`
+/// [region, ledger, time]?, `state`, `table` {as in the catalogue entry}, `parts` [[group, from,
+/// to, folder, pieces, items, bytes]…], `problem`?.
 ///
-/// `last-backup/<table's number>` says when that of a deleted table was `created`.
+/// The item `last-backup/<table ID>` holds the `created` time of a deleted table's final backup.
 public final class Backups {
   private static final String PREFIX = "backup/";
   private static final String OF_LOG = "recovery/";
@@ -43,7 +43,8 @@ public final class Backups {
     this.followed = List.of(new FollowedItems(items, PREFIX), new FollowedItems(items, OF_LOG));
   }
 
-  /// Calls `listener` after each change that is made here; it must not block.
+  /// Registers a listener that is called after each change made through this instance. It must not
+  /// block.
   public void onChange(Runnable listener) {
     listeners.add(listener);
   }
@@ -53,8 +54,8 @@ public final class Backups {
     listeners.forEach(Runnable::run);
   }
 
-  /// Adds the backup that a table leaves when it is deleted, unless that is there. All nodes come
-  /// here at about the same time: the time of the first one counts, so they add the same.
+  /// Adds the final backup of a table being deleted, unless it exists. All nodes call this at about
+  /// the same time. The first caller's timestamp wins, so they all add the same backup.
   public void addLast(Table table, long nowMillis) {
     String key = LAST + table.id();
     if (items.get(key) == null) {
@@ -77,7 +78,8 @@ public final class Backups {
     return TableItem.number(TableItem.value(item.toMap(), "created"));
   }
 
-  /// The backup of that id, or null. One that is DELETED is there until its objects are gone.
+  /// Returns the backup with the given ID, or null. A DELETED backup remains until its objects have
+  /// been removed.
   public @Nullable Backup find(String id) {
     @Nullable BinaryItem item = item(id);
     return item == null ? null : backup(item);
@@ -88,7 +90,7 @@ public final class Backups {
     return item == null ? items.get(OF_LOG + id) : item;
   }
 
-  /// All of them, the oldest first.
+  /// Returns all backups, oldest first.
   public List<Backup> all() {
     return followed.stream()
         .flatMap(each -> each.all().stream())
@@ -97,9 +99,9 @@ public final class Backups {
         .toList();
   }
 
-  /// Changes a backup, as often as it takes until no other change came between.
+  /// Updates a backup, retrying on concurrent changes.
   ///
-  /// @return the backup after the change; null where there is none
+  /// @return the updated backup, or null if it does not exist
   public @Nullable Backup change(String id, UnaryOperator<Backup> change) {
     while (true) {
       @Nullable BinaryItem item = item(id);
@@ -115,7 +117,7 @@ public final class Backups {
     }
   }
 
-  /// Its objects are gone.
+  /// Removes a backup's record after its objects have been deleted.
   public void forget(String id) {
     @Nullable BinaryItem item = item(id);
     if (item == null) {
@@ -207,6 +209,6 @@ public final class Backups {
     if (value instanceof B(var bytes)) {
       return bytes;
     }
-    throw new IllegalStateException("a bound of a partition is no bytes");
+    throw new IllegalStateException("partition bound is not a binary value");
   }
 }

@@ -23,11 +23,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/// The tables of this region: a view in memory, which requests read without a lock, of items in the
-/// [SystemTable], which are changed by conditional writes.
+/// The region's tables, as an in-memory view of items in the [SystemTable]. Requests read the view
+/// without locking. Changes are conditional writes.
 ///
-/// Changes block, so make them on a virtual thread; the view shows a change once it is durable.
-/// Changes of one node are made one at a time; against other nodes the condition protects.
+/// Changes block, so call them on a virtual thread. A change appears in the view once it is
+/// durable. A lock serializes changes within a node, and the write condition protects against other
+/// nodes.
 public final class Catalogue {
   private static final String NOT_FOUND = "Requested resource not found: Table: ";
   private static final String IDS = "next-table-id";
@@ -38,31 +39,34 @@ public final class Catalogue {
 
   private record Entry(Table table, BinaryItem item) {}
 
-  /// @param owner the table itself, or that of the index
+  /// The partitioning of a table or global index.
+  ///
+  /// @param owner the table itself, or the table that the index belongs to
   private record Divided(Partitioning partitioning, Table owner) {}
 
   private final SystemTable items;
 
-  /// Fair: looks that follow one another without a rest keep no change waiting.
+  /// A fair lock, so that back-to-back refreshes cannot starve a change.
   private final ReentrantLock changing = new ReentrantLock(true);
 
-  /// Up to where the view has what changed in the system table; 0 before it was asked. Changed with
-  /// `changing` held.
+  /// The system table position that the view reflects, or 0 before the first refresh. Written only
+  /// while holding `writeLock`.
   private volatile long position;
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-  /// Each table under its name and its ARN; a name has no colon, so the two cannot meet.
+  /// Each table, keyed by both its name and its ARN. The two cannot collide because names contain
+  /// no colon.
   private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 
-  /// How tables and global indexes are divided, by their numbers.
+  /// The partitioning of each table and global index, by ID.
   private final Map<Long, Divided> divided = new ConcurrentHashMap<>();
 
   private Catalogue(SystemTable items) {
     this.items = items;
   }
 
-  /// Reads the whole catalogue; blocks.
+  /// Reads the whole catalogue. Blocks.
   public static Catalogue open(SystemTable items) {
     Catalogue catalogue = new Catalogue(items);
     for (BinaryItem item : items.all()) {
@@ -74,8 +78,8 @@ public final class Catalogue {
     return catalogue;
   }
 
-  /// The numbers that were given away and belong to no table or index among the system table's
-  /// items, nor to a deleted table whose streams are kept.
+  /// Returns the allocated IDs that are not used by any table or index in the given system items,
+  /// or by a deleted table whose streams are retained.
   public static List<Long> free(List<BinaryItem> items) {
     NavigableSet<Long> free = new TreeSet<>();
     for (BinaryItem item : items) {
@@ -96,9 +100,8 @@ public final class Catalogue {
     return item.get(SystemTable.KEY) instanceof AttributeValue.S(var key) && keys.test(key);
   }
 
-  /// Brings the view up to what the system table holds, for changes that other nodes have made;
-  /// blocks. Reads what has changed since the last time, and all of it only where nobody knows that
-  /// any more.
+  /// Updates the view with changes made by other nodes. Blocks. Reads incrementally, and falls back
+  /// to a full read if the changes since the last refresh are no longer available.
   public void refresh() {
     boolean isNews;
     changing.lock();
@@ -140,7 +143,7 @@ public final class Catalogue {
     return isChanged || !gone.isEmpty();
   }
 
-  /// @return whether the view showed something else
+  /// Puts the item into the view and returns whether the view changed.
   private boolean isShownAnew(BinaryItem item) {
     Table table = TableItem.table(item);
     @Nullable Table before = find(table.name());
@@ -154,14 +157,15 @@ public final class Catalogue {
     return true;
   }
 
-  /// Up to where the view shows what has changed; 0 where it does not know.
+  /// Returns the system table position that the view reflects, or 0 if unknown.
   long position() {
     return position;
   }
 
-  /// The table for a request on its items.
+  /// Returns the table for a data-plane request.
   ///
-  /// @throws ApiException a ResourceNotFoundException, also while it is created or deleted
+  /// @throws ApiException ResourceNotFoundException if the table does not exist or is being created
+  ///     or deleted
   public Table table(String nameOrArn) {
     @Nullable Entry entry = entries.get(nameOrArn);
     if (entry == null || !entry.table().servesItems()) {
@@ -170,9 +174,9 @@ public final class Catalogue {
     return entry.table();
   }
 
-  /// The table for a request on itself.
+  /// Returns the table for a control-plane request.
   ///
-  /// @throws ApiException a ResourceNotFoundException that names it
+  /// @throws ApiException ResourceNotFoundException naming the table if it does not exist
   public Table named(String nameOrArn) {
     @Nullable Table table = find(nameOrArn);
     if (table == null) {
@@ -186,26 +190,27 @@ public final class Catalogue {
     return entry == null ? null : entry.table();
   }
 
-  /// How a table or a global index is divided, by its number; null where this view does not have
-  /// it.
+  /// Returns the partitioning of the table or global index with the given ID, or null if it is not
+  /// in this view.
   public @Nullable Partitioning partitioning(long number) {
     @Nullable Divided found = divided.get(number);
     return found == null ? null : found.partitioning;
   }
 
-  /// The table of that number, or with a global index of it; null where this view does not have it.
+  /// Returns the table that has the given ID or owns the global index with that ID, or null if it
+  /// is not in this view.
   public @Nullable Table owner(long number) {
     @Nullable Divided found = divided.get(number);
     return found == null ? null : found.owner;
   }
 
-  /// Whether that is the group of a table that this view has.
+  /// Whether the group belongs to a table in this view.
   boolean hasGroup(long group) {
     return entries.values().stream()
         .anyMatch(entry -> entry.table().schema().partitioning().mayHave(group));
   }
 
-  /// All tables, by name.
+  /// Returns all tables, sorted by name.
   public List<Table> tables() {
     return entries.entrySet().stream()
         .filter(entry -> entry.getKey().equals(entry.getValue().table().name()))
@@ -214,25 +219,24 @@ public final class Catalogue {
         .toList();
   }
 
-  /// Calls `listener` after each change of the system table, on the thread that made it or heard of
-  /// it; it must not block.
+  /// Registers a listener that is called after each system table change, on the thread that made or
+  /// detected it. It must not block.
   public void onChange(Runnable listener) {
     listeners.add(listener);
   }
 
-  /// A number that no table and no global index had before.
+  /// Allocates a new ID for a table or global index.
   public long newTableId() {
     return newTableId(1);
   }
 
-  /// The same for one of so many partitions, whose groups have the numbers behind it.
+  /// Allocates a new ID for a table or global index with the given partition count. The IDs that
+  /// follow are reserved for its groups.
   public long newTableId(int partitions) {
     return newNumbers(Partitioning.numbers(partitions));
   }
 
-  /// So many numbers in a row that nothing had before.
-  ///
-  /// @return the first of them
+  /// Allocates `count` consecutive IDs and returns the first.
   public long newNumbers(int count) {
     return exclusively(() -> {
       @Nullable BinaryItem counter = items.get(IDS);
@@ -248,7 +252,7 @@ public final class Catalogue {
 
   /// Adds a table.
   ///
-  /// @return whether it was added: false when there is one of its name
+  /// @return false if a table with that name already exists
   public boolean create(Table table) {
     return exclusively(() -> {
       BinaryItem item = TableItem.of(table, 1);
@@ -262,11 +266,12 @@ public final class Catalogue {
     });
   }
 
-  /// Changes a table, as often as it takes until no other change came between.
+  /// Updates a table, retrying on concurrent changes.
   ///
-  /// @param change from the newest state to the next; what it throws is thrown here
-  /// @return the table after the change
-  /// @throws ApiException a ResourceNotFoundException when there is no such table
+  /// @param change computes the new state from the latest one; its exceptions propagate to the
+  ///     caller
+  /// @return the updated table
+  /// @throws ApiException ResourceNotFoundException if the table does not exist
   public Table change(String nameOrArn, UnaryOperator<Table> change) {
     return exclusively(() -> {
       while (true) {
@@ -285,11 +290,12 @@ public final class Catalogue {
     });
   }
 
-  /// Puts a table's next state in the place of the one that it was made from. For steps that take
-  /// their time: what came between is not undone, and the step is to be decided anew.
+  /// Replaces a table's state only if it is unchanged since it was read. Long-running steps use
+  /// this so that they never overwrite a concurrent change. On failure, the caller must re-evaluate
+  /// its step.
   ///
-  /// @param seen as this view showed it
-  /// @return whether the table was still so, and is changed
+  /// @param seen the state previously read from this view
+  /// @return whether the table was replaced
   public boolean replace(Table seen, Table next) {
     return exclusively(() -> {
       @Nullable Entry entry = entries.get(seen.name());
@@ -297,7 +303,8 @@ public final class Catalogue {
     });
   }
 
-  /// @return false where the item has changed meanwhile; then the view shows the newest
+  /// Writes a table conditionally. If its item changed concurrently, reloads it into the view and
+  /// returns false.
   private boolean put(Table next, Entry before) {
     BinaryItem item = TableItem.of(next, SystemTable.version(before.item()) + 1);
     boolean stored = items.putIf(item, before.item());
@@ -309,7 +316,7 @@ public final class Catalogue {
     return stored;
   }
 
-  /// Removes a table, if it is still as given.
+  /// Removes a table if it still equals the given state.
   public void remove(Table table) {
     exclusively(() -> {
       @Nullable Entry entry = entries.get(table.name());
@@ -371,7 +378,7 @@ public final class Catalogue {
     return result;
   }
 
-  /// The ResourceNotFoundException that names a table.
+  /// Returns a ResourceNotFoundException that names the table.
   public static ApiException notFound(String nameOrArn) {
     String name = nameOrArn.substring(nameOrArn.lastIndexOf('/') + 1);
     return ApiException.of(ApiException.Kind.RESOURCE_NOT_FOUND, NOT_FOUND + name + " not found");
@@ -390,6 +397,6 @@ public final class Catalogue {
     if (item.get(name) instanceof AttributeValue.N number) {
       return number.value().longValueExact();
     }
-    throw new IllegalStateException("a catalogue entry has no number " + name);
+    throw new IllegalStateException("catalogue entry is missing number attribute " + name);
   }
 }

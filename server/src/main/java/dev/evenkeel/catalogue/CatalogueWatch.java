@@ -6,23 +6,26 @@ import dev.evenkeel.model.ApiException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// Brings the catalogue's view up to date when another node has changed it.
+/// Refreshes the catalogue's view when another node has changed the catalogue.
 public final class CatalogueWatch implements AutoCloseable {
   private static final Duration LOOK = Duration.ofMillis(50);
 
-  /// A node without a replica of the system partition looks this often.
+  /// A node without a replica of the system partition refreshes once per this many polls.
   private static final int LOOKS_WITHOUT_REPLICA = 20;
 
   private final LongSupplier applied;
   private final Catalogue catalogue;
   private final Routine routine;
 
-  /// The routine's, as is the next: the slot up to which the catalogue shows all.
+  /// The slot that the view reflects. This field and the next are accessed only by the background
+  /// task.
   private long seen = -1;
 
   private int looks;
 
-  /// @param applied up to which slot this node has the system partition; −1 where it has none
+  /// Creates the watcher.
+  ///
+  /// @param applied the applied slot of the local system partition replica, or −1 if there is none
   public CatalogueWatch(Tasks tasks, LongSupplier applied, Catalogue catalogue) {
     this.applied = applied;
     this.catalogue = catalogue;
@@ -52,7 +55,7 @@ public final class CatalogueWatch implements AutoCloseable {
       catalogue.refresh();
       return true;
     } catch (ApiException _) {
-      // The system partition has no leader now; the next look comes.
+      // The system partition has no leader. Retry on the next poll.
       return false;
     }
   }

@@ -6,10 +6,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Brings the view of the catalogue up to date for those who would fail by what it shows, such as a
-/// request for a table that it does not have. However many there are, one at a time looks, for all
-/// who wait, and rests in between: so a flood of them costs the system partition no more than a few
-/// do. Blocks.
+/// Refreshes the catalogue's view on behalf of callers that would otherwise fail, such as requests
+/// for an unknown table. Concurrent callers share one refresh, and refreshes are rate-limited, so a
+/// flood of such requests does not overload the system partition. Methods block.
 public final class CatchUps {
   private static final Duration REST = Duration.ofMillis(10);
 
@@ -18,11 +17,11 @@ public final class CatchUps {
   private final ReentrantLock looking = new ReentrantLock();
   private final AtomicLong calls = new AtomicLong();
 
-  /// The calls up to that number have what they asked for. Changed with `looking` held, as is the
-  /// next.
+  /// All calls up to this number are covered by a completed refresh. This field and the next are
+  /// guarded by `lock`.
   private long answered;
 
-  /// When the last look began.
+  /// When the last refresh started.
   private long looked;
 
   public CatchUps(Environment environment, Catalogue catalogue) {
@@ -31,9 +30,9 @@ public final class CatchUps {
     this.looked = environment.clock().monotonicNanos() - REST.toNanos();
   }
 
-  /// Has the view show all that was acknowledged anywhere before this call.
+  /// Refreshes the view so that it includes every change acknowledged on any node before this call.
   ///
-  /// @throws ApiException an InternalServerError, when the system table cannot be read
+  /// @throws ApiException InternalServerError if the system table cannot be read
   public void catchUp() {
     long call = calls.incrementAndGet();
     looking.lock();
@@ -58,12 +57,12 @@ public final class CatchUps {
         environment.tasks().pause(Duration.ofNanos(left));
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
-        throw ApiException.internal("the node is about to stop");
+        throw ApiException.internal("the node is shutting down");
       }
     }
   }
 
-  /// Up to where the catalogue has changed by now; −1 where it cannot be read.
+  /// Returns the catalogue's latest position, or −1 if it cannot be read.
   public long newest() {
     try {
       catchUp();
@@ -73,7 +72,7 @@ public final class CatchUps {
     }
   }
 
-  /// Whether that is the group of a table that is there by now.
+  /// Whether the group belongs to an existing table. Refreshes the view before returning false.
   public boolean isGroup(long group) {
     if (catalogue.hasGroup(group)) {
       return true;
@@ -81,7 +80,7 @@ public final class CatchUps {
     try {
       catchUp();
     } catch (ApiException _) {
-      // Nobody may conclude from this that it is gone.
+      // A failed refresh is not evidence that the group is gone.
       return true;
     }
     return catalogue.hasGroup(group);

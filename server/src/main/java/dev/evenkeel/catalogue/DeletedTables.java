@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Deleted tables whose streams can still be read: an item of the system table for each stream,
-/// under `deleted/<table>/<label>`, which holds what the catalogue had. So a stream is found by its
-/// ARN with one read, and another table may have the name meanwhile. All methods block.
+/// Tracks deleted tables whose streams are still readable. Each stream has a system item
+/// `deleted/<table>/<label>` with a copy of the table's catalogue entry. A stream can therefore be
+/// found from its ARN with one read, even if the table name has been reused. All methods block.
 public final class DeletedTables {
-  /// What [#keep] answers where there was nothing to keep.
+  /// Returned by [#keep] if the table has no streams to retain.
   public static final long NOTHING = -1;
 
   private static final String PREFIX = "deleted/";
@@ -33,9 +33,10 @@ public final class DeletedTables {
     return key.startsWith(PREFIX);
   }
 
-  /// Keeps what is needed to read a table's streams, which end at that time. Repeatable.
+  /// Ends a table's streams at the given time and stores the metadata needed to read them.
+  /// Idempotent.
   ///
-  /// @return when that was done first, or [#NOTHING] where there are no streams
+  /// @return the time of the first such call, or [#NOTHING] if the table has no streams
   public long keep(Table table, long nowMillis) {
     Table ended = table.withDerivation(derivation -> withoutFollowers(derivation, nowMillis));
     List<StreamSettings> streams = ended.derivation().streams().all(nowMillis);
@@ -48,7 +49,7 @@ public final class DeletedTables {
     return kept == null ? NOTHING : deletedMillis(kept);
   }
 
-  /// When a table was deleted, wall-clock milliseconds since 1970.
+  /// Returns when a table was deleted, in wall-clock milliseconds since the epoch.
   public static long deletedMillis(Table kept) {
     return kept.derivation().streams().ended().getLast().endedMillis();
   }
@@ -61,13 +62,13 @@ public final class DeletedTables {
     return next.configured(next.generation());
   }
 
-  /// The table that had that stream, or null.
+  /// Returns the deleted table that had the given stream, or null.
   public @Nullable Table find(String table, String label) {
     @Nullable BinaryItem item = items.get(key(table, label));
     return item == null ? null : TableItem.table(item);
   }
 
-  /// All of them, each once.
+  /// Returns all retained tables, without duplicates.
   public List<Table> all() {
     Map<Long, Table> tables = new TreeMap<>();
     followed
@@ -79,7 +80,7 @@ public final class DeletedTables {
     return List.copyOf(tables.values());
   }
 
-  /// Forgets a table and its streams.
+  /// Removes the records of a table and its streams.
   public void forget(Table table) {
     for (BinaryItem item : followed.all()) {
       if (TableItem.table(item).id() == table.id()) {

@@ -30,13 +30,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The derivation within a table's entry in the catalogue.
+/// Encodes a table's derived state (global indexes, streams and TTL) within its catalogue entry.
 ///
-/// Attributes by name: `generation`, `configured`, `indexes` [{`name`, `id`, `partitions`?,
-/// `splits`?, `partition` [name…], `sort` [name…], `projection`, `attributes` [name…], `status`,
+/// Attributes: `generation`, `configured`, `indexes` [{`name`, `id`, `partitions`?, `splits`?,
+/// `partition` [name…], `sort` [name…], `projection`, `attributes` [name…], `status`,
 /// `backfilling`, `capacity` {…}, `pending` {…}?, `history` [4 numbers]}…], `stream` [label,
-/// view]?, `ended streams` [[label, view, when]…], `expiry` [attribute, status]?. A table of which
-/// none is kept has nothing derived.
+/// view]?, `ended streams` [[label, view, when]…], `expiry` [attribute, status]?. An entry without
+/// this map has no derived state.
 final class DerivationItem {
   private DerivationItem() {}
 

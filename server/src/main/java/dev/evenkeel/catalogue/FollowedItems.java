@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The items of the system table whose keys begin alike, for those who look at them again and
-/// again: each look reads only what has changed since the one before. Blocks.
+/// Caches the system table items that share a key prefix. Each access reads only the changes since
+/// the previous one. Methods block.
 final class FollowedItems {
   private final SystemTable items;
   private final String prefix;
   private final ReentrantLock following = new ReentrantLock();
 
-  /// By key, as of [#position]. Used with `following` held, as is the next.
+  /// The items by key, as of [#position]. This field and the next are guarded by `lock`.
   private final Map<String, BinaryItem> known = new TreeMap<>();
 
   private long position;
@@ -24,7 +24,7 @@ final class FollowedItems {
     this.prefix = prefix;
   }
 
-  /// As they are now, by key.
+  /// Returns the current items, sorted by key.
   List<BinaryItem> all() {
     following.lock();
     try {

@@ -6,15 +6,15 @@ import dev.evenkeel.model.Table;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a system table held at a time: it is read, and never changed.
+/// A read-only snapshot of a system table.
 ///
-/// @param items of another region, or of an earlier time
+/// @param items the system items of another region or of an earlier time
 public record FormerSystem(List<BinaryItem> items) implements SystemTable {
   private static String key(BinaryItem item) {
     return item.get(KEY) instanceof S(var key) ? key : "";
   }
 
-  /// The tables that there were.
+  /// Returns the tables in the snapshot.
   public List<Table> tables() {
     return items.stream()
         .filter(item -> key(item).startsWith(TableItem.PREFIX))

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The region's own id, which no other has, whatever its name: an item `region` of the system
-/// table. What it keeps outside its disks lies under that.
+/// The region's unique ID, which is independent of its name and stored in the system item `region`.
+/// The region's archive objects are stored under this ID.
 public final class RegionId {
   private static final String KEY = "region";
 
   private RegionId() {}
 
-  /// Blocks.
+  /// Returns the region's ID, storing a new one if necessary. Blocks.
   ///
-  /// @param drawn an id for a region that has none yet
+  /// @param drawn generates an ID if the region has none yet
   public static String of(SystemTable items, Supplier<String> drawn) {
     while (true) {
       @Nullable BinaryItem item = items.get(KEY);

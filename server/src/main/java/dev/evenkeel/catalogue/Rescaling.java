@@ -8,8 +8,8 @@ import dev.evenkeel.model.Table;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Provisions other units a second for tables that scale by themselves, as UpdateTable would, and
-/// notes what was done and why.
+/// Changes the provisioned capacity of auto-scaled tables, as UpdateTable would, and records each
+/// change and its cause as a scaling activity.
 public final class Rescaling {
   private final Catalogue catalogue;
   private final Scalings scalings;
@@ -21,13 +21,14 @@ public final class Rescaling {
     this.clock = clock;
   }
 
-  /// One change.
+  /// One capacity change.
   ///
-  /// @param units as they are
-  /// @param to what they become
-  /// @param cause for people
+  /// @param units the current capacity
+  /// @param to the new capacity
+  /// @param cause a human-readable explanation
   public record Step(ProvisionedUnits units, long to, String cause) {
-    /// What brings units within the bounds of their target; null where they are there.
+    /// Returns the step that brings the capacity within the target's bounds, or null if it already
+    /// is.
     public static @Nullable Step within(ProvisionedUnits units, ScalableTarget target) {
       long to = target.within(units.units());
       String bound = to == target.least() ? "minimum" : "maximum";
@@ -35,9 +36,10 @@ public final class Rescaling {
     }
   }
 
-  /// Takes steps of one table together, so that they count as one change of it. Blocks.
+  /// Applies several steps to one table as a single update. Blocks.
   ///
-  /// @return false where the table is not as the steps have it any more: then nothing was done
+  /// @return false if the table changed since the steps were computed, in which case nothing is
+  ///     applied
   public boolean take(List<Step> steps) {
     long start = clock.wallMillis();
     Table seen = steps.getFirst().units().table();

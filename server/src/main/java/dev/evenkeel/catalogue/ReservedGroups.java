@@ -1,11 +1,11 @@
 package dev.evenkeel.catalogue;
 
-/// The groups that a region has besides those of its tables and indexes.
+/// The IDs of a region's system groups, which belong to no user table or index.
 public final class ReservedGroups {
-  /// The table that is the transactions' ledger. Others are numbered from the other end.
+  /// The table ID of the transaction ledger. Other IDs are allocated from the low end of the range.
   public static final long LEDGER = 1L << 62;
 
-  /// Whether the group is one of them.
+  /// Whether the group is a system group.
   public static boolean has(long group) {
     return group == SystemPartition.ID || group >= LEDGER;
   }

@@ -23,11 +23,11 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// How tables and global indexes scale by themselves: an item `scaling/<meter>` of the system table
-/// for each whose reads, or writes, have done so; see [Use#meter]. All methods block.
+/// Stores the auto scaling settings and history of tables and global indexes. Reads and writes each
+/// have their own system item `scaling/<meter>`; see [Use#meter]. All methods block.
 ///
-/// Attributes by name: `key`, `version`, `activities` [[from, to, cause, start, end]…], and while
-/// there is a target `least`, `most`, `created`, `role`?, `suspended` [in, out, scheduled], `tags`
+/// Attributes: `key`, `version`, `activities` [[from, to, cause, start, end]…]. While a target is
+/// registered, also `least`, `most`, `created`, `role`?, `suspended` [in, out, scheduled], `tags`
 /// {…}, `policy` {`name`, `created`, `percent`, `out`?, `in`?, `onlyOut`}?, `actions` [{`name`,
 /// `created`, `schedule`, `zone`?, `start`?, `end`?, `least`?, `most`?, `done`}…].
 public final class Scalings {
@@ -46,21 +46,21 @@ public final class Scalings {
     return item == null ? Scaling.NONE : scaling(item);
   }
 
-  /// All of them, by meter.
+  /// Returns all auto scaling settings, by meter.
   public SortedMap<Long, Scaling> all() {
     SortedMap<Long, Scaling> all = new TreeMap<>();
     followed.all().forEach(item -> all.put(meter(item), scaling(item)));
     return all;
   }
 
-  /// Changes one, as often as it takes until no other change came between.
-  ///
-  /// @return as it is after the change
+  /// Updates the settings for the given capacity, retrying on concurrent changes, and returns the
+  /// result.
   public Scaling change(ProvisionedUnits units, UnaryOperator<Scaling> change) {
     return change(Use.meter(units.number(), units.writes()), change);
   }
 
-  /// The same of a meter.
+  /// Updates the settings for the given meter, retrying on concurrent changes, and returns the
+  /// result.
   public Scaling change(long meter, UnaryOperator<Scaling> change) {
     String key = PREFIX + meter;
     while (true) {
@@ -74,7 +74,7 @@ public final class Scalings {
     }
   }
 
-  /// The table or the index is no more.
+  /// Removes the settings of a meter whose table or index was deleted.
   public void forget(long meter) {
     @Nullable BinaryItem item = items.get(PREFIX + meter);
     if (item != null) {

@@ -35,9 +35,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The system table as what it is: items of a partition like any other.
+/// Implements the system table on top of an ordinary replicated partition.
 public final class SystemPartition implements SystemTable {
-  /// The table's id, and its group's.
+  /// The ID of both the system table and its group.
   public static final long ID = 1;
 
   private static final TableSchema SCHEMA =
@@ -50,10 +50,12 @@ public final class SystemPartition implements SystemTable {
   private final RequestRouter router;
   private final Relay relay;
 
-  /// Tells what has changed in the partition's place, so that not every node has to ask there.
+  /// Serves change feeds on behalf of the system partition, so that not every node has to query it.
   @FunctionalInterface
   public interface Relay {
-    /// @param source asks the partition itself
+    /// Returns the changes after the given position.
+    ///
+    /// @param source queries the partition directly
     TogetherOutcome.News news(long since, LongFunction<TogetherOutcome.News> source);
   }
 
@@ -139,7 +141,7 @@ public final class SystemPartition implements SystemTable {
     if (await(outcome) instanceof TogetherOutcome.News news) {
       return news;
     }
-    throw ApiException.internal("the catalogue cannot be read: nobody says what has changed");
+    throw ApiException.internal("the catalogue cannot be read: no replica returned its changes");
   }
 
   @Override
@@ -165,27 +167,27 @@ public final class SystemPartition implements SystemTable {
       case NotLeader _ -> throw unavailable("it has no leader");
       case WriteOutcome.Conflict _, WriteOutcome.OfSeveral _ ->
           throw new IllegalStateException(
-              "nothing changes several items of the catalogue together");
+              "unexpected multi-item outcome for a catalogue write");
       case WriteOutcome.Unknown(var reason) ->
           throw ApiException.internal("the catalogue may have been changed: " + reason);
     };
   }
 
-  /// A node that is told to stop waits for nobody.
+  /// Waits for the outcome. The wait is interruptible so that it cannot delay shutdown.
   private static <O> O await(CompletableFuture<O> outcome) {
     try {
       return outcome.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw ApiException.internal("the catalogue was not waited for");
+      throw ApiException.internal("interrupted while waiting for the catalogue");
     } catch (ExecutionException e) {
-      throw new IllegalStateException("nothing completes this future with a failure", e);
+      throw new IllegalStateException("this future should never complete exceptionally", e);
     }
   }
 
   private static ApiException unavailable(String reason) {
     return ApiException.of(
-        ApiException.Kind.SERVICE_UNAVAILABLE, "the catalogue takes no change now: " + reason);
+        ApiException.Kind.SERVICE_UNAVAILABLE, "the catalogue cannot be updated right now: " + reason);
   }
 
   /// Compares every attribute, not only the version: versions restart at 1 when a key is reused, as
@@ -211,6 +213,6 @@ public final class SystemPartition implements SystemTable {
     if (item.get(KEY) instanceof AttributeValue.S(var key)) {
       return key;
     }
-    throw new IllegalArgumentException("an item of the system table without a key");
+    throw new IllegalArgumentException("system table item has no key");
   }
 }

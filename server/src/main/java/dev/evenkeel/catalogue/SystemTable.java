@@ -6,56 +6,55 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The table of this database in which the database keeps its own records: the catalogue. It lives
-/// in the system partition and is written like any other table, so a change that is acknowledged is
-/// durable. Call it from a virtual thread: it blocks.
+/// The table in which the database stores its own metadata, such as the catalogue. It lives in the
+/// system partition and is written like any other table, so acknowledged changes are durable.
+/// Methods block, so call them from a virtual thread.
 ///
-/// An item has the string attribute [#KEY], its key, and the number attribute [#VERSION], which the
-/// writer raises with each change. Every write is conditional on the whole item that was read
+/// Each item has the string key attribute [#KEY] and the number attribute [#VERSION], which the
+/// writer increments on each change. Every write is conditional on the entire item that was read
 /// before.
 ///
-/// Each method throws [dev.evenkeel.model.ApiException] with an InternalServerError when the system
-/// partition cannot answer; a write may then have happened.
+/// Every method throws [dev.evenkeel.model.ApiException] with an InternalServerError if the system
+/// partition does not respond. A write may still have been applied in that case.
 public interface SystemTable {
   String KEY = "key";
   String VERSION = "version";
 
-  /// The version of an item that was read.
+  /// Returns the version of a stored item.
   static long version(BinaryItem item) {
     if (item.get(VERSION) instanceof AttributeValue.N(var version)) {
       return version.longValueExact();
     }
-    throw new IllegalStateException("an item of the system table has a version");
+    throw new IllegalStateException("system table item has no version");
   }
 
   @Nullable BinaryItem get(String key);
 
-  /// All items, by key. They are read in pages, so they are not a snapshot: to miss no change, get
-  /// the position from [#news] first.
+  /// Returns all items, sorted by key. They are read in pages, so the result is not a snapshot. To
+  /// avoid missing a change, get the position from [#news] first.
   List<BinaryItem> all();
 
-  /// What has changed since the table was looked at last, so that nobody has to read all of it
-  /// again.
+  /// Returns the changes since an earlier call, so that callers need not reread the whole table.
   ///
-  /// @param since [News#position] of that time; 0 for none
+  /// @param since the [News#position] returned by the earlier call, or 0 if there was none
   default News news(long since) {
     return News.UNKNOWN;
   }
 
-  /// What has changed.
+  /// A set of changes to the system table.
   ///
-  /// @param position from where to ask on
-  /// @param isWhole whether that is all; else all has to be read
-  /// @param changed items as they are now
-  /// @param isGone whether the item of a key was deleted
+  /// @param position the value to pass to the next call
+  /// @param isWhole whether the set is complete; if not, the caller must reread the whole table
+  /// @param changed the current state of the changed items
+  /// @param isGone whether the item with a given key was deleted
   record News(long position, boolean isWhole, List<BinaryItem> changed, Predicate<String> isGone) {
     static final News UNKNOWN = new News(0, false, List.of(), _ -> false);
   }
 
-  /// Stores the item if the stored one equals `expected`, or, where `expected` is null, if there is
-  /// none.
+  /// Stores the item if the current item equals `expected`. A null `expected` means that no item
+  /// may exist.
   ///
-  /// @return whether it was stored
+  /// @return whether the item was stored
   boolean putIf(BinaryItem item, @Nullable BinaryItem expected);
 
   /// Deletes the item with the key of `expected` if it equals `expected`.

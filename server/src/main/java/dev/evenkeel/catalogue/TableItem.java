@@ -26,21 +26,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The catalogue's entry of a table as an item of the system table.
+/// Encodes a table's catalogue entry as an item of the system table.
 ///
-/// Format 1, attributes by name: `key` = `table/<name>`, `version`, `format`, `id`, `name`, `uuid`,
-/// `arn`, `created`, `status`, `keys` [name…], `definitions` [[name, type]…], `indexes` [{…}…],
-/// `capacity` {…}, `pending` {…}?, `history` [4 numbers], `class` [name, changed]?, `protected`,
-/// `keyed`?, `recovery` [days, since]?, `insights` [[number, throttled only, changed] …]?,
-/// `partitions` where it began with several, `splits` [[parent, at, first, when, state]…] where
-/// there were any, `tags` {…}, `policy` [document, revision]?, `derivation` {…}? (see
-/// [DerivationItem]). A reader ignores attributes it does not know.
+/// Format 1 has these attributes: `key` = `table/<name>`, `version`, `format`, `id`, `name`,
+/// `uuid`, `arn`, `created`, `status`, `keys` [name…], `definitions` [[name, type]…], `indexes`
+/// [{…}…], `capacity` {…}, `pending` {…}?, `history` [4 numbers], `class` [name, changed]?,
+/// `protected`, `keyed`?, `recovery` [days, since]?, `insights` [[number, throttled only, changed]
+/// …]?, `partitions` if the table was created with several, `splits` [[parent, at, first, when,
+/// state]…] if there were any, `tags` {…}, `policy` [document, revision]?, `derivation` {…}? (see
+/// [DerivationItem]). Readers ignore unknown attributes.
 ///
-/// `restoration` {…}? where it is being restored. Who does not know of that would take the table
-/// for one that begins empty: that is format 3.
+/// Format 2 marks a table whose partitions, or whose index partitions, have been split. Versions
+/// that do not support splits must not route by such an entry.
 ///
-/// Format 2 says that partitions of the table, or of an index, were split: who does not know of
-/// that must not route by it.
+/// Format 3 marks a table that is being restored and adds `restoration` {…}. Versions that do not
+/// support it would mistake the table for one that starts empty.
 final class TableItem {
   static final String PREFIX = "table/";
   static final String PARTITIONS = "partitions";
@@ -92,7 +92,7 @@ final class TableItem {
     Map<String, AttributeValue> item = stored.toMap();
     long format = number(value(item, "format"));
     if (format < FORMAT || format > FORMAT_RESTORED) {
-      throw new IllegalStateException("a catalogue entry has the unknown format " + format);
+      throw new IllegalStateException("catalogue entry has unknown format " + format);
     }
     List<KeySchema.KeyAttribute> definitions =
         list(value(item, "definitions")).stream().map(TableItem::definition).toList();
@@ -335,7 +335,7 @@ final class TableItem {
   static AttributeValue value(Map<String, AttributeValue> item, String name) {
     @Nullable AttributeValue value = item.get(name);
     if (value == null) {
-      throw new IllegalStateException("a catalogue entry has no " + name);
+      throw new IllegalStateException("catalogue entry is missing attribute " + name);
     }
     return value;
   }
@@ -348,7 +348,7 @@ final class TableItem {
     return table.partitionings().stream().anyMatch(each -> !each.splits().isEmpty());
   }
 
-  /// How a table or an index is divided.
+  /// Adds the attributes that describe the partitioning of a table or index.
   static void partitioning(Partitioning partitioning, Map<String, AttributeValue> stored) {
     if (partitioning.begun() > 1) {
       stored.put(PARTITIONS, N.of(partitioning.begun()));

@@ -3,22 +3,25 @@ package dev.evenkeel.catalogue;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.model.TableIndex;
 
-/// How much a table holds, as its partitions count it. Approximate: descriptions only.
+/// Table sizes as reported by the partitions. The values are approximate and meant only for table
+/// descriptions.
 public interface TableStatistics {
-  /// @param items items, or entries of an index
-  /// @param bytes their size by AWS's accounting
+  /// An item count and total size.
+  ///
+  /// @param items the number of items or index entries
+  /// @param bytes their size according to AWS's accounting
   record Size(long items, long bytes) {
     public static final Size NONE = new Size(0, 0);
   }
 
-  /// The items of a table.
+  /// Returns the size of a table.
   Size items(Table table);
 
-  /// The entries of a local index.
+  /// Returns the size of a local index.
   ///
-  /// @param index the number of the index
+  /// @param index the index number
   Size entries(Table table, int index);
 
-  /// The entries of a global index.
+  /// Returns the size of a global index.
   Size entries(TableIndex index);
 }

@@ -1,23 +1,24 @@
-/// The tables of this region, as items of a table: the system table.
+/// The region's table metadata, stored as items of the system table.
 ///
 /// ```
-/// Catalogue ── a view in memory, read without a lock ◀── CatalogueWatch: what others changed
+/// Catalogue ── in-memory view, read without locks ◀── CatalogueWatch: changes by other nodes
 ///     │ changes are conditional writes
 ///     ▼
 /// SystemTable ─▶ SystemPartition ─▶ router ─▶ the system partition, replicated like any other
 /// ```
 ///
-/// An item `table/<name>` holds a table's description ([TableItem]) with its indexes and the number
-/// of its partitions; `deleted/<name>/<label>` what is needed to read a stream that outlived its
-/// table ([DeletedTables]).
+/// The item `table/<name>` holds a table's description ([TableItem]), including its indexes and
+/// partition count. The item `deleted/<name>/<label>` holds the metadata needed to read a stream
+/// that outlives its table ([DeletedTables]).
 ///
 /// Invariants:
-/// - Whoever changes a table replaces exactly the state that he has seen; where something came
-///   between, he looks again.
-/// - A number is given once: to a table, an index or a group, and never again.
 ///
-/// A view may be old by some 50 ms: who fails for what it says brings it up to date and tries once
-/// more. Not here: what follows from a change (`autoadmin`).
+/// - Every change to a table is a compare-and-set against the state that was read. On conflict, the
+///   writer reads again.
+/// - IDs of tables, indexes and groups are never reused.
+///
+/// The view may be stale by about 50 ms. A request that fails because of the view refreshes it and
+/// retries once. Acting on catalogue changes is autoadmin's job.
 @NullMarked
 package dev.evenkeel.catalogue;
 

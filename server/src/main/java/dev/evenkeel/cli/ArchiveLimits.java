@@ -3,12 +3,14 @@ package dev.evenkeel.cli;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-/// How much the archive may take, and what happens where it takes too little.
+/// Size limits for the archive, and the policy for when archiving falls behind.
 ///
-/// @param bytesMax of a folder; 0 where nobody said so
-/// @param backlogBytesMax log that a node keeps at most since the archive lacks it
-/// @param refusesWrites whether clients' writes are refused past that, else the archive gets a gap
-/// @param compared from one comparison with what is stored to the next; zero for none
+/// @param bytesMax the maximum size of an archive directory; 0 if not configured
+/// @param backlogBytesMax the maximum amount of unarchived log that a node retains
+/// @param refusesWrites whether to reject client writes beyond that limit instead of leaving a gap
+///     in the archive
+/// @param compared the interval between comparisons of the archive with the stored data; zero
+///     disables them
 public record ArchiveLimits(
     long bytesMax, long backlogBytesMax, boolean refusesWrites, Duration compared) {
   public static final ArchiveLimits DEFAULT =
@@ -19,16 +21,16 @@ public record ArchiveLimits(
   private static final long BACKLOG_LEAST = 1L << 30;
   private static final int DAYS_MAX = 365;
 
-  /// Each as it was found, empty where nobody said anything.
+  /// Parses the limits. A setting that is not configured has an empty value.
   static ArchiveLimits read(
       ArchivePlace place, Setting most, Setting backlog, Setting full, Setting days)
       throws Refusal {
     if (!most.value().isEmpty() && !(place instanceof ArchivePlace.Folder)) {
-      throw Refusal.misuse(most.place() + " is for an archive in a folder");
+      throw Refusal.misuse(most.place() + " applies only to an archive in a directory");
     }
     long backlogBytes = backlog.value().isEmpty() ? DEFAULT.backlogBytesMax : backlog.bytes();
     if (backlogBytes < BACKLOG_LEAST) {
-      throw Refusal.misuse(backlog.place() + ": the log needs 1 GB at least");
+      throw Refusal.misuse(backlog.place() + ": must be at least 1 GB");
     }
     return new ArchiveLimits(
         most.value().isEmpty() ? 0 : most.bytes(),

@@ -4,20 +4,22 @@ import java.net.URI;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Where the archive is.
+/// The location of the archive.
 public sealed interface ArchivePlace {
-  /// There is none: nodes that are processes have to be told of one that they share.
+  /// No archive. A multi-node cluster has none unless a shared location is configured.
   record Nowhere() implements ArchivePlace {}
 
-  /// With everything else of a region in memory.
+  /// An in-memory archive, used when the whole cluster runs in memory.
   record Memory() implements ArchivePlace {}
 
-  /// @param path absolute
+  /// A directory.
+  ///
+  /// @param path the absolute path
   record Folder(Path path) implements ArchivePlace {}
 
-  /// A bucket, or a part of one.
+  /// An S3 bucket, or a prefix within one.
   ///
-  /// @param prefix of all that is in it, without a slash at either end; may be empty
-  /// @param endpoint of a server that speaks like S3; null: AWS's own
+  /// @param prefix the key prefix, without leading or trailing slashes; may be empty
+  /// @param endpoint the URL of an S3-compatible server, or null for AWS S3
   record Bucket(String name, String prefix, @Nullable URI endpoint) implements ArchivePlace {}
 }

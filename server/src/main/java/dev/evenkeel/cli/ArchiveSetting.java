@@ -7,26 +7,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads where the archive is.
+/// Parses the archive location settings.
 final class ArchiveSetting {
   private static final String FILE = "file:";
   private static final String S3 = "s3:";
 
-  /// The parts of the prefix may not begin with a dot, since some servers keep objects as files.
+  /// Prefix segments must not start with a dot, because some servers store objects as files.
   private static final Pattern BUCKET =
       Pattern.compile(
           "s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])((?:/[A-Za-z0-9_-][A-Za-z0-9_.-]*)*)/?");
 
   private ArchiveSetting() {}
 
-  /// @param place not empty
-  /// @param endpoint empty where the archive is a folder, or in AWS's own S3
+  /// @param place the archive location; must not be empty
+  /// @param endpoint the S3 endpoint; empty for a directory or for AWS S3
   static ArchivePlace read(Setting place, Setting endpoint) throws Refusal {
     if (place.value().startsWith(S3)) {
       Matcher bucket = BUCKET.matcher(place.value());
       if (!bucket.matches()) {
         throw Refusal.misuse(
-            place.place() + ": '" + place.value() + "' is not a bucket (s3://bucket/prefix)");
+            place.place() + ": '" + place.value() + "' is not a valid bucket URL (s3://bucket/prefix)");
       }
       String prefix = bucket.group(2);
       return new ArchivePlace.Bucket(
@@ -38,7 +38,7 @@ final class ArchiveSetting {
           place.place()
               + ": '"
               + place.value()
-              + "' is neither a folder (file:/path/to/folder) nor a bucket (s3://bucket/prefix)");
+              + "' is neither a directory (file:/path/to/directory) nor a bucket (s3://bucket/prefix)");
     }
     Setting directory = new Setting(place.place(), place.value().substring(FILE.length()));
     return new ArchivePlace.Folder(directory.path().toAbsolutePath());
@@ -48,11 +48,11 @@ final class ArchiveSetting {
     if (!endpoint.value().isEmpty()) {
       throw Refusal.misuse(
           endpoint.place()
-              + " is for an archive in a bucket; name that with --archive s3://bucket");
+              + " applies only to an archive in a bucket; pass --archive s3://bucket");
     }
   }
 
-  /// What is refused is not repeated: people write passwords into addresses.
+  /// Parses the S3 endpoint. The error omits the value, because the URL may contain a password.
   private static @Nullable URI uri(Setting endpoint) throws Refusal {
     if (endpoint.value().isEmpty()) {
       return null;
@@ -68,11 +68,11 @@ final class ArchiveSetting {
         return uri;
       }
     } catch (URISyntaxException _) {
-      // Refused like others.
+      // Falls through to the error below.
     }
     throw Refusal.misuse(
         endpoint.place()
-            + " is not the address of a server (https://host or http://host:port, without"
+            + " is not a valid server URL (https://host or http://host:port, without"
             + " credentials)");
   }
 }

@@ -7,7 +7,8 @@ import java.time.Instant;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// What a person sees when the node is ready: one screen, with a line to copy.
+/// The startup banner, printed when the node is ready. It fits on one screen and includes a command
+/// to copy.
 final class Banner {
   private Banner() {}
 
@@ -27,18 +28,18 @@ final class Banner {
         "Try it:",
         "  " + tryIt(endpoint, settings, node),
         "",
-        "Ctrl-C stops it.",
+        "Press Ctrl-C to stop.",
         "");
   }
 
-  /// Where a client on this machine finds the node.
+  /// Returns the URL at which a local client can reach the node.
   static String endpoint(Launcher.Running node) {
     @Nullable String host = node.certifiedHost();
     InetSocketAddress address = node.address();
     return host == null ? endpoint(address) : url("https", host, address.getPort());
   }
 
-  /// An address that a client on this machine can use, also where the node listens on all.
+  /// Returns a URL that a local client can use, even if the node listens on all interfaces.
   static String endpoint(InetSocketAddress address) {
     InetAddress host = address.getAddress();
     if (host.isAnyLocalAddress()) {
@@ -54,10 +55,10 @@ final class Banner {
   private static String data(Settings settings) {
     RegionMember member = settings.member();
     if (member != null && member.onlyRoutes()) {
-      return "on other nodes: this one only routes";
+      return "on other nodes (this node is a router)";
     }
     return settings.inMemory()
-        ? "in memory: gone when this process ends"
+        ? "in memory (lost when the process exits)"
         : settings.dataDirectory().toAbsolutePath().normalize() + " (every write synced to disk)";
   }
 
@@ -77,8 +78,8 @@ final class Banner {
     int keys = node.accessKeys();
     return switch (keys) {
       case 0 -> "no access keys: accepts any credentials, loopback only";
-      case 1 -> "signatures by 1 access key";
-      default -> "signatures by " + keys + " access keys";
+      case 1 -> "signed requests only (1 access key)";
+      default -> "signed requests only (" + keys + " access keys)";
     };
   }
 
@@ -90,7 +91,7 @@ final class Banner {
         : command;
   }
 
-  /// How long the process took to get here, where the system can tell.
+  /// Formats the time since the process started, if the system reports it.
   private static String age() {
     return ProcessHandle.current()
         .info()

@@ -7,10 +7,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// `evenkeel completion`: what a shell has to run so that it completes commands and options.
+/// `evenkeel completion`: prints a shell completion script.
 @Command(
     name = "completion",
-    description = "Prints what makes a shell complete commands and options.",
+    description = "Print a shell completion script.",
     mixinStandardHelpOptions = true,
     footer = {
       "",
@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
       "  source <(evenkeel completion zsh)        in ~/.zshrc",
     })
 final class CompletionCommand implements Callable<Integer> {
-  /// The shells that it is for.
+  /// The supported shells.
   enum Shell {
     bash,
     zsh
@@ -27,16 +27,16 @@ final class CompletionCommand implements Callable<Integer> {
   private final Surroundings surroundings;
   private final Supplier<CommandLine> all;
 
-  @Parameters(paramLabel = "SHELL", description = "bash or zsh.")
+  @Parameters(paramLabel = "SHELL", description = "Shell to generate the script for: bash or zsh.")
   private Shell shell = Shell.bash;
 
-  /// @param all the command with all its subcommands
+  /// @param all supplies the root command with all its subcommands
   CompletionCommand(Surroundings surroundings, Supplier<CommandLine> all) {
     this.surroundings = surroundings;
     this.all = all;
   }
 
-  /// One script does for both: it has zsh load bash's way of completing.
+  /// Prints the script. It works for both shells because it loads bash completion support in zsh.
   @Override
   public Integer call() {
     surroundings

@@ -13,18 +13,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Conditions as people write them, made into DynamoDB's expressions: values stand where they are
-/// meant, and names may be any word.
+/// Translates the CLI's condition syntax into DynamoDB expressions. In this syntax, values are
+/// written inline and reserved words are allowed as attribute names.
 ///
 /// ```
 /// country = "PT" and city begins_with "Po"
-///   #n0 = :v0 AND begins_with(#n1, :v1)          names #n0, #n1      values :v0, :v1
+/// #n0 = :v0 AND begins_with(#n1, :v1)          names #n0, #n1      values :v0, :v1
 /// ```
 ///
-/// Functions and operators are DynamoDB's; `begins_with` and `contains` may also stand between name
-/// and value, and `exists` and `missing` behind a name. A value gets the type that its attribute
-/// has in a key, and in a key condition it needs no quotation marks. In a filter, an unquoted word
-/// in the place of a value is rejected, because it could be a string or another attribute.
+/// The functions and operators are DynamoDB's. In addition, `begins_with` and `contains` can be
+/// used as infix operators, and `exists` and `missing` as postfix operators. A value compared with
+/// a key attribute is converted to that attribute's type, and needs no quotes in a key condition.
+/// In a filter, an unquoted word in place of a value is rejected, because it could be a string or
+/// another attribute.
 final class Conditions {
   private static final Pattern TOKEN =
       Pattern.compile(
@@ -48,12 +49,12 @@ final class Conditions {
   private final Map<String, AttributeValue> names = new LinkedHashMap<>();
   private final Map<String, AttributeValue> values = new LinkedHashMap<>();
 
-  /// @param types of the attributes in keys
+  /// @param types the types of the key attributes
   Conditions(Map<String, AttributeValue.Type> types) {
     this.types = types;
   }
 
-  /// Adds what the expressions stand on to a request.
+  /// Adds the expression attribute names and values to a request.
   void addTo(Map<String, AttributeValue> request) {
     if (!names.isEmpty()) {
       request.put("ExpressionAttributeNames", AttributeValue.M.of(names));
@@ -63,17 +64,18 @@ final class Conditions {
     }
   }
 
-  /// @param isOfKey whether a word behind an operator is a value; otherwise it is rejected
+  /// @param isOfKey whether this is a key condition, in which an unquoted word after an operator is
+  ///     a value rather than an error
   AttributeValue.S expression(String text, boolean isOfKey) throws Refusal {
     return new AttributeValue.S(new Translation(text, isOfKey).run());
   }
 
-  /// Names of attributes with commas between.
+  /// Builds a projection expression from attribute paths.
   AttributeValue.S projection(List<String> paths) {
     return new AttributeValue.S(String.join(", ", paths.stream().map(this::path).toList()));
   }
 
-  /// `address.street[0]` with a placeholder for each name.
+  /// Replaces each name in a path such as `address.street[0]` with a placeholder.
   private String path(String words) {
     StringBuilder path = new StringBuilder();
     for (String part : words.strip().split("\\.", -1)) {
@@ -85,7 +87,8 @@ final class Conditions {
     return path.toString();
   }
 
-  /// A path whose first name is quoted. `rest` is empty or starts with a dot or a bracket.
+  /// Translates a path whose first name is quoted. `rest` is empty or starts with a dot or a
+  /// bracket.
   private String quotedPath(String first, String rest) {
     int dot = rest.indexOf('.');
     return name(first)
@@ -104,19 +107,19 @@ final class Conditions {
     return placeholder;
   }
 
-  /// One expression, from front to end.
+  /// The state of translating one expression from left to right.
   private final class Translation {
     private final String text;
     private final boolean isOfKey;
     private final Matcher token;
     private final StringBuilder out = new StringBuilder();
 
-    /// The attribute that values are compared with, and where it begins in `out`.
+    /// The attribute that values are compared with, and its offset in `out`.
     private String subject = "";
 
     private int subjectAt;
 
-    /// Whether an operator is waiting for its right side.
+    /// Whether an operator is waiting for its right operand.
     private boolean isCompared;
 
     /// The function whose first argument is next; empty if there is none.
@@ -128,7 +131,7 @@ final class Conditions {
     /// Whether the comparison began with a value, as in `5 < people`.
     private boolean isReversed;
 
-    /// Closes a function whose name stood between name and value.
+    /// The closing parenthesis still owed to a function that was written as an infix operator.
     private String closing = "";
 
     Translation(String text, boolean isOfKey) {
@@ -143,7 +146,7 @@ final class Conditions {
       while (at < end) {
         if (!token.region(at, text.length()).lookingAt()) {
           throw Refusal.misuse(
-              "cannot read the condition from here: " + text.substring(at).strip());
+              "invalid condition near: " + text.substring(at).strip());
         }
         at = token.end();
         take(at);
@@ -220,7 +223,7 @@ final class Conditions {
               + alternative);
     }
 
-    /// Whether the last `BETWEEN` still waits for its `AND`.
+    /// Whether the last `BETWEEN` is still missing its `AND`.
     private boolean isBetween() {
       int between = out.lastIndexOf("BETWEEN ");
       return between >= 0 && out.indexOf("AND ", between) < 0;
@@ -244,7 +247,7 @@ final class Conditions {
               ? KeyArguments.value(subject, type, content)
               : isText ? new AttributeValue.S(content) : TypedForm.number(content);
       if (value == null) {
-        throw Refusal.misuse("'" + content + "' is a number that DynamoDB cannot hold");
+        throw Refusal.misuse("'" + content + "' exceeds the range or precision of a DynamoDB number");
       }
       literal(value);
     }

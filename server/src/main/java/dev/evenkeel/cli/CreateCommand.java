@@ -14,10 +14,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `evenkeel create`: makes a table and waits until it can be used.
+/// `evenkeel create`: creates a table and waits until it is active.
 @Command(
     name = "create",
-    description = "Makes a table, on demand, and waits until it can be used.",
+    description = "Create an on-demand table and wait until it is active.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -26,24 +26,24 @@ import picocli.CommandLine.Parameters;
       "  evenkeel create measurements sensor time:N",
       "  evenkeel create places country city --index by_size=country,people:N",
       "",
-      "Keys are texts; NAME:N is a number, NAME:B is binary.",
+      "Keys are strings by default. Use NAME:N for a number or NAME:B for binary.",
     })
 final class CreateCommand extends TableTask {
   private static final long POLL_MILLIS = 100;
 
-  @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
-  @Parameters(index = "1", paramLabel = "KEY", description = "The partition key.")
+  @Parameters(index = "1", paramLabel = "KEY", description = "Partition key attribute.")
   private String partition = "";
 
-  @Parameters(index = "2", arity = "0..1", paramLabel = "SORT", description = "The sort key.")
+  @Parameters(index = "2", arity = "0..1", paramLabel = "SORT", description = "Sort key attribute.")
   private @Nullable String sort;
 
   @Option(
       names = "--index",
       paramLabel = "NAME=KEY[,SORT]",
-      description = "Also a global index with all attributes; can be repeated.")
+      description = "Add a global secondary index that projects all attributes. Repeatable.")
   private List<String> indexes = List.of();
 
   private final Map<String, String> types = new LinkedHashMap<>();
@@ -85,7 +85,7 @@ final class CreateCommand extends TableTask {
     int equals = text.indexOf('=');
     String[] keys = text.substring(equals + 1).split(",", -1);
     if (equals < 1 || keys.length > 2) {
-      throw Refusal.misuse("--index: '" + text + "' is not like by_size=country,people:N");
+      throw Refusal.misuse("--index: invalid index '" + text + "'; use NAME=KEY[,SORT], such as by_size=country,people:N");
     }
     return AttributeValue.M.of(
         Map.of(
@@ -102,7 +102,7 @@ final class CreateCommand extends TableTask {
       String name = colon < 0 ? key : key.substring(0, colon);
       String type = colon < 0 ? "S" : key.substring(colon + 1).toUpperCase(Locale.ROOT);
       if (name.isEmpty() || !List.of("S", "N", "B").contains(type)) {
-        throw Refusal.misuse("'" + key + "' is not like city, people:N or photo:B");
+        throw Refusal.misuse("invalid key '" + key + "'; use NAME[:TYPE], such as city, people:N or photo:B");
       }
       String other = types.putIfAbsent(name, type);
       if (other != null && colon >= 0 && !other.equals(type)) {

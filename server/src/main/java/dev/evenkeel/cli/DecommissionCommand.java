@@ -6,21 +6,21 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel decommission`: takes a node out of the region.
+/// `evenkeel decommission`: permanently removes a node from the cluster.
 @Command(
     name = "decommission",
-    description = "Takes a node that is stopped out of the region for good.",
+    description = "Permanently remove a stopped node from the cluster.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
       "",
-      "Other nodes must have taken its place: 'evenkeel nodes' shows what it still has.",
-      "Its number is never used again.",
+      "The node's replicas must have been replaced first; check with 'evenkeel nodes'.",
+      "The node's number is never reused.",
     })
 final class DecommissionCommand extends NodeTask {
   @Option(
       names = "--lost",
-      description = "Its disk is lost: take it out though no other node has taken its place yet.")
+      description = "The node's disk is lost: remove the node even though its replicas have not been replaced.")
   private boolean lost;
 
   DecommissionCommand(Surroundings surroundings) {

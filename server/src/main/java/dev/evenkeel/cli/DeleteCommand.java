@@ -14,24 +14,24 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel delete`: deletes an item by its key.
 @Command(
     name = "delete",
-    description = "Deletes an item by its key.",
+    description = "Delete an item by its key.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
       "",
       "  evenkeel delete places PT Porto",
       "",
-      "Ends with 4 when there was no such item. 'evenkeel drop' deletes a table.",
+      "Exits with status 4 if the item does not exist. To delete a table, use 'evenkeel drop'.",
     })
 final class DeleteCommand extends TableTask {
-  @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "KEY",
-      description = "The key's values, partition key first; or the key as JSON.")
+      description = "Key values, partition key first, or the whole key as JSON.")
   private List<String> key = List.of();
 
   DeleteCommand(Surroundings surroundings) {
@@ -54,7 +54,7 @@ final class DeleteCommand extends TableTask {
                 "Key", TypedForm.ofItem(KeyArguments.key(shape, key)),
                 "ReturnValues", new AttributeValue.S("ALL_OLD")));
     if (answer.get("Attributes") == null) {
-      throw Refusal.with(ExitCodes.NOT_FOUND, "there was no such item in " + table);
+      throw Refusal.with(ExitCodes.NOT_FOUND, "item not found in " + table);
     }
     return ExitCodes.DONE;
   }

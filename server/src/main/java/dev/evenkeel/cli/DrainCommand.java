@@ -3,22 +3,22 @@ package dev.evenkeel.cli;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel drain`: has a node give away what it keeps.
+/// `evenkeel drain`: moves all replicas off a node.
 @Command(
     name = "drain",
-    description = "Has a node give its replicas to others, and waits until it has none.",
+    description = "Move all replicas off a node and wait until it is empty.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
       "",
-      "Each goes to a node of the same zone, or of a zone without one. The node goes on to serve;",
-      "what it leads, it hands over first. Ctrl-C ends the waiting, not the work.",
+      "Each replica moves within its zone, or to a zone that has no replica of the partition. The node transfers leadership first and keeps serving requests.",
+      "Ctrl-C stops waiting but does not cancel the drain.",
     })
 final class DrainCommand extends NodeTask {
-  @Option(names = "--undo", description = "Let it keep what it has, and get more.")
+  @Option(names = "--undo", description = "Cancel the drain, so that the node keeps its replicas and can receive new ones.")
   private boolean undo;
 
-  @Option(names = "--no-wait", description = "Return at once; 'evenkeel jobs' shows how far it is.")
+  @Option(names = "--no-wait", description = "Return immediately. Use 'evenkeel jobs' to track progress.")
   private boolean noWait;
 
   DrainCommand(Surroundings surroundings) {

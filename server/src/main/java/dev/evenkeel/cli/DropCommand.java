@@ -12,14 +12,14 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel drop`: deletes a table.
 @Command(
     name = "drop",
-    description = "Deletes a table with all its items.",
+    description = "Delete a table and all its items.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class DropCommand extends TableTask {
-  @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
-  @Option(names = "--yes", description = "It is meant so.")
+  @Option(names = "--yes", description = "Confirm the deletion.")
   private boolean isMeant;
 
   DropCommand(Surroundings surroundings) {
@@ -36,7 +36,7 @@ final class DropCommand extends TableTask {
     if (!isMeant) {
       TableShape shape = TableShape.describe(client, table);
       throw Refusal.misuse(
-          "this deletes " + table + " (items: " + shape.items() + ") for good; say --yes");
+          "this permanently deletes " + table + " (items: " + shape.items() + "); pass --yes to confirm");
     }
     client.once("DeleteTable", Map.of("TableName", new AttributeValue.S(table)));
     return ExitCodes.DONE;

@@ -16,10 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `evenkeel export`: copies a table into a file.
+/// `evenkeel export`: exports a table to a file.
 @Command(
     name = "export",
-    description = "Copies a table into a file, or to standard output.",
+    description = "Export a table to a file or to standard output.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
       "  evenkeel export places places.csv",
       "  evenkeel export places | jq .city",
       "",
-      "After an interruption the same command goes on where it was.",
+      "To resume an interrupted export, run the same command again.",
     })
 final class ExportCommand extends TableTask {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -38,22 +38,22 @@ final class ExportCommand extends TableTask {
           "xls[xmb]?|ods|numbers|tsv|tab|xml|html?|ya?ml|toml|pdf|sql|db|sqlite3?|parquet|avro|orc"
               + "|arrow|feather|ion|bson|zip|7z|rar|tar|tgz|gz|gzip|bz2|xz|zstd?|lz4|br|snappy");
 
-  @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "FILE",
-      description = "The file; add .gz to compress it (default: standard output).")
+      description = "Output file; add .gz to compress it (default: standard output).")
   private @Nullable String file;
 
   @Option(
       names = "--format",
       paramLabel = "NAME",
       description = {
-        "jsonl: plain JSON, an item a line; json: in an array; csv: for spreadsheets;",
-        "dynamodb: DynamoDB's JSON, a line an item (default: by the file's ending, else jsonl)."
+        "Output format: jsonl (plain JSON, one item per line), json (a JSON array), csv or dynamodb (DynamoDB JSON, one item per line).",
+        "Default: inferred from the file extension, or jsonl."
       })
   private @Nullable String format;
 
@@ -81,7 +81,7 @@ final class ExportCommand extends TableTask {
       } else {
         copy.run(
             Path.of(file),
-            items -> progress.print("going on behind " + items + " items that are there already"));
+            items -> progress.print("resuming after " + items + " items already exported"));
         progress.print(
             progress.summary() + " from " + table + (form == Form.LINES ? ", as JSON Lines" : ""));
       }
@@ -108,7 +108,7 @@ final class ExportCommand extends TableTask {
       case "dynamodb" -> Form.TYPED;
       case "jsonl" -> Form.LINES;
       case String other when format != null ->
-          throw Refusal.misuse("--format: '" + other + "' is none of jsonl, json, csv, dynamodb");
+          throw Refusal.misuse("--format: '" + other + "' is not one of jsonl, json, csv, dynamodb");
       default -> Form.LINES;
     };
   }

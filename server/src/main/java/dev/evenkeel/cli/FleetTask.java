@@ -8,22 +8,22 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/// What commands have in common that change which node has what: the server says in a sentence what
-/// it does, or would do.
+/// Base class for commands that change replica placement or cluster membership. The server responds
+/// with a message describing what it is doing or, for a dry run, what it would do.
 abstract class FleetTask extends TableTask {
-  @Option(names = "--dry-run", description = "Say what would be done, and do nothing.")
+  @Option(names = "--dry-run", description = "Show what would be done without doing it.")
   private boolean dryRun;
 
   FleetTask(Surroundings surroundings) {
     super(surroundings);
   }
 
-  /// What the server is asked to do.
+  /// Returns the name of the admin operation to call.
   abstract String operation();
 
   abstract Map<String, AttributeValue> request() throws Refusal;
 
-  /// Whether the command ends when the change has, and not before.
+  /// Whether the command waits for the change to complete.
   boolean waits() {
     return true;
   }

@@ -4,13 +4,13 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
-/// `evenkeel forget-routes`: empties a node's cache of where partitions are.
+/// `evenkeel forget-routes`: clears a node's route cache.
 @Command(
     name = "forget-routes",
-    description = "Has a node forget where partitions are, to see that nothing suffers.",
+    description = "Clear a node's route cache, to test how it copes with a cold cache.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    footer = {"", "Its next requests find that out again."})
+    footer = {"", "Subsequent requests refill the cache."})
 final class ForgetRoutesCommand extends FleetTask {
   ForgetRoutesCommand(Surroundings surroundings) {
     super(surroundings);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel get`: reads an item by its key.
 @Command(
     name = "get",
-    description = "Reads an item by its key, as of now.",
+    description = "Read an item by its key, with strong consistency.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -24,17 +24,17 @@ import picocli.CommandLine.Parameters;
       "  evenkeel get places PT Porto",
       "  evenkeel get places '{\"country\":\"PT\",\"city\":\"Porto\"}'",
       "",
-      "Ends with 4 when there is no such item.",
+      "Exits with status 4 if the item does not exist.",
     })
 final class GetCommand extends TableTask {
-  @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "KEY",
-      description = "The key's values, partition key first; or the key as JSON.")
+      description = "Key values, partition key first, or the whole key as JSON.")
   private List<String> key = List.of();
 
   @Mixin private ItemPrinter printer = new ItemPrinter();
@@ -61,7 +61,7 @@ final class GetCommand extends TableTask {
                 "ConsistentRead", new AttributeValue.Bool(true)));
     AttributeValue found = answer.get("Item");
     if (found == null) {
-      throw Refusal.with(ExitCodes.NOT_FOUND, "there is no such item in " + table);
+      throw Refusal.with(ExitCodes.NOT_FOUND, "item not found in " + table);
     }
     print(printer.text(Answers.item(found), shape.keys(), surroundings().isRead()));
     return ExitCodes.DONE;

@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel health`: whether a node serves requests, as an exit code, for whoever watches it by
-/// running a command. Asks the node that a start with the same variables and file would be.
+/// `evenkeel health`: reports through its exit status whether a node is serving requests, for
+/// command-based health checks. By default it checks the node that `start` would run with the same
+/// environment variables and configuration file.
 @Command(
     name = "health",
-    description = "Ends with 0 if the node serves requests, else with 1 and the reason.",
+    description = "Check whether a node is serving requests (exit status 0 if so, otherwise 1).",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class HealthCommand implements Callable<Integer> {
@@ -24,13 +25,13 @@ final class HealthCommand implements Callable<Integer> {
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
-      description = "The node's endpoint (default: by the settings' address and port).")
+      description = "Node to check (default: the configured address and port).")
   private @Nullable String endpoint;
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "Properties file (default: ./evenkeel.properties if it exists).")
+      description = "Configuration file (default: ./evenkeel.properties if it exists).")
   private @Nullable String config;
 
   HealthCommand(Surroundings surroundings) {
@@ -49,7 +50,7 @@ final class HealthCommand implements Callable<Integer> {
     Map<String, String> flags = config == null ? Map.of() : Map.of(SettingsReader.CONFIG, config);
     Settings settings = new SettingsReader(flags, surroundings.variables()).read();
     if (settings.port() == 0) {
-      throw Refusal.misuse("port 0 does not say where the node listens: name it with --endpoint");
+      throw Refusal.misuse("cannot locate a node that is configured with port 0; pass --endpoint");
     }
     String address = "://" + reachable(settings.bind()) + ":" + settings.port();
     @Nullable ServerTls tls = settings.tls();
@@ -63,7 +64,7 @@ final class HealthCommand implements Callable<Integer> {
     }
   }
 
-  /// A node that listens on all addresses is asked on this machine's own.
+  /// Maps a wildcard bind address to the loopback address.
   private static String reachable(String bind) {
     return switch (bind) {
       case "0.0.0.0" -> "127.0.0.1";

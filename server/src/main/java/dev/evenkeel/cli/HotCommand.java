@@ -13,23 +13,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `evenkeel hot`: the keys of a table that are used most.
+/// `evenkeel hot`: shows a table's most frequently accessed keys.
 @Command(
     name = "hot",
-    description = "Shows the partition keys of a table that are used and throttled most.",
+    description = "Show a table's most accessed and most throttled partition keys.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
       "",
       "  evenkeel hot places",
       "",
-      "These are estimates of the last minutes, of the requests to all nodes and routers.",
+      "Counts are estimates for the last few minutes, across all nodes and routers.",
     })
 final class HotCommand extends TableTask {
-  @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
-  @Option(names = "--json", description = "All of them as a JSON array.")
+  @Option(names = "--json", description = "Print the result as a JSON array.")
   private boolean json;
 
   HotCommand(Surroundings surroundings) {

@@ -30,11 +30,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `evenkeel import`: copies a file into a table.
+/// `evenkeel import`: imports a file into a table.
 @Command(
     name = "import",
     description =
-        "Copies a file into a table: JSON, DynamoDB's JSON or CSV, found by what it holds.",
+        "Import a JSON, DynamoDB JSON or CSV file into a table.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -43,20 +43,18 @@ import picocli.CommandLine.Parameters;
       "  evenkeel import places places.csv --types zip=text --decimal comma",
       "  aws dynamodb scan --table-name old | evenkeel import new -",
       "",
-      "Items with the same key are replaced; of several in the file the last one stays. What the"
-          + " table does not take goes into FILE.refused.csv or .jsonl with the reasons, and the"
-          + " command ends with 6. After an interruption the same command goes on where it was.",
+      "The format is detected from the content. Existing items with the same key are replaced; if a key repeats in the file, the last item wins. Rejected items are written with the reasons to FILE.refused.csv or FILE.refused.jsonl, and the command exits with status 6. To resume an interrupted import, run the same command again.",
     })
 final class ImportCommand extends TableTask implements Import.Listener {
-  /// A table that is throttled, or a server that starts anew, costs time and nothing else.
+  /// Long enough that throttling or a server restart only delays the import.
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private static final int REASONS_MAX = 10;
 
-  @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
-  @Parameters(index = "1", paramLabel = "FILE", description = "The file, or - for standard input.")
+  @Parameters(index = "1", paramLabel = "FILE", description = "File to import, or - for standard input.")
   private String file = "";
 
   @Option(
@@ -71,24 +69,24 @@ final class ImportCommand extends TableTask implements Import.Listener {
       names = "--types",
       paramLabel = "NAME=TYPE",
       split = ",",
-      description = "What columns of a CSV file are: text, number, truth, json or binary.")
+      description = "Types of CSV columns: text, number, truth (Boolean), json or binary.")
   private Map<String, String> types = Map.of();
 
   @Option(
       names = "--decimal",
       paramLabel = "SIGN",
-      description = "How numbers of a CSV file are written: point (1,234.5) or comma (1.234,5).")
+      description = "Decimal separator in a CSV file: point (1,234.5) or comma (1.234,5).")
   private ReadingOptions.@Nullable Decimal decimal;
 
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
-      description = "Such as windows-1250 (default: found by what the file holds).")
+      description = "Character encoding, such as windows-1250 (default: detected from the content).")
   private @Nullable String encoding;
 
   @Option(
       names = "--json",
-      description = "Say as JSON what became of the file, on standard output.")
+      description = "Print a JSON summary to standard output.")
   private boolean json;
 
   private final AtomicInteger reasons = new AtomicInteger();
@@ -125,24 +123,24 @@ final class ImportCommand extends TableTask implements Import.Listener {
     try {
       return encoding == null ? null : Charset.forName(encoding);
     } catch (IllegalCharsetNameException | UnsupportedCharsetException _) {
-      throw Refusal.misuse("--encoding: there is no '" + encoding + "'");
+      throw Refusal.misuse("--encoding: unknown encoding '" + encoding + "'");
     }
   }
 
   private Path existing() throws Refusal {
     Path path = Path.of(file);
     if (!Files.isRegularFile(path)) {
-      throw Refusal.because(Files.exists(path) ? file + " is no file" : "there is no file " + file);
+      throw Refusal.because(Files.exists(path) ? file + " is not a regular file" : "file not found: " + file);
     }
     return path;
   }
 
-  /// Whether a mark can be kept beside the file.
+  /// Whether a resume point can be written next to the file.
   private boolean isKept() {
     return Files.isWritable(Path.of(file).toAbsolutePath().getParent());
   }
 
-  /// What comes only once is kept while it is read, for it is read twice.
+  /// Imports standard input. It is spooled to a temporary file because the import reads it twice.
   private int ofInput(Import copy, ReadingOptions options, Tally tally)
       throws IOException, TextFault, CallFailure, InterruptedException {
     Path folder = Files.createTempDirectory("evenkeel-import");
@@ -178,7 +176,7 @@ final class ImportCommand extends TableTask implements Import.Listener {
     }
     say(progress == null ? "" : progress.summary() + " into " + table);
     if (outcome.repeated() > 0) {
-      say(outcome.repeated() + " had the key of an earlier one in the file and took its place");
+      say(outcome.repeated() + " replaced an earlier item with the same key in the file");
     }
     if (outcome.refused() == 0) {
       return ExitCodes.DONE;
@@ -187,7 +185,7 @@ final class ImportCommand extends TableTask implements Import.Listener {
         outcome.refused()
             + " of "
             + outcome.items()
-            + " were refused; they are in "
+            + " were rejected; see "
             + outcome.refusals());
     return ExitCodes.PARTLY;
   }
@@ -210,14 +208,14 @@ final class ImportCommand extends TableTask implements Import.Listener {
 
   @Override
   public void goesOn(long items) {
-    say("going on behind the first " + items + ", which were done before");
+    say("resuming after " + items + " items already imported");
   }
 
   @Override
   public void refused(long line, String reason) {
     int count = reasons.incrementAndGet();
     if (count <= REASONS_MAX) {
-      say("line " + line + ": " + reason + (count == REASONS_MAX ? "; more are in the file" : ""));
+      say("line " + line + ": " + reason + (count == REASONS_MAX ? "; see the reject file for further errors" : ""));
     }
   }
 }

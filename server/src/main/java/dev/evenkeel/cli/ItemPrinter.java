@@ -16,25 +16,25 @@ import java.util.SequencedSet;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
-/// Shows items: as a table to people, else as JSON, an item a line.
+/// Prints items as a table on a terminal, and otherwise as JSON with one item per line.
 final class ItemPrinter {
-  /// Rows that are laid out together.
+  /// The number of rows that are buffered and aligned together.
   private static final int ROWS = 200;
 
   @Option(
       names = "--json",
-      description = "Plain JSON, an item a line; that is also what programs get without it.")
+      description = "Print plain JSON, one item per line (the default if the output is not a terminal).")
   private boolean json;
 
-  @Option(names = "--dynamodb-json", description = "DynamoDB's JSON, in which values have types.")
+  @Option(names = "--dynamodb-json", description = "Print DynamoDB JSON, with type descriptors.")
   private boolean typed;
 
   private final List<AttributeValue.M> waiting = new ArrayList<>();
   private List<String> columns = List.of();
 
-  /// An item as JSON: in one line for programs, with a line for each attribute for people.
+  /// Formats an item as JSON: one attribute per line on a terminal, otherwise on a single line.
   ///
-  /// @param keys attributes that come first
+  /// @param keys the attributes to print first
   String text(AttributeValue.M item, List<String> keys, boolean isRead) {
     AttributeValue.M sorted = sorted(item, keys);
     AttributeValue.M shown = typed ? TypedForm.ofItem(sorted) : PlainForm.ofItem(sorted);
@@ -65,9 +65,9 @@ final class ItemPrinter {
     return new String(JsonText.bytes(value), UTF_8);
   }
 
-  /// Takes the next item of many.
+  /// Prints or buffers the next item of a result set.
   ///
-  /// @param keys columns that come first
+  /// @param keys the columns to print first
   void next(AttributeValue.M item, List<String> keys, boolean isRead, Consumer<String> print) {
     if (json || typed || !isRead) {
       print.accept(text(item, keys, false));
@@ -79,7 +79,7 @@ final class ItemPrinter {
     }
   }
 
-  /// Shows the rows that wait.
+  /// Prints the buffered rows.
   void flush(List<String> keys, Consumer<String> print) {
     SequencedSet<String> found = new LinkedHashSet<>();
     for (String key : keys) {

@@ -5,7 +5,7 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.List;
 import java.util.Map;
 
-/// Jobs of the region, as people read them.
+/// Formats cluster jobs for display.
 final class JobLines {
   private static final int REASON_CHARS_MAX = 100;
 
@@ -32,7 +32,7 @@ final class JobLines {
     return table;
   }
 
-  /// `move partition 17 of places, node 1 to 4`.
+  /// Describes a job, for example `move partition 17 of places, node 1 to 4`.
   private static String what(AttributeValue job) {
     String kind = text(job, "kind");
     String from = "node " + number(job, "from");
@@ -57,7 +57,7 @@ final class JobLines {
     return "partition " + number + (table.isEmpty() ? "" : " of " + table);
   }
 
-  /// `41 %, 420 MB of 1.0 GB`.
+  /// Formats a job's progress, for example `41 %, 420 MB of 1.0 GB`.
   static String done(AttributeValue job) {
     long done = number(job, "done");
     long total = number(job, "total");

@@ -7,11 +7,12 @@ import dev.evenkeel.model.AttributeValue;
 import java.time.Duration;
 import java.util.Map;
 
-/// Waits for a job of the region, and shows how far it is to whoever watches.
+/// Waits for a cluster job and shows its progress on the terminal.
 final class JobWatch {
   private static final Duration LOOK = Duration.ofMillis(300);
 
-  /// Then it is not waited for any longer: somebody has to do something first.
+  /// Gives up after this many consecutive polls find the job blocked, since it probably needs
+  /// operator action.
   private static final int LOOKS_WAITING_MAX = 30;
 
   private final DynamoClient client;
@@ -24,9 +25,9 @@ final class JobWatch {
     this.number = number;
   }
 
-  /// Returns when it is done.
+  /// Blocks until the job is done.
   ///
-  /// @throws Refusal when it has failed, or cannot go on
+  /// @throws Refusal if the job has failed or is blocked
   void await() throws CallFailure, Refusal, InterruptedException {
     int waiting = 0;
     try {
@@ -38,9 +39,9 @@ final class JobWatch {
           throw Refusal.because(
               "job "
                   + number
-                  + " waits: "
+                  + " is blocked: "
                   + JobLines.text(job, "reason")
-                  + "; it goes on by itself");
+                  + "; it will resume automatically");
         }
         Thread.sleep(LOOK);
       }
@@ -54,12 +55,12 @@ final class JobWatch {
         Answers.elements(client.call(PartitionTask.SERVICE + "ListJobs", Map.of()).get("Jobs"))) {
       if (JobLines.number(job, "job") == number && !JobLines.text(job, "kind").equals("split")) {
         if (JobLines.text(job, "state").equals("failed")) {
-          throw Refusal.because("job " + number + " has failed: " + JobLines.text(job, "reason"));
+          throw Refusal.because("job " + number + " failed: " + JobLines.text(job, "reason"));
         }
         return job;
       }
     }
-    throw Refusal.because("job " + number + " is not known any more");
+    throw Refusal.because("job " + number + " no longer exists");
   }
 
   private void show(AttributeValue job) {

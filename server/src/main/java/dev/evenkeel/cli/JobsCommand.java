@@ -12,14 +12,14 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel jobs`: what changes in the region.
+/// `evenkeel jobs`: lists the cluster's current and recent jobs.
 @Command(
     name = "jobs",
-    description = "Shows what moves, is repaired or split in the region, and what was lately.",
+    description = "List current and recent jobs, such as moves, repairs and splits.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class JobsCommand extends TableTask {
-  @Option(names = "--json", description = "All of them as a JSON array.")
+  @Option(names = "--json", description = "Print the result as a JSON array.")
   private boolean json;
 
   JobsCommand(Surroundings surroundings) {

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// A key as people type it: its values in order (`PT Porto`), or as JSON.
+/// Parses a key from command-line arguments: either its values in order (`PT Porto`) or JSON.
 final class KeyArguments {
   private KeyArguments() {}
 
-  /// @throws Refusal when that is no key of the table
+  /// @throws Refusal if the arguments do not match the table's key schema
   static AttributeValue.M key(TableShape table, List<String> arguments) throws Refusal, TextFault {
     List<String> names = table.keys();
     String first = arguments.getFirst().strip();
@@ -23,7 +23,7 @@ final class KeyArguments {
       return parse(table, names.size(), first);
     }
     if (arguments.size() != names.size()) {
-      throw Refusal.misuse("the key of " + described(table) + "; give a value for each");
+      throw Refusal.misuse("the key of " + described(table) + "; pass one value for each attribute");
     }
     SequencedMap<String, AttributeValue> key = new LinkedHashMap<>();
     for (int at = 0; at < names.size(); at++) {
@@ -33,16 +33,16 @@ final class KeyArguments {
     return new AttributeValue.M(key);
   }
 
-  /// A key as JSON, perhaps without its last attributes.
+  /// Parses a key from JSON. Trailing key attributes may be omitted.
   ///
-  /// @param needed how many of them have to be there
+  /// @param needed the number of leading key attributes that are required
   static AttributeValue.M parse(TableShape table, int needed, String json)
       throws Refusal, TextFault {
     AttributeValue.M key = PlainForm.item((AttributeValue.M) JsonText.parse(json));
     List<String> names = table.keys();
     for (String name : key.values().keySet()) {
       if (!names.contains(name)) {
-        throw Refusal.misuse("'" + name + "' is no part of it: the key of " + described(table));
+        throw Refusal.misuse("'" + name + "' is not a key attribute: the key of " + described(table));
       }
     }
     for (int at = 0; at < names.size(); at++) {
@@ -53,7 +53,7 @@ final class KeyArguments {
       }
       if (value != null && value.type() != table.types().get(name)) {
         throw Refusal.misuse(
-            "'" + name + "' is " + word(table.types().get(name)) + " in " + table.name());
+            "'" + name + "' must be " + word(table.types().get(name)) + " in " + table.name());
       }
     }
     return key;
@@ -63,7 +63,7 @@ final class KeyArguments {
     return table.name() + " is " + String.join(" and ", table.keys());
   }
 
-  /// The value of that type that a text means.
+  /// Converts a string to a value of the given type.
   static AttributeValue value(String name, AttributeValue.@Nullable Type type, String text)
       throws Refusal {
     AttributeValue value =
@@ -71,7 +71,7 @@ final class KeyArguments {
             ? TypedForm.number(text)
             : type == AttributeValue.Type.B ? TypedForm.binary(text) : new AttributeValue.S(text);
     if (value == null) {
-      throw Refusal.misuse("'" + name + "' is " + word(type) + ", and '" + text + "' is none");
+      throw Refusal.misuse("'" + name + "' must be " + word(type) + ", but got '" + text + "'");
     }
     return value;
   }
@@ -79,6 +79,6 @@ final class KeyArguments {
   private static String word(AttributeValue.@Nullable Type type) {
     return type == AttributeValue.Type.N
         ? "a number"
-        : type == AttributeValue.Type.B ? "binary in Base64" : "a text";
+        : type == AttributeValue.Type.B ? "Base64-encoded binary" : "a string";
   }
 }

@@ -12,10 +12,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `evenkeel keys`: access keys of a data directory. A running server sees changes within seconds.
+/// `evenkeel keys`: manages the access keys in a data directory. A running server picks up changes
+/// within seconds.
 @Command(
     name = "keys",
-    description = "Adds, lists and removes access keys.",
+    description = "Add, list and remove access keys.",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 final class KeysCommand {
@@ -28,7 +29,7 @@ final class KeysCommand {
         .addSubcommand(new Remove(launcher, surroundings));
   }
 
-  /// What the three have in common: whose keys.
+  /// Base class of the subcommands; opens the keys of the configured data directory.
   private abstract static sealed class OnKeys implements Callable<Integer>
       permits Add, ListAll, Remove {
     private final Launcher launcher;
@@ -37,13 +38,13 @@ final class KeysCommand {
     @Option(
         names = "--data-dir",
         paramLabel = "PATH",
-        description = "The node's data directory (default: ./evenkeel-data).")
+        description = "Data directory of the node (default: ./evenkeel-data).")
     private @Nullable String dataDirectory;
 
     @Option(
         names = "--config",
         paramLabel = "FILE",
-        description = "Properties file (default: ./evenkeel.properties if it exists).")
+        description = "Configuration file (default: ./evenkeel.properties if it exists).")
     private @Nullable String config;
 
     OnKeys(Launcher launcher, Surroundings surroundings) {
@@ -80,19 +81,19 @@ final class KeysCommand {
 
   @Command(
       name = "add",
-      description = "Adds a key and prints it. The secret is not shown again.",
+      description = "Add an access key and print it. The secret is shown only once.",
       mixinStandardHelpOptions = true)
   private static final class Add extends OnKeys {
     @Option(
         names = "--id",
         paramLabel = "ID",
-        description = "Access key id of your choice; needs --secret-env.")
+        description = "Use this access key ID instead of generating one. Requires --secret-env.")
     private @Nullable String id;
 
     @Option(
         names = "--secret-env",
         paramLabel = "VARIABLE",
-        description = "The variable that holds the secret of your choice.")
+        description = "Read the secret from this environment variable. Requires --id.")
     private @Nullable String secretVariable;
 
     private final Surroundings surroundings;
@@ -111,14 +112,14 @@ final class KeysCommand {
       } else if (id != null && secretVariable != null) {
         print("added " + keys.add(id, secret(secretVariable)).id());
       } else {
-        throw Refusal.misuse("--id and --secret-env go together");
+        throw Refusal.misuse("--id and --secret-env must be used together");
       }
     }
 
     private String secret(String variable) throws Refusal {
       String secret = surroundings.variables().get(variable);
       if (secret == null) {
-        throw Refusal.misuse("there is no variable " + variable);
+        throw Refusal.misuse("environment variable " + variable + " is not set");
       }
       return secret;
     }
@@ -126,7 +127,7 @@ final class KeysCommand {
 
   @Command(
       name = "list",
-      description = "Lists the keys, without their secrets.",
+      description = "List the access keys, without their secrets.",
       mixinStandardHelpOptions = true)
   private static final class ListAll extends OnKeys {
     ListAll(Launcher launcher, Surroundings surroundings) {
@@ -139,9 +140,9 @@ final class KeysCommand {
     }
   }
 
-  @Command(name = "remove", description = "Removes a key.", mixinStandardHelpOptions = true)
+  @Command(name = "remove", description = "Remove an access key.", mixinStandardHelpOptions = true)
   private static final class Remove extends OnKeys {
-    @Parameters(paramLabel = "ID", description = "Access key id.")
+    @Parameters(paramLabel = "ID", description = "Access key ID.")
     private String id = "";
 
     Remove(Launcher launcher, Surroundings surroundings) {
@@ -151,13 +152,12 @@ final class KeysCommand {
     @Override
     void run(AccessKeys keys) throws IOException, Refusal {
       if (!keys.remove(id)) {
-        throw Refusal.because("there is no access key " + id);
+        throw Refusal.because("access key " + id + " not found");
       }
       print("removed " + id);
       if (keys.isEmpty()) {
         print(
-            "That was the last one: a server that listens on 127.0.0.1 is open now, it accepts any"
-                + " credentials; one that listens elsewhere refuses every request.");
+            "No access keys remain. A server that listens on 127.0.0.1 now accepts any credentials; a server that listens on another address rejects every request.");
       }
     }
   }

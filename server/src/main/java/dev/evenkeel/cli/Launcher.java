@@ -8,52 +8,53 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What the commands need of a node.
+/// The node operations that commands depend on.
 public interface Launcher {
-  /// Starts a node and returns when it answers requests.
+  /// Starts a node and returns once it is serving requests.
   ///
-  /// @param stoppable told, before anything is opened, what stops the node in order, from any
-  ///   thread: also one that still waits for its region
-  /// @throws Refusal when it cannot start, or is stopped before it has
+  /// @param stoppable receives, before anything is opened, a thread-safe action that shuts the node
+  ///     down gracefully, even while it is still waiting for its cluster
+  /// @throws Refusal if the node cannot start or is stopped during startup
   Running start(Settings settings, Consumer<Runnable> stoppable) throws Refusal;
 
-  /// The access keys of that node, whether it runs or not.
+  /// Opens the node's access keys, whether or not the node is running.
   ///
-  /// @throws Refusal when they cannot be read
+  /// @throws Refusal if the keys cannot be read
   AccessKeys accessKeys(Settings settings) throws Refusal;
 
-  /// Gives that node, which has an archive, the access keys that a lost one has left there.
+  /// Restores a lost node's access keys from the archive into the configured node.
   ///
-  /// @param masterKey a copy of the lost node's
-  /// @throws Refusal when they cannot be had
+  /// @param masterKey a copy of the lost node's master key
+  /// @throws Refusal if the keys cannot be restored
   void restoreKeys(Settings settings, Path masterKey) throws Refusal;
 
-  /// A node that answers requests.
+  /// A node that is serving requests.
   interface Running extends AutoCloseable {
-    /// Where it listens; the port is the real one where 0 was asked for.
+    /// Returns the listen address, with the actual port if port 0 was requested.
     InetSocketAddress address();
 
-    /// What clients have to call it, as its certificate says; null where it speaks plain HTTP.
+    /// Returns the host name from the node's certificate that clients must use, or null without
+    /// TLS.
     default @Nullable String certifiedHost() {
       return null;
     }
 
-    /// How many access keys it knows; with none it accepts any credentials.
+    /// Returns the number of access keys. With none, the node accepts any credentials.
     int accessKeys();
 
-    /// Begins to bring the tables of a lost region back, out of the archive.
+    /// Starts restoring a lost cluster's tables from the archive.
     ///
-    /// @param region its id; empty where there is only one
-    /// @param at null for as late as possible
-    /// @return what is done, for people
+    /// @param region the region ID; may be empty if the archive has only one
+    /// @param at the point in time to restore, or null for the latest
+    /// @return a message for the user that describes the restore
     String restore(String region, @Nullable Instant at) throws Refusal;
 
     /// Waits until the node has stopped.
     ///
-    /// @return why it stopped by itself; empty when it was closed
+    /// @return the reason if the node stopped on its own, or empty if it was closed
     Optional<String> await() throws InterruptedException;
 
-    /// Finishes what is in flight and stops. Once is enough; later calls do nothing.
+    /// Finishes in-flight requests and stops the node. Idempotent.
     @Override
     void close();
   }

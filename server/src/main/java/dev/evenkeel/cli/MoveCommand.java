@@ -6,30 +6,30 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `evenkeel move`: has a partition's replica go to another node.
+/// `evenkeel move`: moves a partition's replica to another node.
 @Command(
     name = "move",
-    description = "Moves a partition's replica from one node to another, and waits for it.",
+    description = "Move a partition's replica to another node and wait until it is done.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
       "",
-      "  evenkeel partitions places                 shows partitions and their nodes",
+      "  evenkeel partitions places                 list partitions and their nodes",
       "  evenkeel move 17 --from 1 --to 4",
       "",
-      "Ctrl-C ends the waiting, not the work.",
+      "Ctrl-C stops waiting but does not cancel the move.",
     })
 final class MoveCommand extends FleetTask {
-  @Parameters(index = "0", paramLabel = "PARTITION", description = "Its number.")
+  @Parameters(index = "0", paramLabel = "PARTITION", description = "Partition number.")
   private String partition = "";
 
-  @Option(names = "--from", paramLabel = "N", required = true, description = "Who has it now.")
+  @Option(names = "--from", paramLabel = "N", required = true, description = "Node that currently has the replica.")
   private int from;
 
-  @Option(names = "--to", paramLabel = "N", required = true, description = "Who is to have it.")
+  @Option(names = "--to", paramLabel = "N", required = true, description = "Node to move the replica to.")
   private int to;
 
-  @Option(names = "--no-wait", description = "Return at once; 'evenkeel jobs' shows how far it is.")
+  @Option(names = "--no-wait", description = "Return immediately. Use 'evenkeel jobs' to track progress.")
   private boolean noWait;
 
   MoveCommand(Surroundings surroundings) {

@@ -4,11 +4,12 @@ import java.util.Collection;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The name that a person may have meant.
+/// Suggests a correction for a mistyped name.
 final class Nearest {
   private Nearest() {}
 
-  /// The one of `names` that is reached with the fewest changed letters; null when none is near.
+  /// Returns the name with the smallest edit distance from `typed`, or null if none is close
+  /// enough.
   static @Nullable String to(String typed, Collection<String> names) {
     int fewest = 1 + Math.max(1, (typed.length() + 1) / 3);
     String nearest = null;
@@ -22,7 +23,7 @@ final class Nearest {
     return nearest;
   }
 
-  /// Levenshtein's distance.
+  /// Returns the Levenshtein distance.
   private static int changes(String from, String to) {
     int[] above = new int[to.length() + 1];
     for (int column = 0; column <= to.length(); column++) {

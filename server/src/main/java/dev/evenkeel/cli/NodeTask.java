@@ -4,9 +4,9 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.Map;
 import picocli.CommandLine.Parameters;
 
-/// What commands on one node of the region have in common.
+/// Base class for commands that act on a single node.
 abstract class NodeTask extends FleetTask {
-  @Parameters(index = "0", paramLabel = "NODE", description = "Its number.")
+  @Parameters(index = "0", paramLabel = "NODE", description = "Node number.")
   private int node;
 
   NodeTask(Surroundings surroundings) {

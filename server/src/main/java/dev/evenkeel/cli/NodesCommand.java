@@ -12,14 +12,14 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel nodes`: which nodes the region has.
+/// `evenkeel nodes`: lists the nodes of the cluster.
 @Command(
     name = "nodes",
-    description = "Shows the nodes of the region, and how much each of them has.",
+    description = "List the cluster's nodes with their state, replica count and size.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class NodesCommand extends TableTask {
-  @Option(names = "--json", description = "All of them as a JSON array.")
+  @Option(names = "--json", description = "Print the result as a JSON array.")
   private boolean json;
 
   NodesCommand(Surroundings surroundings) {

@@ -11,24 +11,24 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// What commands on partitions have in common: the table, or its global index, that is divided.
-/// Only Evenkeel answers them.
+/// Base class for commands that act on the partitions of a table or global secondary index. These
+/// commands work only against Evenkeel.
 abstract class PartitionTask extends TableTask {
-  /// Before the names of the operations.
+  /// The `X-Amz-Target` prefix of admin operations.
   static final String SERVICE = "EvenkeelAdmin_1.";
 
-  @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
-  @Option(names = "--index", paramLabel = "NAME", description = "A global index of it instead.")
+  @Option(names = "--index", paramLabel = "NAME", description = "Use this global secondary index instead of the table.")
   private @Nullable String index;
 
   PartitionTask(Surroundings surroundings) {
     super(surroundings);
   }
 
-  /// @param divided the table or the index
-  /// @param request names it already
+  /// @param divided the table or index
+  /// @param request a request that already names the table and index
   abstract void run(DynamoClient client, TableShape divided, Map<String, AttributeValue> request)
       throws CallFailure, TextFault, Refusal, InterruptedException;
 

@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel partitions`: how a table is divided, and where its replicas are.
+/// `evenkeel partitions`: lists a table's partitions and the locations of their replicas.
 @Command(
     name = "partitions",
-    description = "Shows the partitions of a table, and the nodes that have them.",
+    description = "List a table's partitions and the nodes that host them.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -28,10 +28,10 @@ import picocli.CommandLine.Option;
       "  evenkeel partitions places",
       "  evenkeel partitions places --index by_size --json",
       "",
-      "A partition goes from its first key to that of the next.",
+      "Each partition ranges from its first key up to the first key of the next partition.",
     })
 final class PartitionsCommand extends PartitionTask {
-  @Option(names = "--json", description = "All of them as a JSON array.")
+  @Option(names = "--json", description = "Print the result as a JSON array.")
   private boolean json;
 
   PartitionsCommand(Surroundings surroundings) {
@@ -50,7 +50,7 @@ final class PartitionsCommand extends PartitionTask {
     }
   }
 
-  /// With a column for each zone.
+  /// Formats the partitions as a table with one column per zone.
   static TextTable table(List<AttributeValue> partitions) {
     SortedSet<String> zones = new TreeSet<>();
     for (AttributeValue partition : partitions) {
@@ -73,7 +73,7 @@ final class PartitionsCommand extends PartitionTask {
     return table;
   }
 
-  /// The nodes of a zone that have the partition: `1 leads`, `2`, `3 log`.
+  /// Lists the nodes in a zone that have a replica of the partition: `1 leads`, `2`, `3 log`.
   private static String replicas(AttributeValue partition, String zone) {
     long leader = number(partition, "leader");
     return members(partition).stream()

@@ -17,32 +17,32 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// The command `evenkeel`: finds the subcommand and turns its outcome into an exit code.
+/// The root `evenkeel` command. Dispatches to a subcommand and converts its outcome to an exit
+/// status.
 @Command(
     name = "evenkeel",
-    description = "A database that speaks DynamoDB's API.",
+    description = "A replicated, DynamoDB-compatible database.",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true,
     versionProvider = Program.Version.class)
 public final class Program implements Runnable {
-  /// What Java puts in the place of a letter that it cannot read.
+  /// The replacement character that Java substitutes for input it cannot decode.
   private static final char UNREADABLE = '\uFFFD';
 
   @Spec private @Nullable CommandSpec spec;
 
   private Program() {}
 
-  /// Runs the command that `args` name.
+  /// Runs the command given by `args`.
   ///
-  /// @return the process's exit code
+  /// @return the exit status
   public static int run(String[] args, Launcher launcher, Surroundings surroundings) {
     if (String.join("", args).indexOf(UNREADABLE) >= 0) {
-      // Else it would be stored so.
+      // Otherwise the replacement characters would be stored as data.
       surroundings
           .err()
           .println(
-              "evenkeel: letters of the command line are not in this shell's encoding;"
-                  + " 'export LC_ALL=C.UTF-8' sets one that has them all");
+              "evenkeel: the command line contains characters that are invalid in the current locale;" + " run 'export LC_ALL=C.UTF-8' and retry");
       return ExitCodes.MISUSE;
     }
     Map<String, Supplier<Object>> commands = commands(launcher, surroundings);
@@ -58,7 +58,7 @@ public final class Program implements Runnable {
     return line.execute(args);
   }
 
-  /// Each command is made when it is needed: picocli looks at its class then, and that takes time.
+  /// Returns the subcommands as lazy suppliers, because picocli's reflection on each class is slow.
   private static Map<String, Supplier<Object>> commands(
       Launcher launcher, Surroundings surroundings) {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
@@ -123,7 +123,7 @@ public final class Program implements Runnable {
       String typed = unmatched.getUnmatched().getFirst();
       String near = Nearest.to(typed, at.getSubcommands().keySet());
       if (near != null) {
-        at.getErr().println("evenkeel: there is no command '" + typed + "'; is it '" + near + "'?");
+        at.getErr().println("evenkeel: unknown command '" + typed + "'; did you mean '" + near + "'?");
         return ExitCodes.MISUSE;
       }
     }
@@ -137,7 +137,7 @@ public final class Program implements Runnable {
       at.getErr().println("evenkeel: " + refusal.getMessage());
       return refusal.exitCode();
     }
-    at.getErr().println("evenkeel: this is a bug; please report it with the lines below");
+    at.getErr().println("evenkeel: internal error; please report this bug with the stack trace below");
     failure.printStackTrace(at.getErr());
     return ExitCodes.BUG;
   }
@@ -146,9 +146,9 @@ public final class Program implements Runnable {
     return new PrintWriter(stream, true, StandardCharsets.UTF_8);
   }
 
-  /// The version that the jar's manifest bears.
+  /// Provides the version from the JAR manifest.
   static final class Version implements IVersionProvider {
-    /// Three numbers, or what a program says that was not built as a jar.
+    /// Returns the version number, or `development` if not running from a JAR.
     static String number() {
       String version = Program.class.getPackage().getImplementationVersion();
       return version == null ? "development" : version;

@@ -7,7 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// Shows on one line of a terminal how far a copy is.
+/// Shows the progress of an import or export on a single terminal line.
 final class ProgressLine implements AutoCloseable {
   private static final long EVERY_MILLIS = 250;
   private static final int BAR_CHARS = 24;
@@ -18,7 +18,7 @@ final class ProgressLine implements AutoCloseable {
   private final long begin = System.nanoTime();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
-  /// @param surroundings where nobody watches, nothing is shown
+  /// @param surroundings progress is shown only if standard error is a terminal
   ProgressLine(Surroundings surroundings, Tally tally) {
     this.surroundings = surroundings;
     this.tally = tally;
@@ -32,7 +32,7 @@ final class ProgressLine implements AutoCloseable {
     }
   }
 
-  /// `[██████ ] 25 % 12,345 items 4.5 MB/s`.
+  /// Formats the line, for example `[██████ ] 25 % 12,345 items 4.5 MB/s`.
   private String text() {
     long bytes = tally.bytes().get();
     long all = tally.bytesAll().get();
@@ -40,7 +40,7 @@ final class ProgressLine implements AutoCloseable {
     return bar(bytes, all) + share + summary();
   }
 
-  /// `[██████ ] `; empty where nobody knows how much there is.
+  /// Formats a bar such as `[██████ ] `, or returns an empty string if the total is unknown.
   static String bar(long done, long all) {
     if (all <= 0) {
       return "";
@@ -49,7 +49,7 @@ final class ProgressLine implements AutoCloseable {
     return "[" + "█".repeat(filled) + " ".repeat(BAR_CHARS - filled) + "] ";
   }
 
-  /// `12,345 items, 4.5 MB/s`; without a rate where it took no time.
+  /// Formats a summary such as `12,345 items, 4.5 MB/s`. The rate is omitted for the first second.
   String summary() {
     long count = tally.items().get();
     String items = String.format(Locale.ROOT, count == 1 ? "%,d item" : "%,d items", count);
@@ -59,7 +59,7 @@ final class ProgressLine implements AutoCloseable {
         : items + ", " + TablesCommand.size(tally.bytes().get() * 1_000 / millis) + "/s";
   }
 
-  /// Prints a line above.
+  /// Prints a line above the progress line.
   void print(String line) {
     surroundings.err().println((surroundings.isWatched() ? CLEAR : "") + line);
   }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel put`: writes an item.
 @Command(
     name = "put",
-    description = "Writes an item; one with the same key is replaced.",
+    description = "Write an item, replacing any item with the same key.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -24,14 +24,14 @@ import picocli.CommandLine.Parameters;
       "  evenkeel put places '{\"country\":\"PT\",\"city\":\"Porto\"}'",
       "  evenkeel put places - < porto.json",
       "",
-      "DynamoDB's JSON is taken as well, for an item or for single values: {\"SS\":[\"a\",\"b\"]} is"
+      "DynamoDB JSON is also accepted, for the whole item or for individual values: {\"SS\":[\"a\",\"b\"]} is"
           + " a set, {\"B\":\"aGk=\"} is binary.",
     })
 final class PutCommand extends TableTask {
-  @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
-  @Parameters(index = "1", paramLabel = "ITEM", description = "JSON, or - for standard input.")
+  @Parameters(index = "1", paramLabel = "ITEM", description = "Item as JSON, or - to read it from standard input.")
   private String item = "";
 
   PutCommand(Surroundings surroundings) {
@@ -46,7 +46,7 @@ final class PutCommand extends TableTask {
   @Override
   int run(DynamoClient client) throws CallFailure, TextFault, Refusal, InterruptedException {
     if (!(JsonText.parse(item.equals("-") ? input() : item) instanceof AttributeValue.M json)) {
-      throw Refusal.misuse("an item is an object, such as {\"city\":\"Porto\"}");
+      throw Refusal.misuse("the item must be a JSON object, such as {\"city\":\"Porto\"}");
     }
     AttributeValue.M typed = TypedForm.ofItem(PlainForm.item(json));
     client.call("PutItem", Map.of("TableName", new AttributeValue.S(table), "Item", typed));

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel query`: reads the items of one partition key.
 @Command(
     name = "query",
-    description = "Reads the items of a partition key, in the order of the sort key.",
+    description = "Read the items with a given partition key, in sort key order.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -19,15 +19,13 @@ import picocli.CommandLine.Parameters;
       "  evenkeel query places 'country = PT' --descending --limit 5",
       "  evenkeel query places 'country = PT' --filter 'people > 100000'",
       "",
-      "Operators of the sort key: = < <= > >= between begins_with. A filter knows <>, in, not, or,"
-          + " contains, exists, missing and DynamoDB's functions as well. Names with spaces or signs"
-          + " stand in `...`.",
+      "Sort key operators: = < <= > >= between begins_with. Filters also support <>, in, not, or, contains, exists, missing and DynamoDB's functions. Enclose names that contain spaces or symbols in `backticks`.",
     })
 final class QueryCommand extends SearchTask {
-  @Parameters(index = "1", paramLabel = "CONDITION", description = "What the key has to be.")
+  @Parameters(index = "1", paramLabel = "CONDITION", description = "Key condition.")
   private String condition = "";
 
-  @Option(names = "--descending", description = "Begin at the end of the sort key's order.")
+  @Option(names = "--descending", description = "Return items in descending sort key order.")
   private boolean isDescending;
 
   QueryCommand(Surroundings surroundings) {

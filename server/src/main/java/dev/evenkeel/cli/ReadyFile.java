@@ -9,10 +9,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// A file for programs that says where the node answers: there from the moment it does until it
-/// stops, and never half written.
+/// A file that tells other programs the node's endpoint. It exists only while the node is serving
+/// requests, and is written atomically.
 final class ReadyFile {
-  /// What such a file may hold before: nothing, or what a process left that was killed.
+  /// The content that may be overwritten: nothing, or an endpoint left by a killed process.
   private static final Pattern OURS = Pattern.compile("\\s*(https?://\\S+\\s*)?");
 
   private static final int BYTES_MAX = 1024;
@@ -24,23 +24,23 @@ final class ReadyFile {
     this.path = path;
   }
 
-  /// Removes what an earlier process left, so that nobody takes that for this one's address.
+  /// Removes any file left by an earlier process, so that its stale endpoint cannot be read.
   ///
-  /// @throws Refusal when the file could not be written, or holds something else
+  /// @throws Refusal if the file cannot be written or has unrelated content
   static ReadyFile prepare(Path path) throws Refusal {
     Path absolute = path.toAbsolutePath();
     Path folder = Objects.requireNonNullElse(absolute.getParent(), absolute);
     if (!Files.isDirectory(folder)) {
-      throw Refusal.because("cannot write --ready-file " + path + ": there is no folder " + folder);
+      throw Refusal.because("cannot write --ready-file " + path + ": no such directory: " + folder);
     }
     if (!Files.isWritable(folder)) {
       throw Refusal.because(
-          "cannot write --ready-file " + path + ": this user may not write in " + folder);
+          "cannot write --ready-file " + path + ": no permission to write to " + folder);
     }
     try {
       if (Files.exists(absolute, LinkOption.NOFOLLOW_LINKS) && !isOurs(absolute)) {
         throw Refusal.because(
-            "--ready-file " + path + " holds something else; name a file that can be replaced");
+            "--ready-file " + path + " already exists with other content; choose a file that can be overwritten");
       }
       Files.deleteIfExists(absolute);
     } catch (IOException e) {
@@ -66,7 +66,7 @@ final class ReadyFile {
     }
   }
 
-  /// What stops the node, and removes the file before it does.
+  /// Wraps `stop` so that the file is removed before the node stops.
   Runnable until(Runnable stop) {
     return () -> {
       remove();
@@ -74,14 +74,14 @@ final class ReadyFile {
     };
   }
 
-  /// Leaves the file alone if another process has written its own address meanwhile.
+  /// Removes the file, unless another process has since written its own endpoint to it.
   void remove() {
     try {
       if (Files.exists(path) && Files.readString(path).equals(written)) {
         Files.delete(path);
       }
     } catch (IOException _) {
-      // The next start with this file removes it.
+      // The next start that uses this file will remove it.
     }
   }
 

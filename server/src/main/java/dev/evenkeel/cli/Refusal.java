@@ -1,6 +1,6 @@
 package dev.evenkeel.cli;
 
-/// Why the program does not do what it was asked to, in one line for the person who asked.
+/// A command failure, with a one-line message for the user and an exit status.
 public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -11,17 +11,17 @@ public final class Refusal extends Exception {
     this.exitCode = exitCode;
   }
 
-  /// The state of the machine does not allow it: a port in use, a directory that is not ours.
+  /// Creates a runtime failure, such as a port in use or an unusable data directory.
   public static Refusal because(String reason) {
     return new Refusal(reason, ExitCodes.REFUSED);
   }
 
-  /// The request itself makes no sense: a setting that cannot be read.
+  /// Creates a usage error, such as an invalid argument or setting.
   static Refusal misuse(String reason) {
     return new Refusal(reason, ExitCodes.MISUSE);
   }
 
-  /// A refusal that programs have to tell from others.
+  /// Creates a failure with a specific exit status that scripts can distinguish.
   ///
   /// @param exitCode one of [ExitCodes]
   static Refusal with(int exitCode, String reason) {

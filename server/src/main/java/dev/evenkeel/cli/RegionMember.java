@@ -15,17 +15,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What a process is told that is one node of a region.
+/// The settings of a process that is one node of a multi-node cluster.
 ///
-/// @param number of this node
-/// @param nodes every node of the region by its number, this one among them; this one alone where
-///   it joins a region
-/// @param joins where some nodes of the region listen that it joins; empty for a region that all
-///   are told of
-/// @param tls for connections between nodes; null: plain
-/// @param roles what this one does
+/// @param number this node's number
+/// @param nodes all nodes by number, including this one; only this node if it joins a cluster
+/// @param joins the addresses of some nodes of the cluster to join; empty if all nodes are listed
+/// @param tls the TLS files for connections between nodes, or null for plaintext
+/// @param roles this node's roles
 /// @param listen the unresolved address that the node port binds to; null to bind to this node's
-///   address in `nodes`
+///     address in `nodes`
 public record RegionMember(
     int number,
     SortedMap<Integer, Peer> nodes,
@@ -33,12 +31,12 @@ public record RegionMember(
     @Nullable Tls tls,
     Roles roles,
     @Nullable InetSocketAddress listen) {
-  /// Numbers are part of identities.
+  /// Node numbers are limited because they are embedded in IDs.
   private static final int NUMBER_MAX = 65_535;
 
   private static final int PORT_MAX = 65_535;
 
-  /// From here on nodes get a number that only route and were given none.
+  /// Routers without a configured number get a random number starting at this value.
   private static final int DRAWN_FROM = 32_768;
 
   private static final Pattern ZONE = Pattern.compile("[a-z0-9][a-z0-9-]{0,30}");
@@ -53,17 +51,17 @@ public record RegionMember(
   /// Every spelling of `0.0.0.0` and `::`.
   private static final Pattern WILDCARD = Pattern.compile("[0.:]+");
 
-  /// What a node does for the region.
+  /// The valid combinations of node roles.
   public enum Roles {
-    /// Leads requests to others and keeps nothing: then nobody connects to it.
+    /// Routes requests and stores no data. Other nodes never connect to it.
     ROUTER("router"),
-    /// Has replicas, too.
+    /// Routes requests and hosts replicas.
     STORAGE("router,storage"),
-    /// And keeps the map of all partitions, for those that do not.
+    /// Routes requests, hosts replicas and serves the partition map (MemDS) to other nodes.
     MEMDS("router,storage,memds"),
-    /// Or divides the throughput of tables among the routers.
+    /// Routes requests, hosts replicas and distributes table throughput among the routers.
     ADMISSION("router,storage,admission"),
-    /// Or both.
+    /// Has all roles.
     ALL("router,storage,memds,admission");
 
     private final String text;
@@ -77,8 +75,8 @@ public record RegionMember(
       return text;
     }
 
-    /// @param text roles with commas between them, in any order
-    /// @param place that it came from
+    /// @param text comma-separated roles in any order
+    /// @param place the source of the value, for error messages
     static Roles parse(String text, String place) throws Refusal {
       Set<String> wanted = new TreeSet<>(List.of(text.replace(" ", "").split(",", -1)));
       for (Roles each : values()) {
@@ -90,15 +88,14 @@ public record RegionMember(
           place
               + ": '"
               + text
-              + "' is neither router (keeps no data) nor router,storage, to which memds and"
-              + " admission may be added");
+              + "' is not a valid set of roles; use router (stores no data) or router,storage, optionally with memds and admission");
     }
   }
 
-  /// A node, as every node of its region is told.
+  /// A node's zone and address, as known to all nodes of the cluster.
   ///
-  /// @param zone that it is in
-  /// @param host where it listens for other nodes
+  /// @param zone the node's availability zone
+  /// @param host the host at which other nodes reach it
   public record Peer(String zone, String host, int port) {
     /// Rejects a wildcard address, with which every node would connect to its own machine.
     void requireConnectable(String place, String fix) throws Refusal {
@@ -113,12 +110,12 @@ public record RegionMember(
     }
   }
 
-  /// Files in PEM form.
+  /// The PEM files for TLS between nodes.
   ///
-  /// @param authority that issues the certificates of the region's nodes
+  /// @param authority the CA that issues the nodes' certificates
   public record Tls(Path certificate, Path key, Path authority) {}
 
-  /// One that does everything.
+  /// Creates the settings of a node that has all roles.
   public RegionMember(
       int number,
       SortedMap<Integer, Peer> nodes,
@@ -136,17 +133,17 @@ public record RegionMember(
     return roles == Roles.ROUTER;
   }
 
-  /// Whether others ask this one where partitions are.
+  /// Whether this node serves the partition map (MemDS).
   public boolean keepsMap() {
     return roles == Roles.ALL || roles == Roles.MEMDS;
   }
 
-  /// Whether this one is a server of global admission control.
+  /// Whether this node is a global admission control server.
   public boolean admits() {
     return roles == Roles.ALL || roles == Roles.ADMISSION;
   }
 
-  /// Whether other processes have a part in the region.
+  /// Whether the cluster includes other processes.
   public boolean isShared() {
     return nodes.size() > 1 || !joins.isEmpty();
   }
@@ -173,20 +170,20 @@ public record RegionMember(
     return peer;
   }
 
-  /// One that only routes.
+  /// Creates the settings of a router-only node.
   ///
-  /// @param number 0: one that is drawn
-  /// @param zone the setting that names it
+  /// @param number the node number, or 0 to pick one at random
+  /// @param zone the zone setting
   static RegionMember router(
       int number, Setting zone, List<InetSocketAddress> joins, @Nullable Tls tls) throws Refusal {
     int own = number == 0 ? new SecureRandom().nextInt(DRAWN_FROM, NUMBER_MAX + 1) : number;
-    Peer self = new Peer(zone.matching(ZONE, "a zone's name (small letters and digits)"), "", 0);
+    Peer self = new Peer(zone.matching(ZONE, "a valid zone name (lowercase letters and digits)"), "", 0);
     return new RegionMember(own, new TreeMap<>(Map.of(own, self)), joins, tls, Roles.ROUTER, null);
   }
 
-  /// @param text addresses that are separated by commas
-  /// @param place that it came from
-  /// @return not resolved
+  /// @param text comma-separated addresses
+  /// @param place the source of the value, for error messages
+  /// @return the unresolved addresses
   static List<InetSocketAddress> addresses(String text, String place) throws Refusal {
     List<InetSocketAddress> addresses = new ArrayList<>();
     for (String each : text.split(",", -1)) {
@@ -199,14 +196,14 @@ public record RegionMember(
   static InetSocketAddress address(String text, String place) throws Refusal {
     Matcher matcher = ADDRESS.matcher(text.strip());
     if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > PORT_MAX) {
-      throw Refusal.misuse(place + ": '" + text.strip() + "' is not an address (host:port)");
+      throw Refusal.misuse(place + ": '" + text.strip() + "' is not a valid address (host:port)");
     }
     String host = matcher.group(1).replace("[", "").replace("]", "");
     return InetSocketAddress.createUnresolved(host, Integer.parseInt(matcher.group(2)));
   }
 
-  /// @param text nodes that are separated by commas
-  /// @param place that it came from
+  /// @param text comma-separated nodes
+  /// @param place the source of the value, for error messages
   static SortedMap<Integer, Peer> parse(String text, String place) throws Refusal {
     SortedMap<Integer, Peer> nodes = new TreeMap<>();
     for (String each : text.split(",", -1)) {
@@ -214,13 +211,13 @@ public record RegionMember(
       if (!matcher.matches()
           || Integer.parseInt(matcher.group(1)) > NUMBER_MAX
           || Integer.parseInt(matcher.group(4)) > PORT_MAX) {
-        throw Refusal.misuse(place + ": '" + each.strip() + "' is not a node (" + FORM + ")");
+        throw Refusal.misuse(place + ": '" + each.strip() + "' is not a valid node (" + FORM + ")");
       }
       String host = matcher.group(3).replace("[", "").replace("]", "");
       Peer peer = new Peer(matcher.group(2), host, Integer.parseInt(matcher.group(4)));
       if (nodes.containsValue(peer)
           || nodes.put(Integer.parseInt(matcher.group(1)), peer) != null) {
-        throw Refusal.misuse(place + " names a number or an address twice: " + each.strip());
+        throw Refusal.misuse(place + " contains a duplicate node number or address: " + each.strip());
       }
     }
     return nodes;

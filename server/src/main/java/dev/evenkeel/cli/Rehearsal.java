@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/// The requests that a node answers while the JVM takes notes: each common operation a few times,
-/// over one connection.
+/// The requests of the AOT training run. Sends each common operation a few times over one
+/// connection.
 final class Rehearsal {
   private static final int ROUNDS = 20;
   private static final int TIMEOUT_MILLIS = 10_000;
@@ -28,7 +28,7 @@ final class Rehearsal {
       """;
   private static final String TABLE = "{\"TableName\":\"rehearsal\"}";
 
-  /// Operation and body; `#` stands for the round.
+  /// The steps of one round. In a body, `#` is replaced by the round number.
   private static final List<Step> ROUND =
       List.of(
           new Step(
@@ -86,7 +86,7 @@ final class Rehearsal {
     this.in = new BufferedInputStream(socket.getInputStream());
   }
 
-  /// @throws IOException when the node does not answer
+  /// @throws IOException if the node does not respond
   static void play(InetSocketAddress node) throws IOException {
     try (Socket socket = new Socket(node.getAddress(), node.getPort())) {
       socket.setTcpNoDelay(true);

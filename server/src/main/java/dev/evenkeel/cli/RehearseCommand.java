@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel rehearse`: the training run of the JVM's ahead-of-time cache. Does what a start and
-/// the first requests do, in a directory of its own, and ends.
+/// `evenkeel rehearse`: the training run for the JVM's ahead-of-time (AOT) cache. Starts a node in
+/// a separate directory, sends typical first requests, and exits.
 @Command(
     name = "rehearse",
     hidden = true,
-    description = "Starts a node, sends it a few requests and stops.")
+    description = "Start a node, send it a few requests and stop (AOT training run).")
 final class RehearseCommand implements Callable<Integer> {
   private static final List<List<String>> COMMANDS =
       List.of(
@@ -41,7 +41,7 @@ final class RehearseCommand implements Callable<Integer> {
     this.launcher = launcher;
   }
 
-  /// What a person types, so that it is answered quickly.
+  /// Runs common CLI commands, so that the AOT cache speeds them up too.
   private void typeCommands(String endpoint) {
     Surroundings silent =
         new Surroundings(
@@ -51,7 +51,7 @@ final class RehearseCommand implements Callable<Integer> {
     for (List<String> command : COMMANDS) {
       int code = Program.run(command.toArray(String[]::new), launcher, silent);
       if (code != ExitCodes.DONE) {
-        throw new IllegalStateException(command + " ends with " + code);
+        throw new IllegalStateException(command + " exited with status " + code);
       }
     }
   }
@@ -59,13 +59,13 @@ final class RehearseCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Refusal, IOException {
     if (dataDirectory == null) {
-      throw Refusal.misuse("--data-dir is missing");
+      throw Refusal.misuse("--data-dir is required");
     }
     Settings settings = new Settings("127.0.0.1", 0, dataDirectory, false, "local", 3);
     try (Launcher.Running node = launcher.start(settings, _ -> {})) {
       String banner = Banner.of(settings, node);
       if (banner.isEmpty()) {
-        throw new IllegalStateException("a banner without text");
+        throw new IllegalStateException("the banner is empty");
       }
       Rehearsal.play(node.address());
       typeCommands(Banner.endpoint(node.address()));

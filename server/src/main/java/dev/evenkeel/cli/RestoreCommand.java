@@ -14,15 +14,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `evenkeel restore`: brings a region back whose nodes are gone.
+/// `evenkeel restore`: restores a cluster whose nodes have been lost.
 @Command(
     name = "restore",
-    description = "Brings a lost region back, out of its archive.",
+    description = "Restore a lost cluster from its archive.",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 final class RestoreCommand {
   private static final String FOOTER =
-      "%n'evenkeel jobs' shows how far the tables are. One that is there already is left alone.";
+      "%nUse 'evenkeel jobs' to track progress. Tables that already exist are skipped.";
 
   private RestoreCommand() {}
 
@@ -32,26 +32,26 @@ final class RestoreCommand {
         .addSubcommand(new Tables(surroundings));
   }
 
-  /// Which region, as of when.
+  /// The options that select the region and the point in time to restore.
   private static final class Source {
     @Option(
         names = "--region-id",
         paramLabel = "ID",
-        description = "Which, where the archive has several; without it they are listed.")
+        description = "Region to restore if the archive contains several. Omit it to list them.")
     private String region = "";
 
     @Option(
         names = "--at",
         paramLabel = "TIME",
         description =
-            "As it was then, such as 2026-12-24T10:15:00Z (default: as late as possible).")
+            "Point in time to restore, such as 2026-12-24T10:15:00Z (default: the latest available).")
     private @Nullable String at;
 
     @Nullable Instant time() throws Refusal {
       try {
         return at == null ? null : Instant.ofEpochMilli(Instant.parse(at).toEpochMilli());
       } catch (DateTimeException | ArithmeticException _) {
-        throw Refusal.misuse("--at: '" + at + "' is no time such as 2026-12-24T10:15:00Z");
+        throw Refusal.misuse("--at: '" + at + "' is not a timestamp such as 2026-12-24T10:15:00Z");
       }
     }
   }
@@ -59,7 +59,7 @@ final class RestoreCommand {
   @Command(
       name = "region",
       description =
-          "Runs a new node, as 'start' does, with the tables and backups of the lost region.",
+          "Start a new node, like 'start', and restore the lost cluster's tables and backups.",
       footer = FOOTER)
   private static final class Region extends StartCommand {
     @Mixin private Source source = new Source();
@@ -67,7 +67,7 @@ final class RestoreCommand {
     @Option(
         names = "--master-key",
         paramLabel = "FILE",
-        description = "A copy of a lost node's keys/master.key: brings the access keys back too.")
+        description = "Also restore the access keys, using this copy of a lost node's keys/master.key.")
     private @Nullable Path masterKey;
 
     private final Launcher nodes;
@@ -80,7 +80,7 @@ final class RestoreCommand {
     @Override
     FirstStep firstStep(Settings settings) throws Refusal {
       if (!settings.isArchiveTold()) {
-        throw Refusal.misuse("--archive is missing: where did the lost region have it?");
+        throw Refusal.misuse("--archive is required; pass the location of the lost cluster's archive");
       }
       @Nullable Instant time = source.time();
       if (masterKey != null) {
@@ -92,7 +92,7 @@ final class RestoreCommand {
 
   @Command(
       name = "tables",
-      description = "Has nodes do the same that run already, with the lost region's --archive.",
+      description = "Restore tables into a running cluster that was started with the lost cluster's --archive.",
       mixinStandardHelpOptions = true,
       sortOptions = false,
       footer = FOOTER)

@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
 
-/// The pages of a node that runs.
+/// An HTTP client for the status pages of a running node.
 ///
-/// @param endpoint as the command line names it
-/// @param trust whom to believe where that begins with https
+/// @param endpoint the endpoint as given on the command line
+/// @param trust the certificates to trust if the endpoint uses HTTPS
 record RunningNode(String endpoint, Trust trust) {
   static final String DEFAULT = "http://127.0.0.1:8000";
 
   private static final int OK = 200;
 
-  /// @param variables of this process, which may name authorities
+  /// @param variables the environment variables, which may name a CA bundle
   static RunningNode at(String endpoint, Map<String, String> variables) throws Refusal {
     try {
       return new RunningNode(endpoint, Trust.of(variables));
@@ -30,14 +30,14 @@ record RunningNode(String endpoint, Trust trust) {
     }
   }
 
-  /// What a page shows.
+  /// Sends a GET request and returns the response body.
   ///
-  /// @param within how long the node may take
+  /// @param within how long to wait for the node
   String get(String path, Duration within) throws Refusal {
     return body("GET", path, within);
   }
 
-  /// The same of a page that does something.
+  /// Sends a POST request and returns the response body.
   String post(String path, Duration within) throws Refusal {
     return body("POST", path, within);
   }
@@ -61,13 +61,13 @@ record RunningNode(String endpoint, Trust trust) {
         boolean says =
             Objects.requireNonNullElse(connection.getContentType(), "").startsWith("text/plain")
                 && !body.isBlank();
-        throw Refusal.because(says ? body.strip() : page + " answers " + status);
+        throw Refusal.because(says ? body.strip() : page + " returned HTTP " + status);
       }
       return body;
     } catch (SSLException e) {
-      throw Refusal.because("no node answers at " + endpoint + " (" + Trust.reason(e) + ")");
+      throw Refusal.because("cannot reach a node at " + endpoint + " (" + Trust.reason(e) + ")");
     } catch (IOException e) {
-      throw Refusal.because("no node answers at " + endpoint);
+      throw Refusal.because("cannot reach a node at " + endpoint);
     }
   }
 
@@ -79,7 +79,7 @@ record RunningNode(String endpoint, Trust trust) {
       }
       return uri.resolve(path);
     } catch (IllegalArgumentException e) {
-      throw Refusal.misuse("--endpoint: '" + endpoint + "' is not like " + DEFAULT);
+      throw Refusal.misuse("--endpoint: '" + endpoint + "' is not a URL such as " + DEFAULT);
     }
   }
 }

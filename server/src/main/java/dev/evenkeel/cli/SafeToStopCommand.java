@@ -8,10 +8,10 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// `evenkeel safe-to-stop`: checks whether the region can do without a node right now.
+/// `evenkeel safe-to-stop`: checks whether a node can be stopped without making data unavailable.
 @Command(
     name = "safe-to-stop",
-    description = "Checks whether a node can be stopped without making any data unavailable.",
+    description = "Check whether a node can be stopped without making any data unavailable.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
       "The result holds for one node at a time: check again before you stop the next one.",
     })
 final class SafeToStopCommand extends TableTask {
-  @Parameters(index = "0", paramLabel = "NODE", description = "The node's number.")
+  @Parameters(index = "0", paramLabel = "NODE", description = "Node number.")
   private int node;
 
   SafeToStopCommand(Surroundings surroundings) {

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 /// `evenkeel scan`: reads a whole table.
 @Command(
     name = "scan",
-    description = "Reads a whole table or index, whatever the filter leaves over.",
+    description = "Read all items of a table or index, optionally with a filter.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
       "  evenkeel scan places --limit 10",
       "  evenkeel scan places --filter 'city contains \"ort\"' --select country,city",
       "",
-      "'evenkeel export' is faster for a whole table.",
+      "To copy a whole table, 'evenkeel export' is faster.",
     })
 final class ScanCommand extends SearchTask {
   ScanCommand(Surroundings surroundings) {

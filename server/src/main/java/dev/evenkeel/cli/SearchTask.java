@@ -14,27 +14,27 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// What `query` and `scan` have in common: both read page after page until all is shown, or as many
-/// items as were asked for.
+/// Base class for `query` and `scan`. Reads pages until the results are exhausted or the limit is
+/// reached.
 abstract class SearchTask extends TableTask {
-  @Parameters(index = "0", paramLabel = "TABLE", description = "The table's name.")
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 
-  @Option(names = "--index", paramLabel = "NAME", description = "Read an index instead.")
+  @Option(names = "--index", paramLabel = "NAME", description = "Read this index instead of the table.")
   private @Nullable String index;
 
   @Option(
       names = "--filter",
       paramLabel = "CONDITION",
       description =
-          "Show only items for which this holds. What it leaves out is read all the same.")
+          "Show only items that match this condition. Items that are filtered out are still read.")
   private @Nullable String filter;
 
   @Option(
       names = "--select",
       paramLabel = "NAMES",
       split = ",",
-      description = "Show these attributes only, such as city,address.street.")
+      description = "Show only these attributes, such as city,address.street.")
   private List<String> selected = List.of();
 
   @Option(names = "--limit", paramLabel = "N", description = "Show at most N items.")
@@ -46,10 +46,10 @@ abstract class SearchTask extends TableTask {
     super(surroundings);
   }
 
-  /// The operation that reads.
+  /// Returns the name of the API operation.
   abstract String operation();
 
-  /// Adds what only that operation has.
+  /// Adds the operation-specific request parameters.
   abstract void ask(Map<String, AttributeValue> request, Conditions conditions) throws Refusal;
 
   @Override
@@ -81,7 +81,7 @@ abstract class SearchTask extends TableTask {
         break;
       }
       request.put("ExclusiveStartKey", last);
-      // Whoever reads has had enough.
+      // Stop once the limit is reached or the reader has closed the output.
     } while (left > 0 && !surroundings().out().checkError());
     printer.flush(keys(shape), this::print);
     return ExitCodes.DONE;

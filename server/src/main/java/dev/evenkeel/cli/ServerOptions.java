@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// Which server a command asks, and as whom.
+/// The options that select the server and the credentials for a command.
 final class ServerOptions {
   private static final Pattern AWS_HOST =
       Pattern.compile(
@@ -23,7 +23,7 @@ final class ServerOptions {
       names = "--endpoint",
       paramLabel = "URL",
       description =
-          "The server (default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL, else "
+          "Server URL (default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL or "
               + RunningNode.DEFAULT
               + ").")
   private @Nullable String endpoint;
@@ -31,16 +31,16 @@ final class ServerOptions {
   @Option(
       names = "--region",
       paramLabel = "NAME",
-      description = "Region to sign for (default: as AWS's tools find it, else local).")
+      description = "Region used to sign requests (default: same as the AWS CLI, or local).")
   private @Nullable String region;
 
   @Option(
       names = "--profile",
       paramLabel = "NAME",
-      description = "Profile of ~/.aws that has the access key (default: as AWS's tools find it).")
+      description = "Profile in ~/.aws to take credentials from (default: same as the AWS CLI).")
   private @Nullable String profile;
 
-  /// @param patience how long what fails for a moment is tried again
+  /// @param patience how long to retry transient failures
   DynamoClient client(Map<String, String> variables, Duration patience) throws Refusal {
     String named =
         endpoint != null
@@ -50,7 +50,7 @@ final class ServerOptions {
                 variables.getOrDefault("AWS_ENDPOINT_URL", RunningNode.DEFAULT));
     URI uri = Target.endpoint(named);
     if (uri == null) {
-      throw Refusal.misuse("--endpoint: '" + named + "' is not like " + RunningNode.DEFAULT);
+      throw Refusal.misuse("--endpoint: '" + named + "' is not a URL such as " + RunningNode.DEFAULT);
     }
     try {
       Profile found = Profile.find(variables, profile);

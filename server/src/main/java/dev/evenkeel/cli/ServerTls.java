@@ -2,7 +2,7 @@ package dev.evenkeel.cli;
 
 import java.nio.file.Path;
 
-/// Files in PEM form for TLS between a node and its clients.
+/// The PEM files for TLS between a node and its clients.
 ///
-/// @param key of the certificate; may be the same file
+/// @param key the certificate's private key; may be in the same file as the certificate
 public record ServerTls(Path certificate, Path key) {}

@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A value and the place that it came from, for errors.
+/// A setting's raw value together with its source, which error messages name.
 record Setting(String place, String value) {
-  /// A folder with the letter of a drive, or one that another machine shares.
+  /// A Windows path: one with a drive letter, or a UNC path.
   static final Pattern OF_WINDOWS =
       Pattern.compile("([A-Za-z]):[\\\\/]+(.*)|\\\\\\\\[^\\\\].*", Pattern.DOTALL);
 
@@ -36,7 +36,7 @@ record Setting(String place, String value) {
     return number;
   }
 
-  /// A size as people write it: `10GB`, `500 mb`, `1g`, or bytes.
+  /// Parses a size such as `10GB`, `500 mb`, `1g` or a plain number of bytes.
   long bytes() throws Refusal {
     Matcher size = SIZE.matcher(value.strip());
     if (!size.matches()) {
@@ -45,7 +45,7 @@ record Setting(String place, String value) {
     int shift = 10 * " KMGT".indexOf((size.group(2) + " ").toUpperCase(Locale.ROOT).charAt(0));
     long number = Long.parseLong(size.group(1));
     if (number > Long.MAX_VALUE >> shift) {
-      throw bad("a size that any disk has");
+      throw bad("a supported size (too large)");
     }
     return number << shift;
   }
@@ -69,12 +69,12 @@ record Setting(String place, String value) {
   Path path() throws Refusal {
     Matcher ofWindows = OF_WINDOWS.matcher(nonEmpty());
     if (File.separatorChar == '/' && ofWindows.matches()) {
-      throw bad("a path of this system but of Windows" + underLinux(ofWindows));
+      throw bad("a valid path on this system (it is a Windows path)" + underLinux(ofWindows));
     }
     try {
       return UNEXPANDED.matcher(value).lookingAt() ? expanded() : Path.of(value);
     } catch (InvalidPathException e) {
-      throw bad("a path that this system can name (" + e.getReason() + ")");
+      throw bad("a valid path (" + e.getReason() + ")");
     }
   }
 
@@ -103,12 +103,12 @@ record Setting(String place, String value) {
     return Path.of(home, value.substring(1));
   }
 
-  /// Where the Linux that runs within Windows finds the same folder.
+  /// Returns a hint with the equivalent path under WSL.
   private static String underLinux(Matcher ofWindows) {
     String drive = ofWindows.group(1);
     return drive == null
         ? ""
-        : "; under WSL write /mnt/"
+        : "; under WSL, use /mnt/"
             + drive.toLowerCase(Locale.ROOT)
             + "/"
             + ofWindows.group(2).replaceAll("[\\\\/]+", "/");

@@ -6,26 +6,26 @@ import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a node is told at start.
+/// The startup settings of a node.
 ///
-/// @param bind address or host name to listen on
-/// @param port to listen on; 0 takes a free one
-/// @param dataDirectory where data is kept, and access keys; only those are read where `inMemory`
-/// @param inMemory whether everything is gone when the process ends
-/// @param region as ARNs and signatures name it
-/// @param zones availability zones of the region, each a storage node in this process; does not
-///   count for a member
-/// @param indexWait how long a read of a global index waits at most for what was committed before
-///   it
-/// @param partitions that new tables and global indexes have at least
-/// @param partitionBytesMax what a partition may hold until it is split; 0 for any size
-/// @param copiedPerSecond bytes that each node fetches at most to rebuild replicas
-/// @param capacity whether tables are held to their throughput
-/// @param archive where backups are
-/// @param archiveLimits how much it may take
-/// @param tls for clients; null: plain HTTP
-/// @param member what a process is told that is one node of a region; null for a region that lives
-///   in this process alone
+/// @param bind the address or host name to listen on
+/// @param port the port to listen on; 0 picks a free port
+/// @param dataDirectory the directory for data and access keys; with `inMemory`, only the access
+///     keys are read from it
+/// @param inMemory whether all data is kept in memory and lost when the process exits
+/// @param region the region name used in ARNs and signatures
+/// @param zones the number of availability zones, each a storage node in this process; ignored in a
+///     multi-node cluster
+/// @param indexWait the maximum time that a global index read waits for earlier writes to reach the
+///     index
+/// @param partitions the minimum number of partitions of new tables and global indexes
+/// @param partitionBytesMax the size at which a partition is split; 0 for no limit
+/// @param copiedPerSecond the maximum bytes per second that each node fetches to rebuild replicas
+/// @param capacity whether table throughput limits are enforced
+/// @param archive where backups are stored
+/// @param archiveLimits the archive's size limits
+/// @param tls the TLS files for client connections, or null for plain HTTP
+/// @param member this node's settings in a multi-node cluster, or null for a single-process cluster
 /// @param corsOrigins origins besides loopback that may use a server without access keys, or `*`
 public record Settings(
     String bind,
@@ -44,19 +44,18 @@ public record Settings(
     @Nullable ServerTls tls,
     @Nullable RegionMember member,
     Set<String> corsOrigins) {
-  /// How long a read of a global index waits in a region that lives in one process, if nothing else
-  /// is said.
+  /// The default maximum wait of a global index read in a single-process cluster.
   public static final Duration INDEX_WAIT = Duration.ofMillis(100);
 
-  /// What a partition may hold until it is split, if nothing else is said.
+  /// The default size at which a partition is split.
   public static final long PARTITION_BYTES_MAX = 10L << 30;
 
-  /// What a node fetches in a second to rebuild replicas, if nothing else is said: requests keep
-  /// nine tenths of the machine.
+  /// The default bytes per second that a node fetches to rebuild replicas. It leaves about 90% of
+  /// the machine for requests.
   public static final long COPIED_PER_SECOND =
       (4L << 20) * Runtime.getRuntime().availableProcessors();
 
-  /// Where backups are within the data directory of a region that lives in one process.
+  /// The archive's subdirectory within the data directory of a single-process cluster.
   private static final String ARCHIVE = "archive";
 
   /// Allows no origins besides loopback.
@@ -95,7 +94,7 @@ public record Settings(
         Set.of());
   }
 
-  /// A region that lives in one process.
+  /// Creates the settings of a single-process cluster.
   public Settings(
       String bind, int port, Path dataDirectory, boolean inMemory, String region, int zones) {
     this(
@@ -116,16 +115,16 @@ public record Settings(
         null);
   }
 
-  /// Of a region that lives in one process, if nothing else is said.
+  /// Returns the default archive location of a single-process cluster.
   ///
-  /// @param dataDirectory null for a region in memory
+  /// @param dataDirectory the data directory, or null for an in-memory cluster
   static ArchivePlace archiveOf(@Nullable Path dataDirectory) {
     return dataDirectory == null
         ? new ArchivePlace.Memory()
         : new ArchivePlace.Folder(dataDirectory.resolve(ARCHIVE).toAbsolutePath());
   }
 
-  /// Whether somebody said where the archive is.
+  /// Whether the archive location was configured explicitly.
   public boolean isArchiveTold() {
     return !archive.equals(new ArchivePlace.Nowhere())
         && !archive.equals(archiveOf(inMemory ? null : dataDirectory));

@@ -14,15 +14,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The settings in a file of Java's properties format, as people type and save them.
+/// Parses a configuration file in Java properties format, tolerating common variations.
 ///
-/// Names are taken in any spelling (`data-dir`, `DATA_DIR`, `dataDir`, `EVENKEEL_DATA_DIR`), values
-/// with or without quotes. What the format would take for something else than was meant is refused
-/// with its line and what to write: a backslash between folders, a remark behind a value.
+/// Names are accepted in any spelling (`data-dir`, `DATA_DIR`, `dataDir`, `EVENKEEL_DATA_DIR`), and
+/// values with or without quotes. Syntax that the properties format would silently misinterpret,
+/// such as a backslash in a path or a trailing comment, is rejected with the line number and a
+/// suggested fix.
 final class SettingsFile {
   private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
 
-  /// What nobody sees at the ends of a line: spaces of any kind, and marks of no width.
+  /// Invisible characters at either end of a line: any kind of space, and zero-width marks.
   private static final Pattern BLANKS =
       Pattern.compile("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$");
 
@@ -39,12 +40,12 @@ final class SettingsFile {
 
   private final Path path;
 
-  /// By their names without dashes.
+  /// The valid setting names, keyed by name without dashes.
   private final Map<String, String> names = new LinkedHashMap<>();
 
   private final Map<String, Typed> found = new LinkedHashMap<>();
 
-  /// @param name as it stands in the file
+  /// @param name the name as spelled in the file
   private record Typed(int line, String name, String value) {}
 
   private SettingsFile(Path path, Collection<String> names) {
@@ -52,10 +53,10 @@ final class SettingsFile {
     names.forEach(name -> this.names.put(letters(name), name));
   }
 
-  /// What a file sets, by the names of the settings.
+  /// Returns the settings in a file, by canonical name.
   ///
-  /// @param names of all settings that there are
-  /// @throws Refusal naming the line that cannot be used
+  /// @param names the names of all valid settings
+  /// @throws Refusal if a line is invalid; the message names the line
   static Map<String, Setting> read(Path path, Collection<String> names) throws Refusal {
     SettingsFile file = new SettingsFile(path, names);
     file.read();
@@ -86,20 +87,20 @@ final class SettingsFile {
     try {
       return SavedText.of(Files.readAllBytes(path));
     } catch (IOException e) {
-      throw Refusal.misuse("cannot read the settings in " + path + ": " + reason(e));
+      throw Refusal.misuse("cannot read configuration file " + path + ": " + reason(e));
     }
   }
 
   private static String reason(IOException failure) {
     return switch (failure) {
-      case NoSuchFileException _ -> "there is no such file";
-      case AccessDeniedException _ -> "this user may not read it";
+      case NoSuchFileException _ -> "no such file";
+      case AccessDeniedException _ -> "permission denied";
       default -> String.valueOf(failure.getMessage());
     };
   }
 
-  /// Whether the next line belongs to this one. The backslash at the end of a folder of Windows
-  /// does not say so.
+  /// Whether the line continues on the next line. A trailing backslash in a Windows path does not
+  /// count.
   private static boolean goesOn(String line) {
     int backslashes = 0;
     while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {
@@ -114,16 +115,16 @@ final class SettingsFile {
   private void take(int number, String line, boolean isGuess) throws Refusal {
     Matcher parts = NAME_AND_VALUE.matcher(line);
     if (!parts.matches()) {
-      throw new IllegalStateException("every line matches: " + line);
+      throw new IllegalStateException("line does not match the catch-all pattern: " + line);
     }
     String typed = parts.group(1);
     @Nullable String name = names.get(letters(typed).replaceFirst("^evenkeel", ""));
     if (name == null) {
       throw Refusal.misuse(
           place(number)
-              + ": no setting is named '"
+              + ": unknown setting '"
               + typed
-              + "' (there are "
+              + "' (valid settings: "
               + String.join(", ", names.values())
               + ")");
     }
@@ -137,11 +138,7 @@ final class SettingsFile {
           place(number)
               + ": "
               + typed
-              + " is "
-              + before.name()
-              + " of line "
-              + before.line()
-              + ", with another value: leave one of them");
+              + " conflicts with " + before.name() + " on line " + before.line() + "; remove one of them");
     }
   }
 
@@ -154,7 +151,7 @@ final class SettingsFile {
                   String.format(Locale.ROOT, "\\\\u%04x", (int) letter.group().charAt(0)));
       throw Refusal.misuse(
           place(number)
-              + ": the file is not saved as UTF-8, so its letters are uncertain: save it as UTF-8,"
+              + ": the file is not UTF-8, so non-ASCII characters are ambiguous; save it as UTF-8,"
               + " or write "
               + name
               + "="
@@ -172,7 +169,7 @@ final class SettingsFile {
       if (remark.matches()) {
         throw Refusal.misuse(
             place(number)
-                + ": a remark needs a line of its own: write "
+                + ": a comment must be on its own line; write "
                 + name
                 + "="
                 + remark.group(1));
@@ -189,7 +186,7 @@ final class SettingsFile {
       if (code == null && !ESCAPED.contains(escape.group(2))) {
         throw Refusal.misuse(
             place(number)
-                + ": a backslash does not stand for itself here: write "
+                + ": a backslash starts an escape sequence; write "
                 + name
                 + "="
                 + value.replaceAll("\\\\+", "/"));

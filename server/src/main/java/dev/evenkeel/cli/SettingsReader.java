@@ -13,7 +13,8 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the value of each setting: flag, else variable, else file, else default.
+/// Resolves each setting from, in order of precedence, a flag, an environment variable, the
+/// configuration file and the default.
 final class SettingsReader {
   static final String BIND = "bind";
   static final String PORT = "port";
@@ -88,16 +89,16 @@ final class SettingsReader {
   static final String CONFIG = "config";
   private static final Path CONFIG_DEFAULT = Path.of("evenkeel.properties");
 
-  /// As Windows' editor names it, where nobody sees.
+  /// The name that Windows Notepad gives the file, with an extension that Explorer hides.
   private static final Path CONFIG_RENAMED = Path.of("evenkeel.properties.txt");
 
   private static final int PORT_MAX = 65_535;
   private static final int NODE_MAX = 65_535;
 
-  /// Well below the time after which clients give a request up.
+  /// Well below the request timeout of clients.
   private static final int INDEX_WAIT_MILLIS_MAX = 5_000;
 
-  /// So many take what a table on demand may use from the start.
+  /// Enough partitions for the initial throughput of an on-demand table.
   private static final String PARTITIONS_ON_DEMAND = "4";
 
   private static final long PARTITION_BYTES_LEAST = 1 << 20;
@@ -107,27 +108,27 @@ final class SettingsReader {
   private static final Pattern ZONES_FORM = Pattern.compile("[13]");
   private static final Pattern REGION_FORM = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
 
-  private static final String OF_ONE_PROCESS = " is for a region in one process, without --node";
+  private static final String OF_ONE_PROCESS = " applies only to a single-process cluster (without --node)";
 
   private static final List<String> TLS = List.of(NODE_CERT, NODE_KEY, NODE_CA);
 
-  /// What a node says of itself when it joins others.
+  /// The settings that identify a node when it joins a cluster.
   private static final List<String> SELF = List.of(NODE, ZONE, LISTEN);
 
   private final Map<String, String> flags;
   private final Map<String, String> variables;
 
-  /// What the file says, once it was read.
+  /// The settings in the configuration file; null until it has been read.
   private @Nullable Map<String, Setting> file;
 
-  /// @param flags what the command line gives, by name without dashes
-  /// @param variables the process's environment
+  /// @param flags the command-line flags, by name without leading dashes
+  /// @param variables the environment variables
   SettingsReader(Map<String, String> flags, Map<String, String> variables) {
     this.flags = flags;
     this.variables = variables;
   }
 
-  /// @throws Refusal naming the place of the value that cannot be used
+  /// @throws Refusal if a value is invalid; the message names its source
   Settings read() throws Refusal {
     Map<String, Setting> file = file();
     @Nullable RegionMember member = member(file);
@@ -140,7 +141,7 @@ final class SettingsReader {
         dataDirectory,
         inMemory,
         find(REGION, "local", file)
-            .matching(REGION_FORM, "a region's name (small letters, digits and dashes)"),
+            .matching(REGION_FORM, "a valid region name (lowercase letters, digits and dashes)"),
         Integer.parseInt(find(ZONES, inMemory ? "1" : "3", file).matching(ZONES_FORM, "1 or 3")),
         indexWait(file, member),
         partitions(file, member),
@@ -159,7 +160,7 @@ final class SettingsReader {
         CorsSetting.read(find(CORS_ORIGIN, "", file)));
   }
 
-  /// @throws Refusal naming the place of the value that cannot be used
+  /// @throws Refusal if a value is invalid; the message names its source
   Supervision supervision() throws Refusal {
     Map<String, Setting> file = file();
     Setting readyFile = find(READY_FILE, "", file);
@@ -168,7 +169,8 @@ final class SettingsReader {
         find(EXIT_WITH_PARENT, "false", file).truth());
   }
 
-  /// What was committed anywhere is known only where all nodes are in one process.
+  /// Reads `--index-wait`. Waiting is possible only in a single-process cluster, where all commits
+  /// are known locally.
   private Duration indexWait(Map<String, Setting> file, @Nullable RegionMember member)
       throws Refusal {
     boolean isShared = member != null && member.isShared();
@@ -177,20 +179,20 @@ final class SettingsReader {
     Duration wait = Duration.ofMillis(found.integer(INDEX_WAIT_MILLIS_MAX));
     if (isShared && !wait.isZero()) {
       throw Refusal.misuse(
-          found.place() + " is for a region in one process; in one of several it is 0");
+          found.place() + " applies only to a single-process cluster; it must be 0 in a multi-node cluster");
     }
     return wait;
   }
 
-  /// One process carries a table alone, however it is divided, unless each partition is held to its
-  /// limit.
+  /// Reads `--partitions`. A single process gains nothing from several partitions, unless
+  /// per-partition throughput limits are enforced.
   private int partitions(Map<String, Setting> file, @Nullable RegionMember member) throws Refusal {
     boolean needsSeveral =
         (member != null && member.isShared()) || capacity(file) == CapacityMode.ENFORCE;
     Setting found = find(PARTITIONS, needsSeveral ? PARTITIONS_ON_DEMAND : "1", file);
     int count = found.integer(Partitioning.COUNT_MAX);
     if (count == 0) {
-      throw Refusal.misuse(found.place() + ": a table has one partition at least");
+      throw Refusal.misuse(found.place() + ": must be at least 1");
     }
     return count;
   }
@@ -199,7 +201,7 @@ final class SettingsReader {
     Setting found = find(PARTITION_MAX, Long.toString(Settings.PARTITION_BYTES_MAX), file);
     long bytes = found.bytes();
     if (bytes > 0 && bytes < PARTITION_BYTES_LEAST) {
-      throw Refusal.misuse(found.place() + ": a partition may have 1 MB at least; 0: any size");
+      throw Refusal.misuse(found.place() + ": must be at least 1 MB, or 0 for no limit");
     }
     return bytes;
   }
@@ -208,7 +210,7 @@ final class SettingsReader {
     Setting found = find(COPY_MAX, Long.toString(Settings.COPIED_PER_SECOND), file);
     long bytes = found.bytes();
     if (bytes < COPIED_LEAST) {
-      throw Refusal.misuse(found.place() + ": a replica is rebuilt with 1 MB a second at least");
+      throw Refusal.misuse(found.place() + ": must be at least 1 MB per second");
     }
     return bytes;
   }
@@ -221,9 +223,10 @@ final class SettingsReader {
             found.matching(CAPACITY_FORM, "enforce or count").toUpperCase(Locale.ROOT));
   }
 
-  /// Nodes that are processes have to share it, so there is none unless they are told.
+  /// Reads the archive location. A multi-node cluster has no default, because its nodes must share
+  /// the archive.
   ///
-  /// @param dataDirectory null for a region in memory
+  /// @param dataDirectory the data directory, or null for an in-memory cluster
   private ArchivePlace archive(
       Map<String, Setting> file, @Nullable RegionMember member, @Nullable Path dataDirectory)
       throws Refusal {
@@ -234,7 +237,7 @@ final class SettingsReader {
       return member == null ? Settings.archiveOf(dataDirectory) : new ArchivePlace.Nowhere();
     }
     if (dataDirectory == null) {
-      throw Refusal.misuse(found.place() + " is not for a region in memory");
+      throw Refusal.misuse(found.place() + " cannot be used with --in-memory");
     }
     return ArchiveSetting.read(found, endpoint);
   }
@@ -247,7 +250,7 @@ final class SettingsReader {
           certificate.path(), key.value().isEmpty() ? certificate.path() : key.path());
     }
     if (!key.value().isEmpty()) {
-      throw Refusal.misuse(key.place() + " is the key of a certificate: name that with --cert");
+      throw Refusal.misuse(key.place() + " requires a certificate; pass --cert");
     }
     return null;
   }
@@ -261,16 +264,16 @@ final class SettingsReader {
     }
     refuseAny(
         file,
-        " is for a node that joins others; name some with --join",
+        " requires --join",
         List.of(ZONE, ADVERTISE, ROLES));
     if (node.value().isEmpty() && nodes.value().isEmpty()) {
-      refuseAny(file, " is for a node among others; name them with --node and --nodes", TLS);
+      refuseAny(file, " applies only to a multi-node cluster; pass --node and --nodes", TLS);
       refuseAny(file, " requires --nodes or --join; the client address is --bind", List.of(LISTEN));
       return null;
     }
     if (node.value().isEmpty() || nodes.value().isEmpty()) {
       throw Refusal.misuse(
-          "--node (which node this is) and --nodes (all of them) belong together: "
+          "--node and --nodes must be used together: "
               + (node.value().isEmpty() ? "--node" : "--nodes")
               + " is missing");
     }
@@ -298,7 +301,7 @@ final class SettingsReader {
 
   private RegionMember joining(Setting join, Map<String, Setting> file) throws Refusal {
     refuseAny(
-        file, " is for nodes that found a region; with --join it is not needed", List.of(NODES));
+        file, " bootstraps a cluster and cannot be used with --join", List.of(NODES));
     refuseAny(file, OF_ONE_PROCESS, List.of(ZONES, IN_MEMORY));
     Setting wanted = find(ROLES, RegionMember.Roles.ALL.toString(), file);
     RegionMember.Roles roles = RegionMember.Roles.parse(wanted.value(), wanted.place());
@@ -308,7 +311,7 @@ final class SettingsReader {
     for (String name : SELF) {
       if (find(name, "", file).value().isEmpty()) {
         throw Refusal.misuse(
-            "--join needs --node (its number), --zone and --listen (host:port for other nodes): --"
+            "--join requires --node (this node's number), --zone and --listen (host:port for other nodes): --"
                 + name
                 + " is missing");
       }
@@ -339,16 +342,16 @@ final class SettingsReader {
   private RegionMember router(Setting join, Map<String, Setting> file) throws Refusal {
     refuseAny(
         file,
-        " is not for a node that only routes: nobody connects to it",
+        " cannot be used with --roles router: other nodes do not connect to a router",
         List.of(LISTEN, ADVERTISE));
     Setting zone = find(ZONE, "", file);
     if (zone.value().isEmpty()) {
-      throw Refusal.misuse("--roles router needs --zone: it reads from the nodes there first");
+      throw Refusal.misuse("--roles router requires --zone, because a router prefers replicas in its own zone");
     }
     Setting node = find(NODE, "", file);
     RegionMember.@Nullable Tls tls = tls(file);
     if (tls != null && node.value().isEmpty()) {
-      throw Refusal.misuse("--node is missing: the certificate of a node names its number");
+      throw Refusal.misuse("--node is missing: it must match the node number in the certificate");
     }
     return RegionMember.router(
         node.value().isEmpty() ? 0 : node.integer(NODE_MAX),
@@ -375,7 +378,7 @@ final class SettingsReader {
       return null;
     }
     if (files.stream().anyMatch(found -> found.value().isEmpty())) {
-      throw Refusal.misuse("--node-cert, --node-key and --node-ca belong together: one is missing");
+      throw Refusal.misuse("--node-cert, --node-key and --node-ca must be used together");
     }
     return new RegionMember.Tls(files.get(0).path(), files.get(1).path(), files.get(2).path());
   }
@@ -407,7 +410,7 @@ final class SettingsReader {
     if (named.value().isEmpty() && !Files.exists(path)) {
       if (Files.exists(CONFIG_RENAMED)) {
         throw Refusal.misuse(
-            CONFIG_RENAMED + " is not read: an editor added .txt; name it " + CONFIG_DEFAULT);
+            CONFIG_RENAMED + " has an extra .txt extension, probably added by an editor; rename it to " + CONFIG_DEFAULT);
       }
       return Map.of();
     }

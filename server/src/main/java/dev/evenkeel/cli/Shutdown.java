@@ -4,34 +4,36 @@ import java.io.PrintStream;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Stops the node in order when the process is told to end.
+/// Shuts the node down gracefully when the process receives a termination signal.
 final class Shutdown {
-  /// Five seconds were promised; what remains is for the machine.
+  /// The process must exit within five seconds; this leaves some margin.
   private static final Duration PATIENCE = Duration.ofMillis(4_500);
 
   private final PrintStream err;
 
-  /// What stops the node; null while there is none, and when it has stopped by itself.
+  /// The action that stops the node; null if there is no node or it has stopped on its own.
   private volatile @Nullable Runnable stop;
 
   private Shutdown(PrintStream err) {
     this.err = err;
   }
 
-  /// SIGINT and SIGTERM stop the node that is set, and end the process with code 0. A node that
-  /// does not stop in time is left as a crash would leave it: nothing acknowledged is lost.
+  /// Installs a hook so that SIGINT and SIGTERM stop the registered node and exit with status 0. A
+  /// node that does not stop in time is abandoned as in a crash, which loses no acknowledged
+  /// writes.
   static Shutdown onSignal(PrintStream err) {
     Shutdown shutdown = new Shutdown(err);
     Runtime.getRuntime().addShutdownHook(new Thread(shutdown::run, "shutdown"));
     return shutdown;
   }
 
-  /// From now on there is a node.
+  /// Registers the action that stops the node.
   void arm(Runnable newStop) {
     stop = newStop;
   }
 
-  /// The node has stopped by itself: the process ends with the code that its command returns.
+  /// Unregisters a node that has stopped on its own, so that the process exits with its command's
+  /// status.
   void disarm() {
     stop = null;
   }
@@ -44,9 +46,9 @@ final class Shutdown {
     Thread closing = Thread.ofPlatform().name("closing").daemon().start(now);
     boolean closed = waitFor(closing);
     if (!closed) {
-      err.println("evenkeel: not everything in flight was finished in time");
+      err.println("evenkeel: timed out waiting for in-flight requests to finish");
     }
-    // A JVM that a signal ends reports 128 + its number, which a supervisor takes for a crash.
+    // Otherwise the JVM exits with 128 + the signal number, which supervisors treat as a crash.
     Runtime.getRuntime().halt(closed ? ExitCodes.DONE : ExitCodes.REFUSED);
   }
 

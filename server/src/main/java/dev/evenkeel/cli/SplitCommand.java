@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel split`: makes two partitions of one.
+/// `evenkeel split`: splits a partition in two.
 @Command(
     name = "split",
-    description = "Splits a partition of a table in two, and waits until both serve.",
+    description = "Split a partition in two and wait until both halves are serving.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
       "",
-      "  evenkeel split places                                  in the middle of the largest",
+      "  evenkeel split places                                  halve the largest partition",
       "  evenkeel split places --at '{\"country\":\"PT\"}'",
       "  evenkeel split places --at 8000000000000000",
       "",
-      "Keys lie in the order of their hash, as 'evenkeel partitions' shows it.",
+      "Keys are ordered by their hash, as shown by 'evenkeel partitions'.",
     })
 final class SplitCommand extends PartitionTask {
   private static final Pattern HEX = Pattern.compile("(?:[0-9a-fA-F]{2})+");
@@ -35,13 +35,13 @@ final class SplitCommand extends PartitionTask {
       names = "--at",
       paramLabel = "KEY",
       description =
-          "The first key of the second half, as JSON (the partition key may do) or as the"
+          "First key of the second half, as JSON (the sort key is optional) or as the"
               + " hexadecimal digits that 'partitions' shows.")
   private @Nullable String at;
 
   @Option(
       names = "--by-load",
-      description = "Halve what the largest partition has to do, not what it stores.")
+      description = "Split the largest partition into halves of equal load instead of equal size.")
   private boolean byLoad;
 
   SplitCommand(Surroundings surroundings) {
@@ -52,22 +52,22 @@ final class SplitCommand extends PartitionTask {
   void run(DynamoClient client, TableShape divided, Map<String, AttributeValue> request)
       throws CallFailure, TextFault, Refusal, InterruptedException {
     if (at != null && byLoad) {
-      throw Refusal.misuse("--at says where; --by-load would have the server decide");
+      throw Refusal.misuse("--at and --by-load cannot be used together");
     }
     if (at != null && at.strip().startsWith("{")) {
       request.put("Key", TypedForm.ofItem(KeyArguments.parse(divided, 1, at)));
     } else if (at != null && HEX.matcher(at).matches()) {
       request.put("At", new AttributeValue.S(at));
     } else if (at != null) {
-      throw Refusal.misuse("--at: '" + at + "' is neither a key as JSON nor hexadecimal digits");
+      throw Refusal.misuse("--at: '" + at + "' is neither a JSON key nor hexadecimal digits");
     }
     request.put("ByLoad", new AttributeValue.Bool(byLoad));
-    // Done twice, it would leave three partitions.
+    // Not idempotent: a retry would split one of the halves again.
     Map<String, AttributeValue> answer = client.once(SERVICE + "SplitPartition", request);
     String parent = Answers.text(answer.get("partition"));
     if (!new AttributeValue.Bool(true).equals(answer.get("done"))) {
       throw Refusal.because(
-          "partition " + parent + " is still being split; 'evenkeel partitions' shows when it is");
+          "partition " + parent + " is still being split; check progress with 'evenkeel partitions'");
     }
     String children =
         Answers.elements(answer.get("children")).stream()

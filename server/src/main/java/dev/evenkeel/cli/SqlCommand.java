@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel sql`: runs a PartiQL statement.
 @Command(
     name = "sql",
-    description = "Runs a PartiQL statement: SELECT, INSERT, UPDATE or DELETE.",
+    description = "Run a PartiQL statement: SELECT, INSERT, UPDATE or DELETE.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -30,16 +30,16 @@ import picocli.CommandLine.Parameters;
       "  evenkeel sql \"DELETE FROM places WHERE country = 'PT' AND city = 'Faro'\"",
       "  evenkeel sql 'SELECT * FROM places WHERE country = ? AND n > ?' PT 100",
       "",
-      "Texts stand in '...', names in \"...\" where they are no plain word.",
+      "Enclose strings in '...'. Enclose names in \"...\" if they are not plain words.",
     })
 final class SqlCommand extends TableTask {
-  @Parameters(index = "0", paramLabel = "STATEMENT", description = "PartiQL.")
+  @Parameters(index = "0", paramLabel = "STATEMENT", description = "PartiQL statement.")
   private String statement = "";
 
   @Parameters(
       index = "1..*",
       paramLabel = "VALUE",
-      description = "For each ? in the statement: JSON, else a text.")
+      description = "One value for each ? in the statement, parsed as JSON or else taken as a string.")
   private List<String> values = List.of();
 
   @Option(names = "--limit", paramLabel = "N", description = "Show at most N items.")

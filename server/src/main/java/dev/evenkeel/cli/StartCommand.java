@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel start`: runs a node until it is told to stop.
+/// `evenkeel start`: runs a node until it receives a termination signal.
 @Command(
     name = "start",
-    description = "Runs a node until Ctrl-C or SIGTERM.",
+    description = "Start a node and run it until Ctrl-C or SIGTERM.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
       "",
-      "Each setting can also come from a variable (--data-dir: EVENKEEL_DATA_DIR) or from the",
-      "file (--data-dir: data-dir=...). A flag wins over a variable, a variable over the file.",
+      "Options such as --data-dir can also be set with an environment variable (EVENKEEL_DATA_DIR) or in the configuration file (data-dir=...).",
+      "Flags override environment variables, which override the file.",
     })
 class StartCommand implements Callable<Integer> {
   private final Launcher launcher;
@@ -27,124 +27,123 @@ class StartCommand implements Callable<Integer> {
   @Option(
       names = "--port",
       paramLabel = "N",
-      description = "Port; 0 takes a free one (default: 8000).")
+      description = "Port for client requests; 0 picks a free port (default: 8000).")
   private @Nullable String port;
 
   @Option(
       names = "--bind",
       paramLabel = "ADDRESS",
-      description = "Address to listen on (default: 127.0.0.1). Others need an access key.")
+      description = "Address to listen on (default: 127.0.0.1). A non-loopback address requires an access key.")
   private @Nullable String bind;
 
   @Option(
       names = "--data-dir",
       paramLabel = "PATH",
-      description = "Where data is kept; created if missing (default: ./evenkeel-data).")
+      description = "Data directory; created if it does not exist (default: ./evenkeel-data).")
   private @Nullable String dataDirectory;
 
   @Option(
       names = "--in-memory",
-      description = "Keep nothing: all data is gone when the process ends.")
+      description = "Keep all data in memory. It is lost when the process exits.")
   private boolean inMemory;
 
   @Option(
       names = "--region",
       paramLabel = "NAME",
-      description = "Region of ARNs and signatures (default: local).")
+      description = "Region name used in ARNs and signatures (default: local).")
   private @Nullable String region;
 
   @Option(
       names = "--zones",
       paramLabel = "N",
       description =
-          "Zones of the region, 1 or 3; each write is synced in all (default: 3; in memory 1).")
+          "Number of zones, 1 or 3. A write is acknowledged once a quorum of zones (2 of 3) has synced it (default: 3, or 1 with --in-memory).")
   private @Nullable String zones;
 
   @Option(
       names = "--index-wait",
       paramLabel = "MS",
       description =
-          "How long a read of a global index waits for writes before it; 0: not (default: 100).")
+          "Maximum time that a read of a global secondary index waits for earlier writes; 0 disables waiting (default: 100, or 0 in a multi-node cluster).")
   private @Nullable String indexWait;
 
   @Option(
       names = "--partitions",
       paramLabel = "N",
       description =
-          "Partitions of a new table or global index (default: 1; 4 where nodes are processes, or"
+          "Initial number of partitions of a table or global secondary index (default: 1, or 4 in a multi-node cluster or"
               + " with --capacity enforce).")
   private @Nullable String partitions;
 
   @Option(
       names = "--partition-max",
       paramLabel = "SIZE",
-      description = "A partition that grows larger is split; 0: never (default: 10GB).")
+      description = "Split partitions that grow beyond this size; 0 for no limit (default: 10GB).")
   private @Nullable String partitionMax;
 
   @Option(
       names = "--capacity",
       paramLabel = "MODE",
       description =
-          "enforce: tables are held to their throughput, and clients throttled beyond it. count: it"
-              + " is only counted (default: enforce in new regions of several processes, else count).")
+          "enforce: throttle requests that exceed a table's throughput. count: only measure" + " consumed capacity (default: enforce in new multi-node clusters, otherwise count).")
   private @Nullable String capacity;
 
   @Option(
       names = "--copy-max",
       paramLabel = "SIZE",
       description =
-          "Bytes a second that a node fetches to rebuild replicas (default: 4MB a processor).")
+          "Maximum bytes per second that a node fetches to rebuild replicas (default: 4MB per CPU).")
   private @Nullable String copyMax;
 
   @Option(
       names = "--archive",
-      paramLabel = "PLACE",
+      paramLabel = "LOCATION",
       description =
-          "Where backups are, file:/path or s3://bucket/prefix; nodes that are processes share it (default: in the data directory; none where nodes are processes).")
+          "Archive for backups: file:/path or s3://bucket/prefix. All nodes must share it (default: in the data directory, or none in a multi-node cluster).")
   private @Nullable String archive;
 
   @Option(
       names = "--archive-endpoint",
       paramLabel = "URL",
-      description = "Server of the archive's bucket, if it is not AWS's: http://host:port.")
+      description = "Endpoint of an S3-compatible archive server, as http://host:port (default: AWS S3).")
   private @Nullable String archiveEndpoint;
 
   @Option(
       names = "--archive-max",
       paramLabel = "SIZE",
       description =
-          "What an archive in a folder may take (default: a fifth of the disk in the data directory, else anything).")
+          "Maximum size of a file: archive (default: a fifth of the disk if it is in the data directory, otherwise unlimited).")
   private @Nullable String archiveMax;
 
   @Option(
       names = "--archive-backlog-max",
       paramLabel = "SIZE",
-      description = "Log that a node keeps while the archive lacks it (default: 10GB).")
+      description = "Maximum amount of unarchived log that a node retains (default: 10GB).")
   private @Nullable String archiveBacklogMax;
 
   @Option(
       names = "--archive-full",
-      paramLabel = "WHAT",
+      paramLabel = "POLICY",
       description =
-          "Past that, leave-gap: some times cannot be restored. refuse-writes: clients wait until the archive takes the log (default: leave-gap).")
+          "What to do when --archive-backlog-max is exceeded. leave-gap: skip part of the log, so some points in time cannot be restored. refuse-writes: reject writes until the archive catches up (default: leave-gap).")
   private @Nullable String archiveFull;
 
   @Option(
       names = "--archive-compared",
       paramLabel = "DAYS",
-      description = "How often the archive is compared with what is stored; 0: never (default: 7).")
+      description = "Days between verifications of the archive against the stored data; 0 disables them (default: 7).")
   private @Nullable String archiveCompared;
 
   @Option(
       names = "--cert",
       paramLabel = "FILE",
-      description = "Certificate (PEM) for TLS between server and clients.")
+      description = "TLS certificate (PEM) for client connections.")
   private @Nullable String certificate;
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
-      description = "Its key (PEM), without a password (default: in the same file).")
+      description = "Unencrypted private key (PEM) for --cert (default: the certificate file).")
   private @Nullable String key;
 
   @Option(
@@ -158,26 +157,26 @@ class StartCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "N",
-      description = "This process is node N of a region; its directory is that node's alone.")
+      description = "Run as node N of a multi-node cluster. Each node needs its own data directory.")
   private @Nullable String node;
 
   @Option(
       names = "--nodes",
       paramLabel = "LIST",
-      description = "All nodes of the region: number=zone@host:port of messages between nodes, …")
+      description = "Bootstrap a cluster of these nodes: a comma-separated list of number=zone@host:port, with the addresses for traffic between nodes.")
   private @Nullable String nodes;
 
   @Option(
       names = "--join",
       paramLabel = "LIST",
       description =
-          "Join a region that is there, in place of --nodes: host:port of some of its nodes, …")
+          "Join an existing cluster instead of using --nodes: a comma-separated list of host:port of some of its nodes.")
   private @Nullable String join;
 
   @Option(
       names = "--zone",
       paramLabel = "NAME",
-      description = "With --join: the zone that this node is in.")
+      description = "With --join: this node's zone.")
   private @Nullable String zone;
 
   @Option(
@@ -197,42 +196,42 @@ class StartCommand implements Callable<Integer> {
       names = "--roles",
       paramLabel = "LIST",
       description =
-          "With --join: 'router' leads requests to others and keeps no data (default: router,storage,memds,admission).")
+          "With --join: this node's roles. Use 'router' for a node that only routes requests and stores no data (default: router,storage,memds,admission).")
   private @Nullable String roles;
 
   @Option(
       names = "--node-cert",
       paramLabel = "FILE",
-      description = "Certificate (PEM) for TLS between nodes; names node-N.")
+      description = "TLS certificate (PEM) for connections between nodes, issued for the name node-N.")
   private @Nullable String nodeCert;
 
   @Option(
       names = "--node-key",
       paramLabel = "FILE",
-      description = "Its key (PEM), without a password.")
+      description = "Unencrypted private key (PEM) for --node-cert.")
   private @Nullable String nodeKey;
 
   @Option(
       names = "--node-ca",
       paramLabel = "FILE",
-      description = "The authority that issued all nodes' certificates.")
+      description = "Certificate (PEM) of the CA that issued all node certificates.")
   private @Nullable String nodeCa;
 
   @Option(
       names = "--ready-file",
       paramLabel = "FILE",
-      description = "Write the endpoint there once requests are served; gone when the server is.")
+      description = "Write the endpoint to this file when the server is ready. The file is removed on shutdown.")
   private @Nullable String readyFile;
 
   @Option(
       names = "--exit-with-parent",
-      description = "Stop when the process that started this one has ended, whatever way.")
+      description = "Stop when the parent process exits or is killed.")
   private boolean exitWithParent;
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "Properties file (default: ./evenkeel.properties if it exists).")
+      description = "Configuration file (default: ./evenkeel.properties if it exists).")
   private @Nullable String config;
 
   StartCommand(Launcher launcher, Surroundings surroundings) {
@@ -240,13 +239,13 @@ class StartCommand implements Callable<Integer> {
     this.surroundings = surroundings;
   }
 
-  /// What is done with a node before anybody is told that it is there.
+  /// An action that runs on a started node before it is announced as ready.
   interface FirstStep {
-    /// @return what is said of it
+    /// @return the text to print
     String take(Launcher.Running node) throws Refusal;
   }
 
-  /// Asked for before the node starts.
+  /// Returns the action to run after startup. Called before the node starts.
   FirstStep firstStep(Settings settings) throws Refusal {
     return _ -> "";
   }
@@ -291,9 +290,9 @@ class StartCommand implements Callable<Integer> {
     Starter starter =
         Starter.find(surroundings.variables())
             .orElseThrow(
-                () -> Refusal.because("not started: the process that asked for it has ended"));
+                () -> Refusal.because("not starting: the parent process has already exited"));
     starter.whenGone(() -> {
-      surroundings.err().println("evenkeel: stops, since the process that started it has ended");
+      surroundings.err().println("evenkeel: stopping because the parent process has exited");
       Runtime.getRuntime().exit(ExitCodes.DONE);
     });
   }

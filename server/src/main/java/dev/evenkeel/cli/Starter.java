@@ -9,41 +9,40 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// The process that started this one, and whether it is still there.
+/// Detects when the process that started this one has exited.
 ///
-/// Test runners start programs through a shell, which outlives a runner that is killed, since it
-/// waits for the program. So whoever started the shell counts as well, unless the shell has other
-/// work than this process.
+/// Test runners start programs through a shell. If the runner is killed, the shell survives because
+/// it is waiting for the program. So the shell's parent is watched too, unless the shell has other
+/// children.
 ///
-/// That a process has ended is seen by its children, who get another parent. Its own state would
-/// not do: while nobody asks for its exit code it seems to be there.
+/// An exit is detected when the process's child gets a new parent. Checking the process itself
+/// would not work, because a zombie appears to be alive until it is reaped.
 final class Starter {
-  /// The launcher's parent, as it says: while it builds the program, that may end.
+  /// Holds the PID of the launcher script's parent, which may exit while the script is building.
   static final String VARIABLE = "EVENKEEL_STARTED_BY";
 
   private static final Duration PERIOD = Duration.ofMillis(300);
   private static final Set<String> SHELLS =
       Set.of("sh", "bash", "dash", "ash", "busybox", "zsh", "ksh", "mksh", "fish");
 
-  /// A shell may be seen between two of its commands, so one look does not do.
+  /// Several consecutive polls must agree, because a shell may be observed between two commands.
   private static final int LOOKS = 3;
 
-  /// This process and those above it that count, each the parent of the one before.
+  /// This process, followed by the ancestors that are watched.
   private final List<ProcessHandle> line;
 
   private Starter(List<ProcessHandle> line) {
     this.line = List.copyOf(line);
   }
 
-  /// @return empty when it has ended already
-  /// @throws Refusal when it cannot be seen from here
+  /// @return the parent, or empty if it has already exited
+  /// @throws Refusal if the parent is not visible to this process
   static Optional<Starter> find(Map<String, String> variables) throws Refusal {
     List<ProcessHandle> line = new ArrayList<>(List.of(ProcessHandle.current()));
     Optional<ProcessHandle> next = line.getFirst().parent();
     if (next.isEmpty()) {
       throw Refusal.because(
-          "--exit-with-parent: the process that started this one cannot be seen from here; leave"
-              + " the flag out, as in a container that ends with this process");
+          "--exit-with-parent: the parent process is not visible, for example from inside a container;" + " omit the flag");
     }
     while (next.isPresent()) {
       ProcessHandle above = next.get();
@@ -76,14 +75,14 @@ final class Starter {
     for (int i = 0; i + 1 < line.size(); i++) {
       ProcessHandle process = line.get(i);
       if (!process.parent().equals(Optional.of(line.get(i + 1)))) {
-        // One child of an orphaned shell is this process, or the shell that waits for it.
+        // An orphaned shell always has one child: this process, or another shell that waits for it.
         return i == 0 || process.children().count() <= 1;
       }
     }
     return false;
   }
 
-  /// Runs `end` once it has ended, on a thread of its own.
+  /// Runs `action` on a separate thread once the parent has exited.
   void whenGone(Runnable end) {
     Thread.ofPlatform()
         .name("starter")

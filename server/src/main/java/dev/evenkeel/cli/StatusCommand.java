@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel status`: what a node that runs says of itself and its region. People get one screen,
-/// programs the JSON, and on standard error a line for each thing that is wrong.
+/// `evenkeel status`: shows the status of a running node and its cluster. On a terminal it prints a
+/// one-screen summary. Otherwise it prints JSON, plus one line per problem on standard error.
 @Command(
     name = "status",
-    description = "Shows how the region is, as a running node says: on a screen, or as JSON.",
+    description = "Show the cluster's status, as a summary or as JSON.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
       "",
-      "Where the output goes to a program or a file it is JSON, unless --text asks for the screen:",
+      "If the output is not a terminal, it is JSON unless you pass --text:",
       "  watch evenkeel status --text",
       "",
-      "With --wait, the exit status is 0 only if the region is sound.",
+      "With --wait, the exit status is 0 only if the cluster is healthy (state 'sound').",
     })
 final class StatusCommand implements Callable<Integer> {
   static final String HEALTHY = "sound";
@@ -33,7 +33,8 @@ final class StatusCommand implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /// The sentences at the end of the JSON; none has a quotation mark before a comma.
+  /// Matches the problem messages at the end of the JSON. None contains a quote followed by a
+  /// comma.
   private static final Pattern PROBLEMS = Pattern.compile("\"problems\":\\[\"(.+)\"]}\\s*$");
 
   private final Surroundings surroundings;
@@ -41,16 +42,16 @@ final class StatusCommand implements Callable<Integer> {
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
-      description = "The node's endpoint (default: " + RunningNode.DEFAULT + ").")
+      description = "Node to query (default: " + RunningNode.DEFAULT + ").")
   private String endpoint = RunningNode.DEFAULT;
 
-  @Option(names = "--json", description = "All that the node says, also in a terminal.")
+  @Option(names = "--json", description = "Print the full status as JSON, even on a terminal.")
   private boolean json;
 
-  @Option(names = "--text", description = "The screen for people, also for a program or a file.")
+  @Option(names = "--text", description = "Print the summary, even if the output is not a terminal.")
   private boolean text;
 
-  @Option(names = "--wait", description = "Wait until the region is sound, then show its status.")
+  @Option(names = "--wait", description = "Wait until the cluster is healthy, then show its status.")
   private boolean waits;
 
   @Option(
@@ -66,7 +67,7 @@ final class StatusCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Refusal, InterruptedException {
     if (timeout != null && (!waits || timeout < 0)) {
-      throw Refusal.misuse("--timeout needs --wait and a number of seconds that is not negative");
+      throw Refusal.misuse("--timeout requires --wait and must not be negative");
     }
     RunningNode node = RunningNode.at(endpoint, surroundings.variables());
     String status = waits ? awaitHealthy(node) : node.get("/status", PATIENCE);
@@ -86,7 +87,7 @@ final class StatusCommand implements Callable<Integer> {
     return ExitCodes.DONE;
   }
 
-  /// Polls until the region is healthy. A node that does not respond yet is retried, so that a
+  /// Polls until the cluster is healthy. A node that does not respond yet is retried, so that a
   /// script can call this right after starting it.
   private String awaitHealthy(RunningNode node) throws Refusal, InterruptedException {
     long begun = System.nanoTime();
@@ -101,7 +102,7 @@ final class StatusCommand implements Callable<Integer> {
           // An earlier release reports "sound" even while replicas are being rebuilt.
           obstacle =
               endpoint
-                  + " runs an earlier release that cannot check the whole region; pass the"
+                  + " runs an earlier release that cannot check the whole cluster; pass the"
                   + " --endpoint of an upgraded process";
         } else if (state.equals(HEALTHY)) {
           return status;
@@ -110,7 +111,7 @@ final class StatusCommand implements Callable<Integer> {
               Answers.elements(members.get("problems")).stream()
                   .map(Answers::text)
                   .findFirst()
-                  .orElse("the region is " + state);
+                  .orElse("the cluster is " + state);
         }
       } catch (Refusal refusal) {
         if (refusal.exitCode() == ExitCodes.MISUSE) {
@@ -119,7 +120,7 @@ final class StatusCommand implements Callable<Integer> {
         obstacle = String.valueOf(refusal.getMessage());
       }
       if (timeout != null && Duration.ofNanos(System.nanoTime() - begun).toSeconds() >= timeout) {
-        throw Refusal.because("the region is not sound after " + timeout + " s: " + obstacle);
+        throw Refusal.because("the cluster is not healthy after " + timeout + " s: " + obstacle);
       }
       if (!obstacle.equals(reported)) {
         surroundings.err().println("evenkeel: waiting: " + obstacle);
@@ -133,7 +134,7 @@ final class StatusCommand implements Callable<Integer> {
     try {
       return JsonText.parse(status);
     } catch (TextFault fault) {
-      throw Refusal.because("the node answers with something else: " + fault.reason());
+      throw Refusal.because("unexpected response from the node: " + fault.reason());
     }
   }
 }

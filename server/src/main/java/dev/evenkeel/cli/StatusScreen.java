@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// How a region is, on one screen for people: what needs a hand comes first.
+/// Formats the cluster's status as a one-screen summary, with problems first.
 final class StatusScreen {
   private static final int PROBLEMS_MAX = 5;
   private static final int NODES_MAX = 12;
@@ -22,7 +22,7 @@ final class StatusScreen {
     this.status = status;
   }
 
-  /// @param status what `GET /status` answers
+  /// @param status the response to `GET /status`
   static List<String> lines(AttributeValue status) {
     StatusScreen screen = new StatusScreen(Answers.members(status));
     screen.write();
@@ -57,7 +57,7 @@ final class StatusScreen {
     }
   }
 
-  /// Says what "sound" does not cover in a region with fewer than two zones.
+  /// Notes the failures that a healthy cluster with fewer than two zones cannot tolerate.
   private void layout() {
     if (!Answers.text(status.get("state")).equals(StatusCommand.HEALTHY)) {
       return;
@@ -69,7 +69,7 @@ final class StatusScreen {
     }
   }
 
-  /// What an earlier version answers says nothing of it.
+  /// Adds the archive's status. Earlier releases do not report it.
   private void archive() {
     @Nullable AttributeValue said = status.get("archive");
     if (said == null) {
@@ -77,7 +77,7 @@ final class StatusScreen {
     }
     Map<String, AttributeValue> archive = Answers.members(said);
     if (archive.isEmpty()) {
-      lines.add("  no archive: what all nodes lose is gone (--archive)");
+      lines.add("  no archive: data cannot be restored if all nodes are lost (see --archive)");
       return;
     }
     String problem = Answers.text(archive.get("problem"));
@@ -86,7 +86,7 @@ final class StatusScreen {
         "  archive "
             + Answers.number(archive.get("behindSeconds"))
             + " s behind"
-            + (rehearsed.isEmpty() ? "" : "; compared with what is stored " + rehearsed + ": ")
+            + (rehearsed.isEmpty() ? "" : "; last verified " + rehearsed + ": ")
             + (rehearsed.isEmpty() ? "" : problem.isEmpty() ? "equal" : problem));
   }
 
@@ -96,7 +96,8 @@ final class StatusScreen {
     }
   }
 
-  /// A line for each zone, and one for each node that is not as the others.
+  /// Summarizes nodes with one row per zone and role, plus one row for each node in an abnormal
+  /// state.
   private static TextTable byZone(List<AttributeValue> nodes) {
     TextTable table = new TextTable();
     table.add(List.of("ZONE", "NODES", "STATE", "REPLICAS", "LEADS", "SIZE"));

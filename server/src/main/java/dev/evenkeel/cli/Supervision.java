@@ -3,8 +3,8 @@ package dev.evenkeel.cli;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// What a program that starts the server wants of its process.
+/// The settings for running the server under a parent program.
 ///
-/// @param readyFile where it finds the endpoint once the node answers; null: nowhere
-/// @param exitsWithParent whether the server ends when that program has
+/// @param readyFile the file to write the endpoint to once the node is ready, or null for none
+/// @param exitsWithParent whether the server exits when the parent process does
 record Supervision(@Nullable Path readyFile, boolean exitsWithParent) {}

@@ -4,14 +4,14 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Map;
 
-/// What a command sees of the process that runs it.
+/// The environment variables and standard streams available to a command.
 ///
-/// @param variables the environment
-/// @param in what is handed to it
-/// @param out what was asked for
-/// @param err what went wrong
-/// @param isRead whether a person reads `out`, not a program
-/// @param isWatched whether a person reads `err`
+/// @param variables the environment variables
+/// @param in standard input
+/// @param out standard output, for results
+/// @param err standard error, for errors and progress
+/// @param isRead whether `out` is a terminal
+/// @param isWatched whether `err` is a terminal
 public record Surroundings(
     Map<String, String> variables,
     InputStream in,
@@ -19,12 +19,12 @@ public record Surroundings(
     PrintStream err,
     boolean isRead,
     boolean isWatched) {
-  /// Those of a program that calls another and hands it nothing.
+  /// Creates a non-interactive context with empty standard input.
   public Surroundings(Map<String, String> variables, PrintStream out, PrintStream err) {
     this(variables, InputStream.nullInputStream(), out, err, false, false);
   }
 
-  /// Those of this process.
+  /// Returns the context of the current process.
   public static Surroundings ofProcess() {
     return new Surroundings(
         System.getenv(),

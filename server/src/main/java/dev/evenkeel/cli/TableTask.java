@@ -16,10 +16,10 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
-/// What commands on tables and items have in common: the server, and what people are told when it
-/// refuses.
+/// Base class for commands that call the server's API. Creates the client and converts failures to
+/// user-facing errors.
 abstract class TableTask implements Callable<Integer> {
-  /// Long enough for a throttle, short enough for a person who waits.
+  /// Long enough to ride out throttling, but short enough for interactive use.
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   @Mixin private ServerOptions server = new ServerOptions();
@@ -30,11 +30,11 @@ abstract class TableTask implements Callable<Integer> {
     this.surroundings = surroundings;
   }
 
-  /// @return the exit code
+  /// @return the exit status
   abstract int run(DynamoClient client)
       throws CallFailure, TextFault, Refusal, InterruptedException;
 
-  /// The table that the command is about; null where it names none.
+  /// Returns the table that the command acts on, or null if there is none.
   @Nullable String table() {
     return null;
   }
@@ -47,7 +47,7 @@ abstract class TableTask implements Callable<Integer> {
     return surroundings;
   }
 
-  /// A line on standard output, in UTF-8 whatever the machine prefers.
+  /// Prints a line to standard output in UTF-8, regardless of the platform's default encoding.
   final void print(String line) {
     surroundings.out().writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
@@ -56,7 +56,7 @@ abstract class TableTask implements Callable<Integer> {
   public final Integer call() throws Refusal, InterruptedException {
     String table = table();
     if (table != null && !TableSchema.isName(table) && !table.startsWith("arn:")) {
-      throw Refusal.misuse("'" + table + "' is no name of a table");
+      throw Refusal.misuse("invalid table name '" + table + "'");
     }
     DynamoClient client = server.client(surroundings.variables(), patience());
     try {
@@ -75,32 +75,32 @@ abstract class TableTask implements Callable<Integer> {
     if (failure.code().equals(CallFailure.UNREACHED)) {
       boolean isHere = client.target().endpoint().toString().equals(RunningNode.DEFAULT);
       return Refusal.with(
-          ExitCodes.UNREACHED, failure.reason() + (isHere ? "; 'evenkeel start' starts one" : ""));
+          ExitCodes.UNREACHED, failure.reason() + (isHere ? "; run 'evenkeel start' to start one" : ""));
     }
     if (failure.isNotFound() && table != null) {
       return Refusal.with(ExitCodes.NOT_FOUND, missing(client, table));
     }
     if (failure.code().equals("UnknownOperationException")) {
       return Refusal.because(
-          client.target().endpoint() + " cannot do that; is it an Evenkeel of this version?");
+          client.target().endpoint() + " does not support this operation; check that it runs this version of Evenkeel");
     }
     boolean isOfRegion = failure.reason().contains("scoped to a valid region");
     return Refusal.because(
-        failure.reason().strip() + (isOfRegion ? " Name the server's --region." : ""));
+        failure.reason().strip() + (isOfRegion ? " Pass the server's region with --region." : ""));
   }
 
   private static String missing(DynamoClient client, String table) throws InterruptedException {
-    String message = "there is no table '" + table + "'";
+    String message = "table '" + table + "' not found";
     try {
       List<String> names = names(client);
       if (names.isEmpty()) {
-        return message + ", nor any other; 'evenkeel create --help' says how to make one";
+        return message + "; no tables exist yet (see 'evenkeel create --help')";
       }
       String near = Nearest.to(table, names);
       return message
-          + (near == null ? "; 'evenkeel tables' lists those that are" : "; is it '" + near + "'?");
+          + (near == null ? "; run 'evenkeel tables' to list tables" : "; did you mean '" + near + "'?");
     } catch (CallFailure _) {
-      // Whoever may not list tables gets no hint.
+      // The user may lack permission to list tables, so omit the hint.
       return message;
     }
   }
@@ -113,10 +113,10 @@ abstract class TableTask implements Callable<Integer> {
             + " has no index '"
             + index
             + "'"
-            + (near == null ? "" : "; is it '" + near + "'?"));
+            + (near == null ? "" : "; did you mean '" + near + "'?"));
   }
 
-  /// The names of all tables.
+  /// Returns the names of all tables.
   static List<String> names(DynamoClient client) throws CallFailure, InterruptedException {
     List<String> names = new ArrayList<>();
     Map<String, AttributeValue> request = Map.of();

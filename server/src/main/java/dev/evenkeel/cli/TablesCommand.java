@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel tables`: lists tables, or describes one.
 @Command(
     name = "tables",
-    description = "Lists the tables, or describes one.",
+    description = "List all tables, or describe one.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
       "  evenkeel tables",
       "  evenkeel tables places",
       "",
-      "AWS counts items and bytes every six hours.",
+      "On AWS, item counts and sizes are updated only about every six hours.",
     })
 final class TablesCommand extends TableTask {
   private static final int UNIT = 1024;
@@ -37,10 +37,10 @@ final class TablesCommand extends TableTask {
       index = "0",
       arity = "0..1",
       paramLabel = "TABLE",
-      description = "The table to describe.")
+      description = "Table to describe.")
   private @Nullable String table;
 
-  @Option(names = "--json", description = "DynamoDB's own description as JSON, a table a line.")
+  @Option(names = "--json", description = "Print the DescribeTable output as JSON, one table per line.")
   private boolean json;
 
   TablesCommand(Surroundings surroundings) {
@@ -79,7 +79,7 @@ final class TablesCommand extends TableTask {
     }
     if (!json && table == null) {
       if (names.isEmpty()) {
-        print("There are no tables yet; 'evenkeel create --help' says how to make one.");
+        print("There are no tables yet. See 'evenkeel create --help' to create one.");
       } else {
         list.lines().forEach(this::print);
       }
@@ -98,7 +98,7 @@ final class TablesCommand extends TableTask {
     return lines;
   }
 
-  /// As `create` takes it.
+  /// Formats a key schema in the syntax that `create` accepts.
   private static String key(TableShape shape, List<String> names) {
     return String.join(
         " ",
@@ -110,7 +110,7 @@ final class TablesCommand extends TableTask {
             .toList());
   }
 
-  /// Three digits or so, for people.
+  /// Formats a byte count for display, with about three digits.
   static String size(long bytes) {
     if (bytes < UNIT) {
       return bytes + " B";

@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Whether a person sees what the process writes.
+/// Detects whether a standard stream is connected to a terminal.
 final class Terminal {
-  /// Numbers of the standard streams.
+  /// The file descriptors of standard output and standard error.
   static final int OUT = 1;
 
   static final int ERR = 2;
@@ -17,7 +17,8 @@ final class Terminal {
 
   private Terminal() {}
 
-  /// Java tells only whether input and output both are a terminal; Linux knows it of each stream.
+  /// Whether the stream is a terminal. Checks `/proc` if possible, because Java reports only
+  /// whether both input and output are terminals.
   static boolean shows(int stream) {
     try {
       String file = Files.readSymbolicLink(STREAMS.resolve(Integer.toString(stream))).toString();

@@ -3,7 +3,7 @@ package dev.evenkeel.cli;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Rows under each other, for people.
+/// Formats rows as a plain-text table with aligned columns.
 final class TextTable {
   private static final int CELL_CHARS_MAX = 40;
 
@@ -14,7 +14,7 @@ final class TextTable {
     this(CELL_CHARS_MAX);
   }
 
-  /// @param cellCharsMax what is longer is cut off
+  /// @param cellCharsMax the length beyond which cells are truncated
   TextTable(int cellCharsMax) {
     this.cellCharsMax = cellCharsMax;
   }
@@ -23,7 +23,7 @@ final class TextTable {
     rows.add(cells.stream().map(this::shown).toList());
   }
 
-  /// The lines, with columns as wide as their widest cell.
+  /// Returns the lines, with each column as wide as its widest cell.
   List<String> lines() {
     int columns = rows.stream().mapToInt(List::size).max().orElse(0);
     int[] widths = new int[columns];
@@ -48,7 +48,7 @@ final class TextTable {
     return cell.codePointCount(0, cell.length());
   }
 
-  /// In one line, and without signs that a terminal would obey.
+  /// Truncates a cell and replaces control characters, including line breaks and terminal escapes.
   private String shown(String cell) {
     StringBuilder shown = new StringBuilder();
     cell.codePoints()

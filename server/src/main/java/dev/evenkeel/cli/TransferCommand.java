@@ -6,18 +6,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `evenkeel transfer`: has another node lead a partition.
+/// `evenkeel transfer`: transfers a partition's leadership to another node.
 @Command(
     name = "transfer",
-    description = "Has another node lead a partition: one that has a replica of it.",
+    description = "Transfer a partition's leadership to another node that has a replica of it.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    footer = {"", "The region evens out by itself how much each node leads."})
+    footer = {"", "The cluster also rebalances leadership automatically."})
 final class TransferCommand extends FleetTask {
-  @Parameters(index = "0", paramLabel = "PARTITION", description = "Its number.")
+  @Parameters(index = "0", paramLabel = "PARTITION", description = "Partition number.")
   private String partition = "";
 
-  @Option(names = "--to", paramLabel = "N", required = true, description = "Who is to lead.")
+  @Option(names = "--to", paramLabel = "N", required = true, description = "Node that should become the leader.")
   private int to;
 
   TransferCommand(Surroundings surroundings) {

@@ -9,10 +9,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `evenkeel ttl`: what a running node does about items that have expired.
+/// `evenkeel ttl`: controls the deletion of expired items on a running node.
 @Command(
     name = "ttl",
-    description = "Deletes expired items at once, for tests.",
+    description = "Delete expired items immediately (for tests).",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 final class TtlCommand {
@@ -25,25 +25,25 @@ final class TtlCommand {
   @Command(
       name = "sweep",
       description = {
-        "Deletes all that has expired of a table and shows how many items that were, as JSON.",
-        "Items that the node's own sweep, twice a second, has got before do not count.",
-        "Refused by a node with access keys."
+        "Delete all expired items of a table and print their count as JSON.",
+        "Items already deleted by the automatic sweep, which runs twice per second, are not counted.",
+        "Not available on a node that has access keys."
       },
       mixinStandardHelpOptions = true,
       sortOptions = false)
   private static final class Sweep implements Callable<Integer> {
-    /// A large table is read as a whole.
+    /// Allows time to read all of a large table.
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final Surroundings surroundings;
 
-    @Parameters(paramLabel = "TABLE", description = "The table's name.")
+    @Parameters(paramLabel = "TABLE", description = "Table name.")
     private @Nullable String table;
 
     @Option(
         names = "--endpoint",
         paramLabel = "URL",
-        description = "The node's endpoint (default: " + RunningNode.DEFAULT + ").")
+        description = "Node to connect to (default: " + RunningNode.DEFAULT + ").")
     private String endpoint = RunningNode.DEFAULT;
 
     Sweep(Surroundings surroundings) {
@@ -53,7 +53,7 @@ final class TtlCommand {
     @Override
     public Integer call() throws Refusal {
       if (table == null || !TableSchema.isName(table)) {
-        throw Refusal.misuse("'" + table + "' is no name of a table");
+        throw Refusal.misuse("invalid table name '" + table + "'");
       }
       surroundings
           .out()

@@ -1,40 +1,49 @@
-/// The command line: `evenkeel start`, `keys`, `status`, `health`, `ttl`, `bench`, and plain
-/// commands on tables and items (`put`, `get`, `query`, …).
+/// The command-line interface: server commands (`start`, `keys`, `status`, `health`, `ttl`),
+/// cluster administration, `bench`, and commands for tables and items (`put`, `get`, `query`, …).
 ///
 /// ```
-/// node.Main ─▶ Program ─▶ picocli ─▶ StartCommand ─▶ SettingsReader ─▶ Settings ─▶ Launcher.start
-///                                 ├▶ KeysCommand                                    (in node)
-///                                 ├▶ Status-, Health-, TtlCommand ─▶ RunningNode ─▶ a node's pages
-///                                 ├▶ BenchCommand (in bench)
-///                                 └▶ TableTask ─▶ client.DynamoClient ─▶ any DynamoDB endpoint
-///                                      ├ PutCommand, GetCommand, DeleteCommand, SqlCommand
-///                                      ├ SearchTask: QueryCommand, ScanCommand ─▶ Conditions
-///                                      ├ TablesCommand, CreateCommand, DropCommand
-///                                      ├ PartitionTask: PartitionsCommand, SplitCommand; HotCommand
-///                                      ├ NodesCommand, JobsCommand, FleetTask: MoveCommand,
-///                                      │ TransferCommand, DrainCommand, DecommissionCommand
-///                                      └ ImportCommand, ExportCommand ─▶ transfer
+/// Main ─▶ RootCommand ─▶ picocli ─┬▶ StartCommand ─▶ SettingsReader ─▶ Settings ─▶ Launcher.start
+///                                 ├▶ KeysCommand
+///                                 ├▶ StatusCommand, HealthCommand, TtlCommand ─▶ StatusClient
+///                                 ├▶ BenchCommand
+///                                 └▶ ClientCommand ─▶ DynamoClient ─▶ any DynamoDB endpoint
+///                                     ├ PutCommand, GetCommand, DeleteCommand, SqlCommand
+///                                     ├ SearchCommand: QueryCommand, ScanCommand
+///                                     ├ TablesCommand, CreateCommand, DropCommand
+///                                     ├ AdminCommand: PartitionsCommand, SplitCommand
+///                                     ├ HotCommand, NodesCommand, JobsCommand
+///                                     ├ FleetCommand: MoveCommand, TransferCommand,
+///                                     │               DrainCommand, DecommissionCommand
+///                                     └ ImportCommand, ExportCommand
 /// ```
 ///
-/// **Settings** come from four places; the first that names one wins: a flag, a variable
-/// `EVENKEEL_…`, a properties file (`--config`, `EVENKEEL_CONFIG`, else `./evenkeel.properties` if
-/// it exists), the default. All places use one name: `--data-dir`, `EVENKEEL_DATA_DIR`, `data-dir`.
-/// An error names the place that the bad value came from, in a file with its line. [SettingsFile]
-/// takes what people type and save, and refuses what would mean something else than they think.
+/// **Settings** come from four sources, in order of precedence: a flag, an `EVENKEEL_…` environment
+/// variable, a configuration file (`--config`, `EVENKEEL_CONFIG`, or `./evenkeel.properties` if it
+/// exists), and the default. A setting has the same name in all of them: `--data-dir`,
+/// `EVENKEEL_DATA_DIR`, `data-dir`. Errors name the source of the invalid value, including the line
+/// number for a file. [SettingsFile] tolerates common variations in spelling and encoding, and
+/// rejects syntax that would silently mean something unintended.
 ///
-/// **Exit codes**: 0 done, or stopped in order; 1 refused or failed, with one line on standard
-/// error that says why; 2 the command line or a setting makes no sense; 4 no such item or table; 5
-/// no server answers; 6 some lines of a file were refused; 70 a bug, with its stack trace.
+/// **Exit status:**
 ///
-/// **Stopping**: SIGINT and SIGTERM run [Shutdown]: requests in flight are finished and the process
-/// ends with code 0, in at most five seconds.
+/// - 0: success, or graceful shutdown
+/// - 1: rejected or failed, with the reason on standard error
+/// - 2: invalid command line or setting
+/// - 4: item or table not found
+/// - 5: server unreachable
+/// - 6: some lines of a file were rejected
+/// - 70: internal error, with a stack trace
 ///
-/// **Programs that start it**, tests most of all, find the endpoint in the line `endpoint` of what
-/// is printed, or in a [ReadyFile]; with `--exit-with-parent` the node stops when its [Starter] is
-/// gone.
+/// **Shutdown.** SIGINT and SIGTERM run [Shutdown], which lets in-flight requests finish. The
+/// process exits with status 0 within five seconds.
 ///
-/// This package does not know how a node is built. It defines the [Launcher] that `node` implements
-/// and hands in, so that arrows keep pointing down and commands can be tested without a server.
+/// **Running as a child process.** Tests and other programs find the endpoint in the `endpoint`
+/// line of the output or in a [ReadyFile]. With `--exit-with-parent`, the node stops when its
+/// [Starter] exits.
+///
+/// This package does not construct nodes. It defines the [Launcher] interface, which the
+/// composition root implements. That keeps dependencies pointing downward and lets commands be
+/// tested without a server.
 @NullMarked
 package dev.evenkeel.cli;
 

@@ -1,31 +1,31 @@
 package dev.evenkeel.client;
 
-/// Why a call was not answered as it was meant to be.
+/// A failed API call.
 public final class CallFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /// Of [#code]: nobody answered.
+  /// The value of [#code] when no DynamoDB server responded.
   public static final String UNREACHED = "";
 
   private final String code;
 
-  /// @param code DynamoDB's name of the error, such as `ResourceNotFoundException`, or [#UNREACHED]
+  /// @param code DynamoDB's error code, such as `ResourceNotFoundException`, or [#UNREACHED]
   public CallFailure(String code, String message) {
     super(message, null, false, false);
     this.code = code;
   }
 
-  /// DynamoDB's name of the error, or [#UNREACHED].
+  /// Returns DynamoDB's error code, or [#UNREACHED].
   public String code() {
     return code;
   }
 
-  /// What is wrong, for people.
+  /// Returns the error message for the user.
   public String reason() {
     return String.valueOf(getMessage());
   }
 
-  /// Whether there is no such table or index.
+  /// Whether the table or index does not exist.
   public boolean isNotFound() {
     return code.equals("ResourceNotFoundException");
   }

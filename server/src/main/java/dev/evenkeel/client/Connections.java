@@ -6,17 +6,17 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 
-/// What every request to a server has in common.
+/// Helpers shared by all HTTP requests to a server.
 public final class Connections {
   private static final int CONNECT_MILLIS = 5_000;
   private static final int BAD_REQUEST = 400;
 
   private Connections() {}
 
-  /// Not connected yet.
+  /// Creates and configures a connection without connecting it.
   ///
-  /// @param trust whom to believe where the address begins with https
-  /// @param answerWithin how long the server may say nothing
+  /// @param trust the certificates to trust if the address uses HTTPS
+  /// @param answerWithin the read timeout
   public static HttpURLConnection open(URI address, Trust trust, Duration answerWithin)
       throws IOException {
     HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();
@@ -27,7 +27,7 @@ public final class Connections {
     return connection;
   }
 
-  /// The body of the answer, whatever its status is.
+  /// Reads the response body, regardless of the status.
   public static byte[] answer(HttpURLConnection connection) throws IOException {
     boolean isGood = connection.getResponseCode() < BAD_REQUEST;
     try (InputStream in = isGood ? connection.getInputStream() : connection.getErrorStream()) {

@@ -2,11 +2,11 @@ package dev.evenkeel.client;
 
 import org.jspecify.annotations.Nullable;
 
-/// An access key to sign requests with.
+/// The credentials used to sign requests.
 ///
-/// @param sessionToken of temporary credentials, else null
+/// @param sessionToken the session token of temporary credentials, otherwise null
 public record Credentials(String accessKey, String secretKey, @Nullable String sessionToken) {
-  /// Leaves the secrets out.
+  /// Omits the secrets.
   @Override
   public String toString() {
     return "Credentials[" + accessKey + "]";

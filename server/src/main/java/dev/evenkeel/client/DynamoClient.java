@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLException;
 
-/// Calls of DynamoDB's API, one at a time; a thread that wants more takes a client of its own.
+/// A blocking DynamoDB API client. Not thread-safe: use one client per thread.
 ///
-/// What fails for a moment (throttling, a server that starts, a lost connection) is tried again
-/// with growing waits. [#once] is for calls that must not be done twice.
+/// Transient failures, such as throttling, a server that is starting or a lost connection, are
+/// retried with exponential backoff. Use [#once] for calls that are not idempotent.
 public final class DynamoClient {
   private static final String SERVICE = "DynamoDB_20120810.";
   private static final Duration ANSWER_WITHIN = Duration.ofMinutes(1);
@@ -32,7 +32,7 @@ public final class DynamoClient {
           "LimitExceededException");
 
   static {
-    // Connections that may wait for the next request: the JDK keeps five, whatever their use.
+    // By default, the JDK keeps only five idle connections, however many threads use them.
     System.setProperty("http.maxConnections", "64");
   }
 
@@ -41,8 +41,8 @@ public final class DynamoClient {
   private final Signer signer;
   private boolean wasAnswered;
 
-  /// @param patience how long a call is tried again. Nobody waits for a server that has never
-  ///   answered.
+  /// @param patience how long to retry a call; connection failures are not retried until the server
+  ///     has responded at least once
   public DynamoClient(Target target, Duration patience) {
     this.target = target;
     this.patience = patience;
@@ -50,35 +50,36 @@ public final class DynamoClient {
         new Signer(target.credentials(), target.region(), target.host(), InstantSource.system());
   }
 
-  /// Whom it asks.
+  /// Returns the endpoint and credentials that this client uses.
   public Target target() {
     return target;
   }
 
-  /// A client with the same target and another patience, for another thread.
+  /// Returns a client with the same target and the given retry timeout, for use by another thread.
   public DynamoClient another(Duration patience) {
     DynamoClient client = new DynamoClient(target, patience);
     client.wasAnswered = wasAnswered;
     return client;
   }
 
-  /// Calls an operation that does no harm when it is done twice.
+  /// Calls an idempotent operation.
   ///
-  /// @param operation such as `GetItem`; of another service than DynamoDB with that before a dot
+  /// @param operation the operation name, such as `GetItem`; for a service other than DynamoDB,
+  ///     prefixed with the service name and a dot
   public Map<String, AttributeValue> call(String operation, Map<String, AttributeValue> request)
       throws CallFailure, InterruptedException {
     return call(operation, JsonText.bytes(AttributeValue.M.of(request)), true);
   }
 
-  /// Calls an operation that must not be done twice: it is tried again only where it was refused.
+  /// Calls a non-idempotent operation. It is retried only if it certainly had no effect.
   public Map<String, AttributeValue> once(String operation, Map<String, AttributeValue> request)
       throws CallFailure, InterruptedException {
     return call(operation, JsonText.bytes(AttributeValue.M.of(request)), false);
   }
 
-  /// The same with a request that was written before.
+  /// Calls an idempotent operation with an already serialized request.
   ///
-  /// @param body JSON
+  /// @param body the request as JSON
   public Map<String, AttributeValue> call(String operation, byte[] body)
       throws CallFailure, InterruptedException {
     return call(operation, body, true);
@@ -130,7 +131,7 @@ public final class DynamoClient {
         Connections.open(target.endpoint().resolve("/"), target.trust(), ANSWER_WITHIN);
     connection.setRequestMethod("POST");
     connection.setDoOutput(true);
-    // Else the JDK sends a request again by itself when its connection is lost.
+    // Otherwise the JDK silently resends a request whose connection is lost.
     connection.setFixedLengthStreamingMode(body.length);
     String called = operation.indexOf('.') < 0 ? SERVICE + operation : operation;
     connection.setRequestProperty("Content-Type", Signer.CONTENT_TYPE);
@@ -148,16 +149,16 @@ public final class DynamoClient {
   private CallFailure unreached(IOException e) {
     String why =
         switch (e) {
-          case UnknownHostException _ -> "there is no host " + target.endpoint().getHost();
+          case UnknownHostException _ -> "unknown host " + target.endpoint().getHost();
           case SSLException secure -> Trust.reason(secure);
-          case ConnectException _ -> "nothing listens there";
+          case ConnectException _ -> "connection refused";
           default -> String.valueOf(e.getMessage());
         };
     return new CallFailure(
-        CallFailure.UNREACHED, "no server answers at " + target.endpoint() + " (" + why + ")");
+        CallFailure.UNREACHED, "cannot reach a server at " + target.endpoint() + " (" + why + ")");
   }
 
-  /// What an answer says that is no success.
+  /// Converts an error response to a failure.
   private CallFailure refused(int status, byte[] answer) throws Passing {
     String code = "";
     String message = "";
@@ -167,7 +168,7 @@ public final class DynamoClient {
       code = type.substring(type.indexOf('#') + 1);
       message = text(members, "message") + text(members, "Message");
     } catch (CallFailure _) {
-      // Whoever answers there speaks no JSON; the status says enough.
+      // The response is not JSON, so report only its status.
     }
     wasAnswered |= !code.isEmpty();
     String said = message.isEmpty() ? code : message;
@@ -175,7 +176,7 @@ public final class DynamoClient {
         new CallFailure(
             code.isEmpty() ? CallFailure.UNREACHED : code,
             code.isEmpty()
-                ? target.endpoint() + " answers " + status + "; is this a DynamoDB endpoint?"
+                ? target.endpoint() + " returned HTTP " + status + "; is this a DynamoDB endpoint?"
                 : said);
     if (THROTTLES.contains(code)) {
       throw new Passing(failure, true);
@@ -192,23 +193,23 @@ public final class DynamoClient {
         return members;
       }
     } catch (TextFault _) {
-      // Said below.
+      // Falls through to the error below.
     }
     throw new CallFailure(
-        CallFailure.UNREACHED, target.endpoint() + " does not answer as DynamoDB does");
+        CallFailure.UNREACHED, target.endpoint() + " did not return a valid DynamoDB response");
   }
 
   private static String text(Map<String, AttributeValue> members, String name) {
     return members.get(name) instanceof AttributeValue.S(var text) ? text : "";
   }
 
-  /// A failure that may be over in a moment.
+  /// A transient failure, which may be retried.
   private static final class Passing extends Exception {
     private static final long serialVersionUID = 1L;
 
     final CallFailure failure;
 
-    /// Whether nothing was done.
+    /// Whether the request certainly had no effect.
     final boolean wasRefused;
 
     Passing(CallFailure failure, boolean wasRefused) {

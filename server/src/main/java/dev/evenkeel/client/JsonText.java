@@ -25,10 +25,10 @@ import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 
-/// JSON as values, for what it says and nothing more: objects are maps, arrays are lists. Numbers
-/// keep every digit.
+/// Converts between plain JSON and attribute values without interpreting type descriptors. Objects
+/// become maps, arrays become lists, and numbers keep their full precision.
 public final class JsonText {
-  /// More than any answer or item has.
+  /// Larger than any response or item.
   private static final int CHARS_MAX = 64 * 1024 * 1024;
 
   private static final JsonFactory FACTORY =
@@ -45,9 +45,9 @@ public final class JsonText {
 
   private JsonText() {}
 
-  /// The one value that `text` is.
+  /// Parses a string that contains exactly one JSON value.
   ///
-  /// @throws TextFault naming line and column
+  /// @throws TextFault if the JSON is invalid; the message includes the line and column
   public static AttributeValue parse(String text) throws TextFault {
     return parse(text, 1);
   }
@@ -63,7 +63,7 @@ public final class JsonText {
     }
   }
 
-  /// The same of UTF-8.
+  /// Parses UTF-8 bytes that contain exactly one JSON value.
   public static AttributeValue parse(byte[] text) throws TextFault {
     try {
       return only(FACTORY.createParser(ObjectReadContext.empty(), text));
@@ -75,17 +75,17 @@ public final class JsonText {
   private static AttributeValue only(JsonParser json) throws TextFault {
     try (json) {
       if (json.nextToken() == null) {
-        throw new TextFault("there is no JSON, only an empty text");
+        throw new TextFault("invalid JSON: the input is empty");
       }
       AttributeValue value = read(json);
       if (json.nextToken() != null) {
-        throw new InvalidValue(json, "nothing more was expected");
+        throw new InvalidValue(json, "unexpected content after the JSON value");
       }
       return value;
     }
   }
 
-  /// The value that begins with the parser's current token.
+  /// Reads the value that starts at the parser's current token.
   private static AttributeValue read(JsonParser json) {
     return switch (json.currentToken()) {
       case START_OBJECT -> members(json);
@@ -101,7 +101,7 @@ public final class JsonText {
       case VALUE_TRUE -> new AttributeValue.Bool(true);
       case VALUE_FALSE -> new AttributeValue.Bool(false);
       case VALUE_NULL -> AttributeValue.Null.INSTANCE;
-      default -> throw new InvalidValue(json, "a value was expected");
+      default -> throw new InvalidValue(json, "expected a JSON value");
     };
   }
 
@@ -111,7 +111,7 @@ public final class JsonText {
       String name = json.currentName();
       json.nextToken();
       if (members.put(name, read(json)) != null) {
-        throw new InvalidValue(json, "\"" + name + "\" is there twice");
+        throw new InvalidValue(json, "duplicate member \"" + name + "\"");
       }
     }
     return new AttributeValue.M(members);
@@ -156,7 +156,7 @@ public final class JsonText {
         : " (line " + (firstLine - 1 + at.getLineNr()) + ", column " + at.getColumnNr() + ")";
   }
 
-  /// Writes a value as compact JSON; see [#write].
+  /// Serializes a value as compact JSON; see [#write].
   public static byte[] bytes(AttributeValue value) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try (JsonGenerator out = generator(text)) {
@@ -165,12 +165,12 @@ public final class JsonText {
     return text.toByteArray();
   }
 
-  /// A generator of UTF-8.
+  /// Returns a generator that writes UTF-8.
   public static JsonGenerator generator(OutputStream out) {
     return FACTORY.createGenerator(ObjectWriteContext.empty(), out, JsonEncoding.UTF8);
   }
 
-  /// Sets become arrays, and binaries Base64.
+  /// Writes a value as plain JSON. Sets become arrays and binary values become Base64 strings.
   public static void write(AttributeValue value, JsonGenerator out) {
     switch (value) {
       case AttributeValue.S(var text) -> out.writeString(text);
@@ -203,7 +203,7 @@ public final class JsonText {
     out.writeEndArray();
   }
 
-  /// As JSON carries bytes.
+  /// Encodes bytes in Base64, as JSON requires.
   public static String base64(AttributeValue.Bytes bytes) {
     return Base64.getEncoder().encodeToString(bytes.array());
   }

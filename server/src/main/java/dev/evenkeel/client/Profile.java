@@ -9,18 +9,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Access key and region, from where AWS's tools take them: variables, then `~/.aws/credentials`,
-/// then `~/.aws/config`.
+/// Credentials and region, resolved as the AWS CLI does: from environment variables, then
+/// `~/.aws/credentials`, then `~/.aws/config`.
 ///
 /// Source: [Configuration and credential file
 /// settings](https://docs.aws.amazon.com/cli/latest/userguide/cli-configure-files.html)
 ///
-/// @param credentials null where there are none
-/// @param region null where none is named
+/// @param credentials the credentials, or null if none are configured
+/// @param region the region, or null if none is configured
 public record Profile(@Nullable Credentials credentials, @Nullable String region) {
-  /// @param variables the environment
-  /// @param asked the profile that the person names; null for the usual one
-  /// @throws IOException when a file cannot be read, or that profile is in none
+  /// @param variables the environment variables
+  /// @param asked the profile that the user specified, or null for the default
+  /// @throws IOException if a file cannot be read or the specified profile does not exist
   public static Profile find(Map<String, String> variables, @Nullable String asked)
       throws IOException {
     String name = asked != null ? asked : variables.getOrDefault("AWS_PROFILE", "default");
@@ -31,7 +31,7 @@ public record Profile(@Nullable Credentials credentials, @Nullable String region
         read(file(variables, "AWS_SHARED_CREDENTIALS_FILE", home, "credentials"), name, kept)
             || isConfigured;
     if (asked != null && !isKnown) {
-      throw new IOException("there is no profile '" + asked + "' in ~/.aws");
+      throw new IOException("profile '" + asked + "' not found in ~/.aws");
     }
     Credentials ofFiles =
         credentials(kept, "aws_access_key_id", "aws_secret_access_key", "aws_session_token");
@@ -43,9 +43,9 @@ public record Profile(@Nullable Credentials credentials, @Nullable String region
         throw new IOException(
             "profile '"
                 + asked
-                + "' has no access key of its own; 'aws configure export-credentials --profile "
+                + "' has no static access key; run 'aws configure export-credentials --profile "
                 + asked
-                + " --format env' prints variables that work here");
+                + " --format env' to get environment variables instead");
       }
       return new Profile(ofFiles, first(kept.get("region"), region));
     }
@@ -75,9 +75,9 @@ public record Profile(@Nullable Credentials credentials, @Nullable String region
     return home.isEmpty() ? null : Path.of(home, ".aws", usual);
   }
 
-  /// Adds what a profile says.
+  /// Adds a profile's properties to `into`.
   ///
-  /// @return whether the file has it
+  /// @return whether the file contains the profile
   private static boolean read(@Nullable Path file, String profile, Map<String, String> into)
       throws IOException {
     if (file == null) {

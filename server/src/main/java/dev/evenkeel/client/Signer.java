@@ -14,17 +14,19 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// Signature Version 4 for the one shape of request that the API needs: `POST /` without a query.
-/// Without credentials it yields a header of the same size that carries no valid signature, for
-/// endpoints that accept anybody. Not safe for concurrent use.
+/// Signs requests with Signature Version 4. Supports only the form that the API uses: `POST /`
+/// without a query string.
+///
+/// Without credentials, it produces a header of the same size with an invalid signature, for
+/// endpoints that do not authenticate. Not thread-safe.
 ///
 /// Source: [Create a signed
 /// request](https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv-create-signed-request.html)
 public final class Signer {
-  /// Characters of a signature.
+  /// The length of a signature in characters.
   public static final int SIGNATURE_LENGTH = 64;
 
-  /// The media type that every request carries.
+  /// The media type of every request.
   public static final String CONTENT_TYPE = "application/x-amz-json-1.0";
 
   private static final DateTimeFormatter STAMP =
@@ -53,26 +55,27 @@ public final class Signer {
       sha256 = MessageDigest.getInstance("SHA-256");
       hmac = Mac.getInstance("HmacSHA256");
     } catch (GeneralSecurityException e) {
-      throw new LinkageError("every Java platform has SHA-256 and HmacSHA256", e);
+      throw new LinkageError("SHA-256 or HmacSHA256 is not available", e);
     }
   }
 
-  /// Whether the signatures are real ones.
+  /// Whether this signer has credentials and produces valid signatures.
   public boolean signs() {
     return credentials != null;
   }
 
-  /// The host as the request names it.
+  /// Returns the value of the `Host` header.
   public String host() {
     return host;
   }
 
-  /// The session token of temporary credentials.
+  /// Returns the session token of temporary credentials, or null.
   public @Nullable String sessionToken() {
     return credentials == null ? null : credentials.sessionToken();
   }
 
-  /// `X-Amz-Date` of now, 16 characters of which the first 8 are the day.
+  /// Returns the current time as an `X-Amz-Date` value: 16 characters, of which the first 8 are the
+  /// date.
   public String stamp() {
     Instant now = clock.instant();
     if (now.getEpochSecond() != second) {
@@ -86,25 +89,25 @@ public final class Signer {
     return stamp;
   }
 
-  /// What a request of that body has to carry, all of one second.
+  /// The signature headers of a request, both computed for the same second.
   ///
-  /// @param stamp value of `X-Amz-Date`
-  /// @param authorization value of `Authorization`
+  /// @param stamp the value of `X-Amz-Date`
+  /// @param authorization the value of `Authorization`
   public record Signed(String stamp, String authorization) {}
 
-  /// Signs a call of `target`.
+  /// Signs a request for the operation `target`.
   public Signed sign(String target, byte[] body) {
     while (true) {
       String at = stamp();
       String authorization = authorization() + signature(target, body, 0);
-      // Else the clock went on meanwhile, and a part is of the next second.
+      // Retry if the clock moved on to the next second while signing.
       if (at.equals(stamp)) {
         return new Signed(at, authorization);
       }
     }
   }
 
-  /// The `Authorization` header up to, not including, the signature.
+  /// Returns the `Authorization` header up to, but excluding, the signature.
   public String authorization() {
     String name = credentials == null ? "evenkeelbench" : credentials.accessKey();
     return "AWS4-HMAC-SHA256 Credential="
@@ -118,7 +121,8 @@ public final class Signer {
         + ", Signature=";
   }
 
-  /// The signature of a call of `target` at [#stamp] with the body `message[from, message.length)`.
+  /// Returns the signature of a request for `target` at time [#stamp], with the body `message[from,
+  /// message.length)`.
   public String signature(String target, byte[] message, int from) {
     if (credentials == null) {
       return UNSIGNED;
@@ -165,7 +169,7 @@ public final class Signer {
     try {
       hmac.init(new SecretKeySpec(key, "HmacSHA256"));
     } catch (GeneralSecurityException e) {
-      throw new LinkageError("HmacSHA256 takes keys of any length", e);
+      throw new LinkageError("HmacSHA256 rejected a raw key", e);
     }
     return hmac.doFinal(text.getBytes(ISO_8859_1));
   }

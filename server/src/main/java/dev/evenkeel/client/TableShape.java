@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What a client has to know of a table.
+/// The parts of a table description that the client needs.
 ///
-/// @param status such as `ACTIVE`
-/// @param keys names of the key's attributes, the partition key first
-/// @param types of all attributes that are in a key of the table or of an index
-/// @param indexes the key of each, by name
-/// @param items as of the service's last count
-/// @param bytes the same
+/// @param status the table status, such as `ACTIVE`
+/// @param keys the names of the key attributes, partition key first
+/// @param types the types of all key attributes of the table and its indexes
+/// @param indexes the key attribute names of each index, by index name
+/// @param items the item count last reported by the service
+/// @param bytes the table size last reported by the service
 public record TableShape(
     String name,
     String status,
@@ -23,7 +23,7 @@ public record TableShape(
     Map<String, List<String>> indexes,
     long items,
     long bytes) {
-  /// Asks for a table.
+  /// Fetches a table's description.
   public static TableShape describe(DynamoClient client, String table)
       throws CallFailure, InterruptedException {
     Map<String, AttributeValue> answer =
@@ -31,7 +31,8 @@ public record TableShape(
     return of(Answers.members(answer.get("Table")));
   }
 
-  /// An index as if it were a table of its own, with the counts of its table; null for none.
+  /// Returns an index described as a table, with its base table's counts, or null if it does not
+  /// exist.
   public @Nullable TableShape index(String index) {
     List<String> key = indexes.get(index);
     return key == null ? null : new TableShape(index, status, key, types, Map.of(), items, bytes);

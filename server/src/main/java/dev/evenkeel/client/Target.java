@@ -3,19 +3,19 @@ package dev.evenkeel.client;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/// Whom to ask, and as whom.
+/// The endpoint to call and the credentials to use.
 ///
-/// @param endpoint scheme, host and port only
-/// @param region to sign for
-/// @param credentials null for a server that accepts anybody
-/// @param trust whom to believe where the endpoint begins with https
+/// @param endpoint the scheme, host and port only
+/// @param region the region used in signatures
+/// @param credentials the credentials, or null for a server that does not authenticate
+/// @param trust the certificates to trust if the endpoint uses HTTPS
 public record Target(URI endpoint, String region, @Nullable Credentials credentials, Trust trust) {
-  /// Of a server that the JDK believes.
+  /// Creates a target that uses the JDK's default trust store.
   public Target(URI endpoint, String region, @Nullable Credentials credentials) {
     this(endpoint, region, credentials, Trust.USUAL);
   }
 
-  /// The endpoint that a person's text means; null when it is none.
+  /// Parses an endpoint URL entered by the user. Returns null if it is invalid.
   public static @Nullable URI endpoint(String text) {
     try {
       URI uri = URI.create(text.replaceAll("/+$", ""));
@@ -26,7 +26,8 @@ public record Target(URI endpoint, String region, @Nullable Credentials credenti
     }
   }
 
-  /// The host as a request names it: with the port where that is not the scheme's own.
+  /// Returns the value of the `Host` header, which includes the port unless it is the scheme's
+  /// default.
   String host() {
     int port = endpoint.getPort();
     int usual = "https".equals(endpoint.getScheme()) ? 443 : 80;

@@ -1,7 +1,6 @@
 package dev.evenkeel.client;
 
-/// A text that has not the form that it should have: no JSON, or no item. The message is for the
-/// person who wrote it.
+/// Malformed input, such as invalid JSON or an invalid item. The message is meant for the user.
 public final class TextFault extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -9,7 +8,7 @@ public final class TextFault extends Exception {
     super(message, null, false, false);
   }
 
-  /// What is wrong, in a sentence without an end.
+  /// Returns the message, which has no final period.
   public String reason() {
     return String.valueOf(getMessage());
   }

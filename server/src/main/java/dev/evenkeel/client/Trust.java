@@ -13,9 +13,9 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Which servers are believed that speak TLS.
+/// Determines which TLS server certificates the client trusts.
 public final class Trust {
-  /// Those whose certificates the JDK believes.
+  /// Uses the JDK's default trust store.
   public static final Trust USUAL = new Trust(null, false);
 
   private static final String BUNDLE = "AWS_CA_BUNDLE";
@@ -28,19 +28,19 @@ public final class Trust {
     this.isByCertificate = isByCertificate;
   }
 
-  /// As AWS's tools: `AWS_CA_BUNDLE` may name a file of authorities, in the place of the usual
-  /// ones.
+  /// Uses the CA bundle named by `AWS_CA_BUNDLE`, as the AWS CLI does, or else the default trust
+  /// store.
   ///
-  /// @throws IOException when that cannot be used
+  /// @throws IOException if the bundle is unusable
   public static Trust of(Map<String, String> variables) throws IOException {
     String bundle = variables.getOrDefault(BUNDLE, "");
     return bundle.isEmpty() ? USUAL : new Trust(sockets(Path.of(bundle), BUNDLE + ": "), false);
   }
 
-  /// Only a server whose certificate is in that file, or issued by one there, by whatever name it
-  /// is called.
+  /// Trusts only servers whose certificate is in the file or was issued by a certificate in it. The
+  /// host name is not verified.
   ///
-  /// @throws IOException when that cannot be used
+  /// @throws IOException if the file is unusable
   public static Trust only(Path certificate) throws IOException {
     return new Trust(sockets(certificate, ""), true);
   }
@@ -55,7 +55,7 @@ public final class Trust {
     }
   }
 
-  /// Has a connection believe nobody else.
+  /// Configures a connection to trust only these certificates.
   void guard(HttpURLConnection connection) {
     if (sockets != null && connection instanceof HttpsURLConnection secure) {
       secure.setSSLSocketFactory(sockets);
@@ -65,11 +65,11 @@ public final class Trust {
     }
   }
 
-  /// Why there is no connection, for people.
+  /// Returns a user-facing explanation of a TLS failure.
   public static String reason(SSLException failure) {
     String said = String.valueOf(failure.getMessage());
     return said.contains("certification path")
-        ? "no authority is known that issued its certificate; " + BUNDLE + " may name its file"
-        : "no secure connection: " + said;
+        ? "its certificate was issued by an unknown CA; set " + BUNDLE + " to the CA's PEM file"
+        : "TLS connection failed: " + said;
   }
 }

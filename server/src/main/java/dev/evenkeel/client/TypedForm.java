@@ -15,12 +15,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/// DynamoDB's JSON, in which a value is an object whose only member names the type:
-/// `{"N":"231962"}`, `{"SS":["a","b"]}`. It is what requests and answers carry.
+/// Converts to and from DynamoDB JSON, the format of requests and responses. Each value is an
+/// object whose only member names the type: `{"N":"231962"}`, `{"SS":["a","b"]}`.
 public final class TypedForm {
   private TypedForm() {}
 
-  /// A value with its type, as [JsonText] writes it.
+  /// Wraps a value in its type descriptor, ready for [JsonText] to write.
   public static AttributeValue of(AttributeValue value) {
     AttributeValue content =
         switch (value) {
@@ -36,14 +36,14 @@ public final class TypedForm {
     return AttributeValue.M.of(Map.of(value.type().name(), content));
   }
 
-  /// An item: each attribute with its type, the whole without.
+  /// Converts an item: each attribute gets a type descriptor, but the item itself does not.
   public static AttributeValue.M ofItem(AttributeValue.M item) {
     SequencedMap<String, AttributeValue> members = new LinkedHashMap<>();
     item.values().forEach((name, value) -> members.put(name, of(value)));
     return new AttributeValue.M(members);
   }
 
-  /// Writes what [#of] makes, without making it.
+  /// Writes the result of [#of] without building it in memory.
   public static void write(AttributeValue value, JsonGenerator out) {
     out.writeStartObject();
     out.writeName(value.type().name());
@@ -66,7 +66,7 @@ public final class TypedForm {
     out.writeEndObject();
   }
 
-  /// Writes what [#ofItem] makes, without making it.
+  /// Writes the result of [#ofItem] without building it in memory.
   public static void writeItem(AttributeValue.M item, JsonGenerator out) {
     out.writeStartObject();
     item.values()
@@ -81,7 +81,7 @@ public final class TypedForm {
     return new AttributeValue.S(Numbers.text(number));
   }
 
-  /// The value that such an object stands for; null when `json` has another form.
+  /// Decodes a value from DynamoDB JSON. Returns null if `json` is not in that format.
   public static @Nullable AttributeValue value(AttributeValue json) {
     if (!(json instanceof AttributeValue.M(var members)) || members.size() != 1) {
       return null;
@@ -121,7 +121,7 @@ public final class TypedForm {
     };
   }
 
-  /// An item of which every attribute has that form; null when one has not.
+  /// Decodes an item from DynamoDB JSON. Returns null if any attribute is not in that format.
   public static AttributeValue.@Nullable M item(AttributeValue.M json) {
     SequencedMap<String, AttributeValue> members = new LinkedHashMap<>();
     for (Map.Entry<String, AttributeValue> member : json.values().entrySet()) {
@@ -134,7 +134,7 @@ public final class TypedForm {
     return new AttributeValue.M(members);
   }
 
-  /// The bytes that a text in Base64 stands for; null when it is none.
+  /// Decodes a Base64 string. Returns null if it is invalid.
   public static AttributeValue.@Nullable B binary(String text) {
     try {
       return text.length() % 4 == 0 ? AttributeValue.B.of(Base64.getDecoder().decode(text)) : null;
@@ -143,7 +143,7 @@ public final class TypedForm {
     }
   }
 
-  /// The number that a text is; null when it is none.
+  /// Parses a number. Returns null if it is invalid.
   public static AttributeValue.@Nullable N number(String text) {
     try {
       return AttributeValue.N.of(text);

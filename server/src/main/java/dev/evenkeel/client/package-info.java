@@ -1,23 +1,24 @@
-/// A client of DynamoDB's API, for the commands that people type. It uses nothing that only
-/// Evenkeel has, so it works against AWS too.
+/// A DynamoDB API client for the CLI. It relies on nothing specific to Evenkeel, so it also works
+/// against AWS.
 ///
 /// ```
 /// Profile ──▶ Target ──▶ DynamoClient ──▶ Signer ──▶ HTTP
-///  (environment, ~/.aws)    │  ▲
-///                           ▼  │
-///              JsonText: JSON as values    TypedForm: DynamoDB's JSON    TableShape: keys, indexes
+/// (environment, ~/.aws)    │  ▲
+///                          ▼  │
+///      JsonText: JSON as values    DynamoJson: typed values    TableShape: keys, indexes
 /// ```
 ///
-/// - Requests and answers are trees of `model.AttributeValue` in which only maps, lists, texts,
-///   numbers, truths and nulls occur: JSON, to the last digit.
-/// - [DynamoClient] blocks, and is used by one thread. It is made for commands that live for a
-///   moment: the JDK's older `HttpURLConnection` costs a third of the CPU time of a first request
-///   by `java.net.http` or Netty (0.27 s against 0.86 s and 0.96 s, JVM and all).
-/// - [Signer] is the one implementation of signing; the load generator uses it as well.
-/// - What can pass (throttling, lost connections, errors of the server) is tried again within the
-///   client's patience. All else is a [CallFailure] with DynamoDB's name of the error.
+/// - Requests and responses are `AttributeValue` trees that contain only maps, lists, strings,
+///   numbers, Booleans and nulls. They represent JSON without losing numeric precision.
+/// - [DynamoClient] is blocking and not thread-safe. It is optimized for short-lived commands: a
+///   first request with the JDK's older `HttpURLConnection` takes a third of the CPU time of
+///   `java.net.http` or Netty (0.27 s versus 0.86 s and 0.96 s, including JVM startup).
+/// - [Signer] signs requests. The load generator uses it too.
+/// - Transient failures (throttling, lost connections, server errors) are retried until the
+///   client's retry timeout. Any other failure is a [CallFailure] that carries DynamoDB's error
+///   code.
 ///
-/// What is not here: items in files (`transfer`), what commands print (`cli`).
+/// File import and export, and output formatting, are in other packages.
 @NullMarked
 package dev.evenkeel.client;
 

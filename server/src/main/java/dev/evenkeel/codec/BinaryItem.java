@@ -12,18 +12,18 @@ import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// An item, or any map of attributes, in the stored form. Immutable and canonical: equal items have
-/// equal bytes. Format: see the package.
+/// An item, or any map of attributes, in its binary encoding. Immutable and canonical: equal items
+/// have equal bytes. The package documentation describes the format.
 public final class BinaryItem {
   static final byte VERSION = 0x01;
 
-  /// No attributes.
+  /// The item with no attributes.
   public static final BinaryItem EMPTY = new ItemWriter().finish();
 
   private final byte[] bytes;
   private final int size;
 
-  /// Where the attribute count begins.
+  /// Offset of the attribute count.
   private final int body;
 
   BinaryItem(byte[] bytes) {
@@ -33,9 +33,9 @@ public final class BinaryItem {
     this.body = reader.position();
   }
 
-  /// Takes over bytes that a writer of this format produced.
+  /// Wraps trusted bytes in this format without copying or validating them.
   ///
-  /// @throws IllegalArgumentException when the version is unknown
+  /// @throws IllegalArgumentException if the version is unknown
   public static BinaryItem wrap(byte[] bytes) {
     if (bytes.length < 3 || bytes[0] != VERSION) {
       throw new IllegalArgumentException(
@@ -44,9 +44,9 @@ public final class BinaryItem {
     return new BinaryItem(bytes);
   }
 
-  /// Takes over bytes that may be anything, as those of a message.
+  /// Validates and wraps untrusted bytes, such as those in a message.
   ///
-  /// @throws IOException when they are not an item in its stored form
+  /// @throws IOException if the bytes are not a valid encoded item
   public static BinaryItem parse(byte[] bytes) throws IOException {
     ItemCheck.check(bytes);
     return new BinaryItem(bytes);
@@ -58,22 +58,22 @@ public final class BinaryItem {
     return writer.finish();
   }
 
-  /// Names and values in bytes by AWS's accounting: what limits and capacity units count.
+  /// Returns the item size in bytes as DynamoDB calculates it for limits and capacity units.
   public int size() {
     return size;
   }
 
-  /// The same of what may be no item, which has none.
+  /// Returns the item's size, or 0 if the item is null.
   public static int sizeOf(@Nullable BinaryItem item) {
     return item == null ? 0 : item.size;
   }
 
-  /// Number of attributes.
+  /// Returns the number of attributes.
   public int count() {
     return new ItemReader(bytes, body).varint();
   }
 
-  /// The array itself, not a copy: read only.
+  /// Returns the backing array, which callers must not modify.
   public byte[] bytes() {
     return bytes;
   }
@@ -82,19 +82,19 @@ public final class BinaryItem {
     return find(name.getBytes(UTF_8)) >= 0;
   }
 
-  /// The attribute's value as a tree, or null where there is none of that name.
+  /// Returns the attribute's decoded value, or null if the attribute is absent.
   public @Nullable AttributeValue get(String name) {
     int at = find(name.getBytes(UTF_8));
     return at < 0 ? null : new ItemReader(bytes, at).value();
   }
 
-  /// The attribute's type without its value, or null.
+  /// Returns the attribute's type without decoding its value, or null if the attribute is absent.
   public AttributeValue.@Nullable Type type(String name) {
     int at = find(name.getBytes(UTF_8));
     return at < 0 ? null : new ItemReader(bytes, at).type();
   }
 
-  /// In the order of the stored form: by name.
+  /// Returns the decoded attributes, sorted by name.
   public SequencedMap<String, AttributeValue> toMap() {
     SequencedMap<String, AttributeValue> map = new LinkedHashMap<>();
     ItemReader reader = reader();
@@ -104,7 +104,7 @@ public final class BinaryItem {
     return map;
   }
 
-  /// The item without its other attributes.
+  /// Returns a copy that contains only the named attributes.
   public BinaryItem only(Set<String> names) {
     Map<String, AttributeValue> kept = new LinkedHashMap<>();
     for (String name : names) {
@@ -116,13 +116,13 @@ public final class BinaryItem {
     return of(kept);
   }
 
-  /// A reader that stands before the attribute count.
+  /// Returns a reader positioned at the attribute count.
   public ItemReader reader() {
     return new ItemReader(bytes, body);
   }
 
-  /// This item with some attributes replaced or added, and those whose value is null removed. What
-  /// is not named is copied as it is.
+  /// Returns a copy with the given attributes added or replaced. A null value removes the
+  /// attribute. All other attributes are copied unchanged.
   public BinaryItem with(Map<String, @Nullable AttributeValue> changes) {
     byte[][] names = new byte[changes.size()][];
     int next = 0;
@@ -160,7 +160,7 @@ public final class BinaryItem {
     }
   }
 
-  /// Compares a name with the one that begins, with its length, at `at`.
+  /// Compares `name` with the length-prefixed name at offset `at`.
   private int compareName(byte[] name, int at) {
     ItemReader reader = new ItemReader(bytes, at);
     int length = reader.varint();
@@ -168,7 +168,7 @@ public final class BinaryItem {
     return Arrays.compareUnsigned(name, 0, name.length, bytes, from, from + length);
   }
 
-  /// Where the value of that attribute begins in [#bytes], or −1.
+  /// Returns the offset of the attribute's value in [#bytes], or −1 if the attribute is absent.
   int find(byte[] name) {
     ItemReader reader = new ItemReader(bytes, body);
     for (int left = reader.varint(); left > 0; left--) {
@@ -187,7 +187,7 @@ public final class BinaryItem {
     return -1;
   }
 
-  /// Where the value of each attribute begins in [#bytes].
+  /// Returns the offset of each attribute's value in [#bytes].
   Map<String, Integer> places() {
     ItemReader reader = reader();
     int count = reader.varint();

@@ -14,16 +14,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// An entry of a global secondary index.
+/// An entry in a global secondary index.
 ///
-/// @param key where the index's partition stores it
-/// @param item what it holds
+/// @param key the entry's stored key in the index partition
+/// @param item the projected attributes
 public record GlobalIndexEntry(Bytes key, BinaryItem item) {
-  /// The entry of an item.
+  /// Returns the index entry for an item.
   ///
-  /// @param item null where there is none
-  /// @return null where the item has none: it lacks an attribute of the index's key, or has one
-  ///   that cannot be one
+  /// @param item null if the item does not exist
+  /// @return null if the item is not indexed because an index key attribute is missing or invalid
   public static @Nullable GlobalIndexEntry of(GlobalIndex index, @Nullable BinaryItem item) {
     if (item == null) {
       return null;
@@ -37,7 +36,7 @@ public record GlobalIndexEntry(Bytes key, BinaryItem item) {
     for (KeyAttribute attribute : index.keys().table().attributes()) {
       AttributeValue value = item.get(attribute.name());
       if (value == null) {
-        throw new IllegalStateException("an item without its table's key " + attribute.name());
+        throw new IllegalStateException("item is missing table key attribute " + attribute.name());
       }
       rest.add(value);
     }
@@ -45,8 +44,8 @@ public record GlobalIndexEntry(Bytes key, BinaryItem item) {
     return new GlobalIndexEntry(new Bytes(key), projected(index, item));
   }
 
-  /// Half write units by name, of each index that a change of an item changes: one arm for an entry
-  /// that comes, goes or changes in place, two where its key changes.
+  /// Adds the write cost of an item change to `halves`, in half write units per index name.
+  /// Inserting, deleting or updating an entry is one write. Changing its key is two.
   public static void charge(
       List<GlobalIndex> indexes,
       @Nullable BinaryItem before,
@@ -70,7 +69,7 @@ public record GlobalIndexEntry(Bytes key, BinaryItem item) {
         + (is == null ? 0 : Capacity.writeHalves(0, is.item.size()));
   }
 
-  /// @param bytesMax of all together
+  /// @param bytesMax the maximum combined size of the values
   private static @Nullable List<AttributeValue> values(
       List<KeyAttribute> attributes, BinaryItem item, int bytesMax) {
     List<AttributeValue> values = new ArrayList<>(attributes.size());

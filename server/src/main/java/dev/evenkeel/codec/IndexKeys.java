@@ -10,9 +10,8 @@ import dev.evenkeel.model.TableSchema;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What the attributes of an item that are keys of an index must be. A put is judged before it is
-/// sent; what an update makes of an item, and which global indexes there are by now, only its
-/// replica knows.
+/// Validates the attributes of an item that are index keys. A put is validated before it is sent.
+/// Only the replica knows the result of an update and the current set of global indexes.
 public final class IndexKeys {
   private static final String INVALID = "One or more parameter values were invalid: ";
   private static final String NOT_VALID = "One or more parameter values are not valid. ";
@@ -22,7 +21,7 @@ public final class IndexKeys {
   private final BinaryItem item;
   private final Origin origin;
 
-  /// What an item comes from.
+  /// The operation that produced the item.
   public enum Origin {
     PUT,
     UPDATE
@@ -36,9 +35,9 @@ public final class IndexKeys {
     this.origin = origin;
   }
 
-  /// They must have the declared type, and a value, and not be too long.
+  /// Checks that each index key attribute has the declared type and is neither empty nor too long.
   ///
-  /// @throws ApiException a ValidationException with AWS's text
+  /// @throws ApiException a ValidationException with AWS's message
   public static void check(
       TableSchema table, List<GlobalIndex> globalIndexes, BinaryItem item, Origin origin) {
     IndexKeys keys = new IndexKeys(table, globalIndexes, item, origin);
@@ -62,9 +61,10 @@ public final class IndexKeys {
     }
   }
 
-  /// Bytes of the attributes that the item has.
+  /// Validates those of the given attributes that the item has, and returns their total size in
+  /// bytes.
   ///
-  /// @param max of each one
+  /// @param max the maximum size of each attribute
   private int bytes(String index, List<KeyAttribute> attributes, int max) {
     int sum = 0;
     for (KeyAttribute attribute : attributes) {
@@ -104,7 +104,7 @@ public final class IndexKeys {
         INVALID + "Aggregated size of all range keys has exceeded the size limit of 1024 bytes");
   }
 
-  /// AWS names the first by name of the indexes that have the key.
+  /// Like AWS, reports the alphabetically first index that uses the key.
   private ApiException mismatch(KeyAttribute key, AttributeValue value) {
     Stream<String> local =
         table.localIndexes().stream()

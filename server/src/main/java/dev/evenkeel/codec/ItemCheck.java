@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Arrays;
 
-/// Checks bytes of unproven origin: whether they are an item in its one stored form, so that
-/// [ItemReader], which trusts, may read them. Only that text is UTF-8 is not checked.
+/// Validates that untrusted bytes are a canonically encoded item, so that [ItemReader] can read
+/// them safely. The only thing it does not check is that strings are valid UTF-8.
 final class ItemCheck {
   private static final int CONTAINER_BYTES = 3;
 
@@ -21,7 +21,7 @@ final class ItemCheck {
     this.bytes = bytes;
   }
 
-  /// @throws IOException when they are not
+  /// @throws IOException if the bytes are not a valid encoded item
   static void check(byte[] bytes) throws IOException {
     ItemCheck check = new ItemCheck(bytes);
     if (check.int8() != BinaryItem.VERSION) {
@@ -30,14 +30,14 @@ final class ItemCheck {
     int stated = check.varint();
     long size = check.attributes(check.count(), 0);
     if (stated != Math.min(size, Integer.MAX_VALUE)) {
-      throw check.malformed("its size is " + size + ", not " + stated);
+      throw check.malformed("size is " + size + " but header says " + stated);
     }
     if (check.at < bytes.length) {
-      throw check.malformed("bytes behind its end");
+      throw check.malformed("trailing bytes");
     }
   }
 
-  /// Returns the size by AWS's accounting, as all below.
+  /// Returns the size as DynamoDB calculates it, as do the methods below.
   private long attributes(int count, int depth) throws IOException {
     long size = 0;
     int before = -1;
@@ -48,7 +48,7 @@ final class ItemCheck {
     return size;
   }
 
-  /// @param depth lists and maps around it
+  /// @param depth the number of enclosing lists and maps
   private long value(int depth) throws IOException {
     if (depth >= Limits.NESTING_LEVELS_MAX) {
       throw malformed("nested too deep");
@@ -77,7 +77,7 @@ final class ItemCheck {
           default -> set(count, tag == Tags.NS);
         };
     if (at - from != length) {
-      throw malformed("a container of " + (at - from) + " bytes that states " + length);
+      throw malformed("container has " + (at - from) + " bytes but header says " + length);
     }
     return size;
   }
@@ -127,15 +127,15 @@ final class ItemCheck {
         return Numbers.size(number);
       }
     } catch (ApiException _) {
-      // Reported below, with the others.
+      // Falls through to the error below.
     }
-    throw malformed("no number in its stored form");
+    throw malformed("invalid or non-canonical number");
   }
 
-  /// What begins here with its length is greater than what begins so at `before`; −1: it is the
-  /// first.
+  /// Checks that the length-prefixed bytes at the current offset sort after those at `before`,
+  /// which is −1 for the first element.
   ///
-  /// @return where it begins
+  /// @return the current offset
   private int inOrder(int before) throws IOException {
     int here = at;
     int length = count();
@@ -156,16 +156,16 @@ final class ItemCheck {
 
   private int int8() throws IOException {
     if (at == bytes.length) {
-      throw malformed("it ends too early");
+      throw malformed("unexpected end of input");
     }
     return bytes[at++];
   }
 
-  /// A length or a number of things, each of at least one byte.
+  /// Reads a length, or a count of elements that each take at least one byte.
   private int count() throws IOException {
     int count = varint();
     if (count > bytes.length - at) {
-      throw malformed("it ends too early");
+      throw malformed("unexpected end of input");
     }
     return count;
   }
@@ -182,7 +182,7 @@ final class ItemCheck {
         return (int) value;
       }
     }
-    throw malformed("no number");
+    throw malformed("invalid varint");
   }
 
   private IOException malformed(String problem) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.BiFunction;
 
-/// A cursor over the stored form of an item. Trusts the bytes: they were checked when they were
-/// written, and by checksum when they were read. One thread at a time.
+/// A cursor over an encoded item. Trusts the bytes, because they were validated when written and
+/// verified by checksum when read. Not thread-safe.
 public final class ItemReader {
   private final byte[] bytes;
   private int at;
@@ -26,7 +26,7 @@ public final class ItemReader {
     return at;
   }
 
-  /// The array that is read: read only.
+  /// Returns the underlying array, which callers must not modify.
   public byte[] array() {
     return bytes;
   }
@@ -47,7 +47,7 @@ public final class ItemReader {
     at += count;
   }
 
-  /// A length and that many bytes of UTF-8.
+  /// Reads a length-prefixed UTF-8 string.
   public String text() {
     int length = varint();
     String text = new String(bytes, at, length, UTF_8);
@@ -55,7 +55,7 @@ public final class ItemReader {
     return text;
   }
 
-  /// The type of the value that begins here, without moving.
+  /// Returns the type of the value at the cursor without advancing.
   public AttributeValue.Type type() {
     return switch (bytes[at]) {
       case Tags.S -> AttributeValue.Type.S;
@@ -72,17 +72,17 @@ public final class ItemReader {
     };
   }
 
-  /// Steps over the tag of a value whose [#type] was looked at. For BOOL use [#bool].
+  /// Skips a value's tag after a call to [#type]. For BOOL, use [#bool] instead.
   public void skipTag() {
     at++;
   }
 
-  /// Reads a BOOL, tag included.
+  /// Reads a BOOL, including its tag.
   public boolean bool() {
     return bytes[at++] == Tags.TRUE;
   }
 
-  /// Steps into a set, list or map whose tag was skipped; what follows is its count.
+  /// Enters a set, list or map whose tag has been skipped, leaving the cursor at its element count.
   public void enter() {
     at += Integer.BYTES;
   }
@@ -99,7 +99,7 @@ public final class ItemReader {
     }
   }
 
-  /// The value that begins here, as a tree.
+  /// Decodes the value at the cursor.
   public AttributeValue value() {
     AttributeValue.Type type = type();
     if (type == AttributeValue.Type.BOOL) {
@@ -134,7 +134,7 @@ public final class ItemReader {
     return new AttributeValue.Bytes(copy);
   }
 
-  /// Where one element of a set lies: `[from, to)`.
+  /// The byte range `[from, to)` of one set element.
   private record Range(int from, int to) {}
 
   private <T> List<T> elements(BiFunction<byte[], Range, T> decode) {

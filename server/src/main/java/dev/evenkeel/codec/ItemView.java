@@ -7,32 +7,32 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// An item of which attributes are read one by one, however many and however often: what that costs
-/// grows with the item and with the number of reads, never with one times the other.
+/// Reads individual attributes of an item. The total cost is proportional to the item size plus the
+/// number of reads, never to their product.
 ///
-/// To find an attribute is a walk over the item. When several were looked for, one walk notes the
-/// places of all. What is long is decoded once. One thread at a time.
+/// The first few lookups each scan the item. After that, a single scan records the offsets of all
+/// attributes. Large values are decoded only once. Not thread-safe.
 public final class ItemView {
-  /// Attributes that are looked for without notes: most requests name fewer.
+  /// Number of lookups that scan the item before offsets are cached. Most requests need fewer.
   private static final int WALKS_MAX = 8;
 
-  /// Stored bytes from which on a decoded value is kept.
+  /// Minimum encoded size at which a decoded value is cached.
   private static final int KEPT_BYTES_MIN = 256;
 
   private final @Nullable BinaryItem item;
   private int walks;
 
-  /// Where the value of each attribute begins; null until it is worth it.
+  /// Offset of each attribute's value. Null until there have been enough lookups to justify it.
   private @Nullable Map<String, Integer> places;
 
   private @Nullable Map<String, AttributeValue> decoded;
 
-  /// @param item null has no attributes
+  /// @param item null is treated as an item with no attributes
   public ItemView(@Nullable BinaryItem item) {
     this.item = item;
   }
 
-  /// Whether there is no item, not even one without attributes.
+  /// Whether the item does not exist, as opposed to having no attributes.
   public boolean isAbsent() {
     return item == null;
   }
@@ -41,7 +41,7 @@ public final class ItemView {
     return item != null && place(item, name) >= 0;
   }
 
-  /// The attribute's value as a tree, or null where there is none of that name.
+  /// Returns the attribute's decoded value, or null if the attribute is absent.
   public @Nullable AttributeValue get(String name) {
     if (item == null) {
       return null;
@@ -63,7 +63,7 @@ public final class ItemView {
     return value;
   }
 
-  /// Where the attribute's value begins, or −1.
+  /// Returns the offset of the attribute's value, or −1 if the attribute is absent.
   private int place(BinaryItem of, String name) {
     if (places == null && walks < WALKS_MAX) {
       walks++;

@@ -9,40 +9,41 @@ import dev.evenkeel.model.Numbers;
 import java.math.BigDecimal;
 import java.util.Arrays;
 
-/// Builds the stored form of an item in one pass over its attributes, in whatever order they come.
+/// Encodes an item in a single pass over its attributes, which may arrive in any order.
 ///
-/// Call order: for each attribute [#name], then exactly one value; [#startMap] … [#end] nests, with
-/// a name before each value; [#startList] … [#end] and the sets' elements have no names; [#finish]
-/// at the end. Attributes and set elements are sorted when their container ends. The writer can be
-/// used again after `finish` or [#reset]. One thread at a time.
+/// For each attribute, call [#name] and then write exactly one value. Between [#startMap] and
+/// [#end], each value needs a name. Elements of sets and of lists ([#startList]) have no names.
+/// Call [#finish] last. Attributes and set elements are sorted when their container ends. The
+/// writer can be reused after `finish` or [#reset]. Not thread-safe.
 public final class ItemWriter {
   static final int VARINT_BYTES_MAX = 5;
 
   private static final int BYTES_INITIAL = 1024;
 
-  /// Containers open at once: the item, and the nesting that the API allows, and one to spare.
+  /// Maximum number of open containers: the item itself, the API's nesting limit, and one spare.
   private static final int FRAMES_MAX = Limits.NESTING_LEVELS_MAX + 2;
 
-  /// Bytes kept free at the front for version, size and count, which are known last.
+  /// Space reserved at the front for the version, size and count, which are written last.
   private static final int HEADER_BYTES_MAX = 1 + 2 * VARINT_BYTES_MAX;
 
   private static final int CONTAINER_BYTES = 3;
 
-  /// Most items have few attributes: up to this many are sorted in place, without boxing.
+  /// Up to this many members are sorted in place without boxing, which covers most items.
   private static final int INSERTION_SORT_MAX = 32;
 
   private byte[] bytes = new byte[BYTES_INITIAL];
   private int at = HEADER_BYTES_MAX;
 
-  /// By AWS's accounting.
+  /// The item size as DynamoDB calculates it.
   private long size;
 
-  /// Where each member of each open container begins, frame after frame.
+  /// Start offsets of the members of all open containers, outermost container first.
   private int[] starts = new int[64];
 
   private int startsUsed;
 
-  /// By open container: its tag, where its body begins, where its members begin in `starts`.
+  /// For each open container: its tag, its body offset, and the index of its first member in
+  /// `starts`.
   private final byte[] frameTag = new byte[FRAMES_MAX];
 
   private final int[] frameBody = new int[FRAMES_MAX];
@@ -55,7 +56,7 @@ public final class ItemWriter {
     start();
   }
 
-  /// Forgets what was written.
+  /// Discards everything written so far.
   public void reset() {
     start();
   }
@@ -70,14 +71,14 @@ public final class ItemWriter {
     frameStarts[0] = 0;
   }
 
-  /// Begins an attribute of the innermost map.
+  /// Starts an attribute in the innermost map.
   ///
-  /// @throws ApiException a ValidationException, when the name is empty or too long
+  /// @throws ApiException a ValidationException if the name is empty or too long
   public ItemWriter name(String name) {
     return name(name.getBytes(UTF_8));
   }
 
-  /// The same for a name that is encoded already.
+  /// Starts an attribute whose name is already UTF-8 encoded.
   public ItemWriter name(byte[] utf8) {
     checkName(utf8.length);
     member();
@@ -91,7 +92,7 @@ public final class ItemWriter {
     scalar(Tags.S, utf8);
   }
 
-  /// @param canonical as [Numbers#parse] returns it
+  /// @param canonical a number as returned by [Numbers#parse]
   public void number(BigDecimal canonical) {
     beginValue();
     tag(Tags.N);
@@ -138,14 +139,14 @@ public final class ItemWriter {
     open(Tags.BS);
   }
 
-  /// An element of the innermost string or binary set.
+  /// Adds an element to the innermost string or binary set.
   public void element(byte[] value) {
     member();
     lengthAndBytes(value, 0, value.length);
     size += value.length;
   }
 
-  /// An element of the innermost number set.
+  /// Adds an element to the innermost number set.
   public void element(BigDecimal canonical) {
     member();
     byte[] text = Numbers.text(canonical).getBytes(UTF_8);
@@ -153,7 +154,7 @@ public final class ItemWriter {
     size += Numbers.size(canonical);
   }
 
-  /// A whole value.
+  /// Writes a complete value, including any nested values.
   public void value(AttributeValue value) {
     switch (value) {
       case AttributeValue.S(var text) -> string(text);
@@ -191,8 +192,8 @@ public final class ItemWriter {
 
   /// Ends the innermost container.
   ///
-  /// @throws ApiException a ValidationException, when a set is empty or holds an element twice, or
-  ///   a map a name twice
+  /// @throws ApiException a ValidationException if a set is empty or has a duplicate element, or if
+  ///     a map has a duplicate name
   public void end() {
     byte tag = frameTag[depth];
     int body = frameBody[depth];
@@ -214,9 +215,9 @@ public final class ItemWriter {
     depth--;
   }
 
-  /// The item; the writer is empty again.
+  /// Returns the item and resets the writer.
   ///
-  /// @throws ApiException a ValidationException, when a name came twice
+  /// @throws ApiException a ValidationException if an attribute name is duplicated
   public BinaryItem finish() {
     if (depth != 0) {
       throw new IllegalStateException(depth + " containers still open");
@@ -233,19 +234,19 @@ public final class ItemWriter {
     return item;
   }
 
-  /// Bytes by AWS's accounting so far.
+  /// Returns the size of the item so far, as DynamoDB calculates it.
   public long size() {
     return size;
   }
 
-  /// Lists and maps open around the next value, the item not counted.
+  /// Returns the number of open lists and maps, not counting the item itself.
   public int depth() {
     return depth;
   }
 
-  /// Copies one attribute, name and value, from a reader that stands before it.
+  /// Copies one attribute's name and value from a reader.
   ///
-  /// @param reader stands behind the attribute afterwards
+  /// @param reader positioned at the attribute; advanced past it on return
   public void copyAttribute(ItemReader reader) {
     byte[] from = reader.array();
     int length = reader.varint();
@@ -277,9 +278,10 @@ public final class ItemWriter {
     frameStarts[depth] = startsUsed;
   }
 
-  /// Values in a list begin a member; values in a map belong to the member that their name began.
+  /// In a list, each value starts a new member. In a map, the preceding name has already started
+  /// it.
   ///
-  /// @throws ApiException a ValidationException, when the value lies too deep
+  /// @throws ApiException a ValidationException if the value is nested too deeply
   private void beginValue() {
     if (depth >= Limits.NESTING_LEVELS_MAX) {
       throw ApiException.validation(
@@ -348,7 +350,7 @@ public final class ItemWriter {
     }
   }
 
-  /// The members' numbers in the order of their names or values.
+  /// Returns the member indexes, sorted by name or value.
   private int[] order(int first, int count) {
     int[] order = new int[count];
     if (count > INSERTION_SORT_MAX) {
@@ -382,7 +384,7 @@ public final class ItemWriter {
     return true;
   }
 
-  /// Compares what begins with a length at `a` and `b`, as unsigned bytes.
+  /// Compares the length-prefixed byte strings at offsets `a` and `b` as unsigned bytes.
   private int compare(int a, int b) {
     ItemReader readerA = new ItemReader(bytes, a);
     int lengthA = readerA.varint();
@@ -400,7 +402,7 @@ public final class ItemWriter {
             "One or more parameter values were invalid: Input collection contains duplicates.");
   }
 
-  /// Puts the count, known only now, before the body's members.
+  /// Inserts the member count, which is only known now, at the start of the body.
   private void insertCount(int body, int count) {
     int width = varintBytes(count);
     ensure(width);

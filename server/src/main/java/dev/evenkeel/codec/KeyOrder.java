@@ -6,8 +6,8 @@ import dev.evenkeel.model.AttributeValue;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 
-/// Writes key values so that unsigned byte order is the API's order, and so that no encoding is a
-/// prefix of another. Format: see the package.
+/// Encodes key values so that unsigned byte order matches the API's sort order and no encoding is a
+/// prefix of another. The package documentation describes the format.
 final class KeyOrder {
   private static final int ESCAPED_ZERO = 0xff;
   private static final int END_OF_BYTES = 0x01;
@@ -15,7 +15,7 @@ final class KeyOrder {
   private static final int ZERO = 0x01;
   private static final int POSITIVE = 0x02;
 
-  /// Makes every exponent that a number can have positive.
+  /// Added to the exponent so that every valid exponent is positive.
   private static final int EXPONENT_BIAS = 200;
 
   private KeyOrder() {}
@@ -29,12 +29,12 @@ final class KeyOrder {
     }
   }
 
-  /// The bytes that every string or binary which begins with `value` begins with.
+  /// Writes the encoded prefix shared by all strings or binaries that begin with `value`.
   static void writePrefix(AttributeValue value, ByteArrayOutputStream out) {
     switch (value) {
       case AttributeValue.S(var text) -> escaped(text.getBytes(UTF_8), out);
       case AttributeValue.B(var blob) -> escaped(blob.array(), out);
-      default -> throw new IllegalArgumentException("no prefix of a " + value.type());
+      default -> throw new IllegalArgumentException("prefix not supported for type " + value.type());
     }
   }
 

@@ -4,7 +4,7 @@ import dev.evenkeel.model.AttributeValue.Bytes;
 import dev.evenkeel.model.Partition;
 import java.nio.ByteBuffer;
 
-/// A partition as logs and stores keep it beside its group's number.
+/// Encodes a partition for logs and stores, which record the group ID separately.
 ///
 /// ```
 /// partition = table (8) ‖ length (4) ‖ from ‖ length (4) ‖ to

@@ -12,21 +12,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Which stored keys are a partition's, and which partition a stored key is in.
+/// Maps partitions to their ranges of stored keys, and stored keys to partitions.
 ///
-/// Whatever is kept of single items lies under the table's number, and there by the hash of the
-/// partition key. The rest, such as change records and what the partition knows of indexes, lies
-/// under the number of its group. Keys and ranges here are those of items, local index entries,
-/// collection sizes and locks.
+/// Per-item data is stored under the table ID, ordered by the hash of the partition key. Everything
+/// else, such as change records and index metadata, is stored under the group ID. The keys and
+/// ranges passed to this class are those of items, local index entries, collection sizes and locks.
 public final class PartitionKeys {
   private PartitionKeys() {}
 
-  /// The group that keeps that key.
+  /// Returns the group that stores the key.
   public static long group(Partitioning table, byte[] key) {
     return table.partition(table.place(key, prefixBytes(key))).group();
   }
 
-  /// The partitions into which a range reaches, in the order of the keys; at least one.
+  /// Returns the partitions that a range overlaps, in key order. There is always at least one.
   public static List<Partition> reached(Partitioning table, Range range) {
     int first = table.place(range.from(), prefixBytes(range.from()));
     int last = first;
@@ -39,13 +38,13 @@ public final class PartitionKeys {
     return table.all().subList(first, last + 1);
   }
 
-  /// Whether a range reaches into a partition of the same table.
+  /// Whether a range overlaps a partition of the same table.
   public static boolean reaches(Range range, Partition partition) {
     Range within = within(partition, range);
     return Arrays.compareUnsigned(within.from(), within.to()) < 0;
   }
 
-  /// The part of a range that lies in a partition into which it reaches.
+  /// Returns the intersection of a range with a partition that it overlaps.
   public static Range within(Partition partition, Range range) {
     byte[] from = behind(range.from(), partition.from());
     byte[] to = partition.to().length() == 0 ? range.to() : behind(range.from(), partition.to());
@@ -54,7 +53,7 @@ public final class PartitionKeys {
         Arrays.compareUnsigned(to, range.to()) < 0 ? to : range.to());
   }
 
-  /// Whether the partition keeps that key.
+  /// Whether the key belongs to the partition.
   public static boolean isIn(Partition partition, byte[] key) {
     if (partition.isWhole()) {
       return true;
@@ -69,7 +68,7 @@ public final class PartitionKeys {
         && (to.length == 0 || Arrays.compareUnsigned(key, at, key.length, to, 0, to.length) < 0);
   }
 
-  /// Whether the partition keeps all of that range.
+  /// Whether the partition contains the entire range.
   public static boolean isIn(Partition partition, Range range) {
     if (partition.isWhole()) {
       return true;
@@ -78,7 +77,7 @@ public final class PartitionKeys {
     return Arrays.equals(within.from(), range.from()) && Arrays.equals(within.to(), range.to());
   }
 
-  /// How far through the items of a partition a stored key lies: from 0 to 1.
+  /// Returns the relative position of a stored key in the partition's item range, from 0 to 1.
   public static double fraction(Partition partition, byte[] key) {
     double from = fraction(partition.from().array(), 0);
     double to = partition.to().length() == 0 ? 1 : fraction(partition.to().array(), 0);
@@ -87,23 +86,23 @@ public final class PartitionKeys {
     return Math.clamp((at - from) / (to - from), 0, 1);
   }
 
-  /// Of the hash that begins there.
+  /// Converts the hash at offset `at` to a fraction of the hash space.
   private static double fraction(byte[] bytes, int at) {
     int first = ByteBuffer.wrap(Arrays.copyOfRange(bytes, at, at + Integer.BYTES)).getInt();
     return Integer.toUnsignedLong(first) / (double) (1L << Integer.SIZE);
   }
 
-  /// All items.
+  /// Returns the key range of the partition's items.
   public static Range items(Partition partition) {
     return within(partition, StoredKeys.all(partition.table(), Kind.ITEM));
   }
 
-  /// All locks on items.
+  /// Returns the key range of the partition's item locks.
   public static Range locks(Partition partition) {
     return within(partition, StoredKeys.all(partition.table(), Kind.LOCK));
   }
 
-  /// All that is stored of items, but for the locks on them, in the order of the keys.
+  /// Returns the ranges of all per-item data except locks, in key order.
   public static List<Range> ofItems(Partition partition) {
     List<Range> ranges = new ArrayList<>();
     ranges.add(items(partition));
@@ -118,8 +117,7 @@ public final class PartitionKeys {
     return ranges;
   }
 
-  /// What a node stores once for the partition's group, and not for each item, in the order of the
-  /// keys.
+  /// Returns the ranges of the data that is stored per group rather than per item, in key order.
   public static List<Range> ofGroup(Partition partition) {
     long group = partition.group();
     return List.of(
@@ -131,47 +129,47 @@ public final class PartitionKeys {
             StoredKeys.everything(group).to()));
   }
 
-  /// Whether both keep the same key.
+  /// Whether the two partitions have any key in common.
   public static boolean overlap(Partition one, Partition other) {
     return one.table() == other.table()
         && isBelow(one.from(), other.to())
         && isBelow(other.from(), one.to());
   }
 
-  /// @param end of a partition: empty where that reaches to the end of all
+  /// @param end a partition's upper bound; empty means unbounded
   private static boolean isBelow(Bytes from, Bytes end) {
     return end.length() == 0 || from.compareTo(end) < 0;
   }
 
-  /// Whether a partition can be split there: something may lie on either side.
+  /// Whether the partition can be split at this position, leaving a non-empty range on each side.
   ///
-  /// @param at what comes behind the table's number and kind
+  /// @param at a stored key without its table ID and kind
   public static boolean isWithin(Partition partition, Bytes at) {
     return partition.from().compareTo(at) < 0 && isBelow(at, partition.to());
   }
 
-  /// The nearest place below at which a table with local indexes can be divided. Their entries are
-  /// sorted by another key than their items: both stay together where nothing is divided that has
-  /// the same partition key.
+  /// Rounds a position down to one at which a table with local indexes can be split. Index entries
+  /// are sorted by a different key than their items, so the two stay together only if no partition
+  /// key is divided.
   public static Bytes betweenKeys(Bytes at) {
     return at.length() <= StoredKeys.HASH_BYTES
         ? at
         : new Bytes(Arrays.copyOf(at.array(), StoredKeys.HASH_BYTES));
   }
 
-  /// What comes behind the table's number and kind: where the key lies in its table.
+  /// Returns the key's position within its table: the bytes after the table ID and kind.
   public static Bytes place(byte[] key) {
     return new Bytes(Arrays.copyOfRange(key, prefixBytes(key), key.length));
   }
 
-  /// The hash of the partition key, with which that begins.
+  /// Returns the partition key hash contained in a stored key.
   public static Bytes hash(byte[] key) {
     int prefix = prefixBytes(key);
     return new Bytes(Arrays.copyOfRange(key, prefix, prefix + StoredKeys.HASH_BYTES));
   }
 
-  /// Everything that a node stores of a partition, in the order of the keys: nothing of another one
-  /// of the same table.
+  /// Returns the ranges of everything a node stores for a partition, in key order. They exclude
+  /// other partitions of the same table.
   public static List<Range> everything(Partition partition) {
     if (partition.isWhole()) {
       return List.of(StoredKeys.everything(partition.table()));
@@ -182,7 +180,8 @@ public final class PartitionKeys {
     return ranges;
   }
 
-  /// The same without the items that others keep, which came out of the partition by splits.
+  /// Returns the ranges of everything stored for a partition, except the items that now belong to
+  /// `parts`, the partitions split from it.
   public static List<Range> everythingBut(Partition partition, List<Partition> parts) {
     List<Partition> left = List.of(partition);
     for (Partition part : parts) {
@@ -196,7 +195,7 @@ public final class PartitionKeys {
     return ranges;
   }
 
-  /// What lies below the part, and what lies above it.
+  /// Returns the portions of `all` below and above `part`.
   private static Stream<Partition> without(Partition all, Partition part) {
     if (!overlap(all, part)) {
       return Stream.of(all);
@@ -211,7 +210,7 @@ public final class PartitionKeys {
     return left.stream();
   }
 
-  /// The same table and kind as those of `key`, and then that.
+  /// Returns the table ID and kind of `key`, followed by `place`.
   private static byte[] behind(byte[] key, Bytes place) {
     int prefix = prefixBytes(key);
     return ByteBuffer.allocate(prefix + place.length())
@@ -220,7 +219,7 @@ public final class PartitionKeys {
         .array();
   }
 
-  /// Local index entries have their index's number before the hash.
+  /// In local index entries, the index number precedes the hash.
   private static int prefixBytes(byte[] key) {
     int prefix = Long.BYTES + 1;
     return StoredKeys.isOf(Kind.LOCAL_INDEX_ENTRY, key) ? prefix + 1 : prefix;

@@ -15,21 +15,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A table's schema within a request: the leader's own catalogue may be older than the sender's.
-/// Format: see the package.
+/// Encodes table schemas. Requests carry the schema because the leader's catalogue may be older
+/// than the sender's. See the package documentation for the field encodings.
 public final class SchemaCodec {
-  /// Written by place: new ones go to the end.
+  /// Encoded by list index, so only append new values.
   private static final List<AttributeValue.Type> KEY_TYPES =
       List.of(AttributeValue.Type.S, AttributeValue.Type.N, AttributeValue.Type.B);
 
-  /// Written by place: new ones go to the end.
+  /// Encoded by list index, so only append new values.
   private static final List<LocalIndex.Projection> PROJECTIONS =
       List.of(
           LocalIndex.Projection.ALL,
           LocalIndex.Projection.KEYS_ONLY,
           LocalIndex.Projection.INCLUDE);
 
-  /// Written by place: new ones go to the end.
+  /// Encoded by list index, so only append new values.
   private static final List<StreamSettings.View> VIEWS =
       List.of(
           StreamSettings.View.KEYS_ONLY,
@@ -39,7 +39,7 @@ public final class SchemaCodec {
 
   private static final int PARTITION_VERSION = 0x01;
 
-  /// Each global index ends with the number of partitions with which it began.
+  /// In this version, each global index ends with its initial partition count.
   private static final int PARTITION_VERSION_DIVIDED = 0x02;
 
   private static final int BYTES_TYPICAL = 128;
@@ -69,7 +69,7 @@ public final class SchemaCodec {
     return new TableSchema(id, name, keys, indexes);
   }
 
-  /// As the partition stores it, and as a request carries it.
+  /// Encodes a partition schema. Storage and requests use the same encoding.
   public static byte[] encode(PartitionSchema schema) {
     boolean isDivided =
         schema.globalIndexes().stream().anyMatch(index -> index.partitioning().begun() > 1);
@@ -105,12 +105,12 @@ public final class SchemaCodec {
     return new StreamSettings(in.text(), listed(VIEWS, in));
   }
 
-  /// Reads what is under a checksum in the store.
+  /// Decodes a schema read from the store, where a checksum protects it.
   public static PartitionSchema decodePartition(byte[] stored) {
     try {
       return partition(stored);
     } catch (IOException e) {
-      throw new IllegalStateException("a partition's schema cannot be read", e);
+      throw new IllegalStateException("cannot decode partition schema", e);
     }
   }
 
@@ -119,7 +119,7 @@ public final class SchemaCodec {
     int version = in.int8();
     boolean isDivided = version == PARTITION_VERSION_DIVIDED;
     if (version != PARTITION_VERSION && !isDivided) {
-      throw in.malformed("unknown format version of a partition's schema " + version);
+      throw in.malformed("unknown partition schema format version " + version);
     }
     long generation = in.int64();
     List<GlobalIndex> indexes = new ArrayList<>();
@@ -194,7 +194,7 @@ public final class SchemaCodec {
     return new KeySchema(partition, in.bool() ? attribute(in) : null);
   }
 
-  /// Writes values for the keys that the schema names.
+  /// Writes the partition key value and, if present, the sort key value.
   public static void write(
       AttributeValue partition, @Nullable AttributeValue sort, WireWriter out) {
     out.value(partition);
@@ -203,11 +203,11 @@ public final class SchemaCodec {
     }
   }
 
-  /// Reads a value that a key may have.
+  /// Reads a key value and checks that it has the attribute's type.
   public static AttributeValue key(KeyAttribute attribute, WireReader in) throws IOException {
     AttributeValue value = in.value();
     if (value.type() != attribute.type()) {
-      throw in.malformed("a key of another type than " + attribute);
+      throw in.malformed("key type does not match " + attribute);
     }
     return value;
   }
@@ -216,7 +216,7 @@ public final class SchemaCodec {
     String name = in.text();
     int number = in.int8();
     if (number < 1 || number > Limits.LOCAL_INDEXES_MAX) {
-      throw in.malformed("no local index has the number " + number);
+      throw in.malformed("invalid local index number " + number);
     }
     KeySchema keys = keys(in);
     if (!keys.hasSort()) {
@@ -236,7 +236,7 @@ public final class SchemaCodec {
   private static <T> T listed(List<T> values, WireReader in) throws IOException {
     int place = in.int8();
     if (place < 0 || place >= values.size()) {
-      throw in.malformed(place + " is none of " + values);
+      throw in.malformed(place + " is not a valid index into " + values);
     }
     return values.get(place);
   }

@@ -10,24 +10,25 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the keys under which a table's items and local index entries are stored, and the ranges
-/// that Query and Scan read. All ranges are `[from, to)` in unsigned byte order. Format: see the
-/// package.
+/// Builds the stored keys of a table's items and local index entries, and the ranges that Query and
+/// Scan read. All ranges are `[from, to)` in unsigned byte order. The package documentation
+/// describes the format.
 public final class StoredKeys {
-  /// Length of the hash that leads every key of a partition's key space.
+  /// Length of the hash at the start of every key in a partition's key space.
   public static final int HASH_BYTES = 16;
 
   private static final int KEY_BYTES_TYPICAL = 96;
 
-  /// Table and kind.
+  /// Length of the table ID plus the kind byte.
   private static final int PREFIX_BYTES = Long.BYTES + 1;
 
-  /// Never used itself: to look an algorithm up costs more than to clone it.
+  /// A prototype that is only ever cloned, because cloning is cheaper than looking up the
+  /// algorithm.
   private static final MessageDigest MD5 = md5();
 
   private StoredKeys() {}
 
-  /// What a stored key's record is. The number is the stored byte: never renumbered.
+  /// The type of record stored under a key. The numbers are persisted and must never change.
   public enum Kind {
     ITEM(1),
     LOCAL_INDEX_ENTRY(2),
@@ -53,7 +54,7 @@ public final class StoredKeys {
     }
   }
 
-  /// Whether that is the key of an item of a table, or of an entry of a global index.
+  /// Whether the key belongs to a table item or a global index entry.
   public static boolean isItem(byte[] key) {
     return key[Long.BYTES] == Kind.ITEM.number;
   }
@@ -62,7 +63,7 @@ public final class StoredKeys {
   @SuppressWarnings("ArrayRecordComponent")
   public record Range(byte[] from, byte[] to) {}
 
-  /// The key of an item.
+  /// Returns the key of an item.
   public static byte[] item(long table, AttributeValue partition, @Nullable AttributeValue sort) {
     ByteArrayOutputStream out = start(table, Kind.ITEM);
     collection(partition, out);
@@ -72,9 +73,9 @@ public final class StoredKeys {
     return out.toByteArray();
   }
 
-  /// The key of an entry of a local secondary index.
+  /// Returns the key of a local secondary index entry.
   ///
-  /// @param index the index's number in its table
+  /// @param index the index's number within its table
   public static byte[] localIndexEntry(
       long table,
       AttributeValue partition,
@@ -90,11 +91,12 @@ public final class StoredKeys {
     return out.toByteArray();
   }
 
-  /// The key of an entry of a global secondary index, which its partition stores like an item.
+  /// Returns the key of a global secondary index entry, which the index partition stores like an
+  /// item.
   ///
-  /// @param index the index's id
-  /// @param partition the values of its partition key
-  /// @param rest the values of its sort key, then of the table's key
+  /// @param index the index ID
+  /// @param partition the index's partition key values
+  /// @param rest the index's sort key values, followed by the table's key values
   public static byte[] globalIndexEntry(
       long index, List<AttributeValue> partition, List<AttributeValue> rest) {
     ByteArrayOutputStream out = start(index, Kind.ITEM);
@@ -103,7 +105,7 @@ public final class StoredKeys {
     return out.toByteArray();
   }
 
-  /// All entries of a global index with those values of its partition key.
+  /// Returns the range of global index entries that have the given partition key values.
   public static Range collection(long index, List<AttributeValue> partition) {
     ByteArrayOutputStream out = start(index, Kind.ITEM);
     collection(partition, out);
@@ -111,9 +113,10 @@ public final class StoredKeys {
     return new Range(from, after(from));
   }
 
-  /// The key of how far a global index has followed a partition of its table.
+  /// Returns the key that records how far a global index has applied the changes of a base table
+  /// partition.
   ///
-  /// @param base the partition
+  /// @param base the base table partition
   public static byte[] indexPosition(long index, long base) {
     return ByteBuffer.allocate(PREFIX_BYTES + Long.BYTES)
         .put(start(index, Kind.INDEX_POSITION).toByteArray())
@@ -121,22 +124,22 @@ public final class StoredKeys {
         .array();
   }
 
-  /// The key of the counter of an item collection's bytes.
+  /// Returns the key of the counter that tracks an item collection's size in bytes.
   public static byte[] itemCollectionSize(long table, AttributeValue partition) {
     ByteArrayOutputStream out = start(table, Kind.ITEM_COLLECTION_SIZE);
     collection(partition, out);
     return out.toByteArray();
   }
 
-  /// The key of what a partition knows of its indexes, its stream and expiry.
+  /// Returns the key of a partition's schema: its index, stream and TTL settings.
   public static byte[] partitionSchema(long group) {
     return start(group, Kind.PARTITION_SCHEMA).toByteArray();
   }
 
-  /// The key of the record of one change of an item.
+  /// Returns the key of the change record for one item change.
   ///
-  /// @param slot of the entry that made the change
-  /// @param number of the change within the entry
+  /// @param slot the slot of the log entry that made the change
+  /// @param number the position of the change within that entry
   public static byte[] changeRecord(long group, long slot, int number) {
     return ByteBuffer.allocate(PREFIX_BYTES + Long.BYTES + Integer.BYTES)
         .put(start(group, Kind.CHANGE_RECORD).toByteArray())
@@ -145,9 +148,9 @@ public final class StoredKeys {
         .array();
   }
 
-  /// The key of the entry that tells when an item expires.
+  /// Returns the key of the entry that records when an item expires.
   ///
-  /// @param second when, seconds since 1970; not negative
+  /// @param second the expiry time in epoch seconds; not negative
   /// @param item the item's stored key
   public static byte[] expiryEntry(long group, long second, byte[] item) {
     return ByteBuffer.allocate(item.length + Long.BYTES)
@@ -157,19 +160,19 @@ public final class StoredKeys {
         .array();
   }
 
-  /// When the item of an expiry entry expires, seconds since 1970.
+  /// Returns the expiry time in an expiry entry's key, in epoch seconds.
   public static long expirySecond(byte[] entry) {
     return ByteBuffer.wrap(entry).getLong(PREFIX_BYTES);
   }
 
-  /// The stored key of the item of an expiry entry.
+  /// Returns the stored key of the item that an expiry entry refers to.
   public static byte[] expiringItem(long table, byte[] entry) {
     byte[] item = Arrays.copyOfRange(entry, Long.BYTES, entry.length);
     ByteBuffer.wrap(item).putLong(table).put(Kind.ITEM.number);
     return item;
   }
 
-  /// The expiry entries of the seconds `[from, to)`.
+  /// Returns the range of expiry entries for the epoch seconds `[from, to)`.
   public static Range expiryEntries(long group, long from, long to) {
     return new Range(expiryBound(group, from), expiryBound(group, to));
   }
@@ -181,12 +184,13 @@ public final class StoredKeys {
         .array();
   }
 
-  /// The key of how far a partition is with entries for items that it had before.
+  /// Returns the key that tracks a partition's progress in backfilling expiry entries for existing
+  /// items.
   public static byte[] expiryFilling(long group) {
     return start(group, Kind.EXPIRY_FILLING).toByteArray();
   }
 
-  /// The key of where a stream begins in a partition's log, or of where it ends.
+  /// Returns the key that records where a stream starts or ends in a partition's log.
   public static byte[] streamBound(long group, String label, boolean end) {
     ByteArrayOutputStream out = start(group, Kind.STREAM);
     out.writeBytes(label.getBytes(StandardCharsets.UTF_8));
@@ -195,93 +199,92 @@ public final class StoredKeys {
     return out.toByteArray();
   }
 
-  /// The key of the position up to which a partition let its change records go.
+  /// Returns the key of the position up to which a partition has trimmed its change records.
   public static byte[] forgotten(long group) {
     return start(group, Kind.FORGOTTEN).toByteArray();
   }
 
-  /// The key of the lock on an item.
+  /// Returns the key of the lock on an item.
   ///
-  /// @param item the item's own key
+  /// @param item the item's stored key
   public static byte[] lock(byte[] item) {
     byte[] key = item.clone();
     key[Long.BYTES] = Kind.LOCK.number;
     return key;
   }
 
-  /// The key of the item on which a lock is.
+  /// Returns the key of the item that a lock protects.
   public static byte[] locked(byte[] lock) {
     byte[] key = lock.clone();
     key[Long.BYTES] = Kind.ITEM.number;
     return key;
   }
 
-  /// The key of the mark by which a partition knows that a transaction of it alone has happened.
+  /// Returns the key of the marker that records the commit of a single-partition transaction.
   ///
-  /// @param transaction its id, of fixed length
+  /// @param transaction the fixed-length transaction ID
   public static byte[] transactionMark(long group, byte[] transaction) {
     ByteArrayOutputStream out = start(group, Kind.TRANSACTION_MARK);
     out.writeBytes(transaction);
     return out.toByteArray();
   }
 
-  /// The key of the epoch in which a partition's transactions are.
+  /// Returns the key of a partition's transaction epoch.
   public static byte[] transactionEpoch(long group) {
     return start(group, Kind.TRANSACTION_EPOCH).toByteArray();
   }
 
-  /// The key of what a partition that came of a split had from its parent.
+  /// Returns the key of the state that a split child inherited from its parent.
   public static byte[] origin(long group) {
     return start(group, Kind.ORIGIN).toByteArray();
   }
 
-  /// The key of how a partition was split that has ended.
+  /// Returns the key of the record that describes how a parent partition was split.
   public static byte[] division(long group) {
     return start(group, Kind.DIVISION).toByteArray();
   }
 
-  /// Whether a stored key is one of that kind.
+  /// Whether a stored key is of the given kind.
   public static boolean isOf(Kind kind, byte[] key) {
     return key[Long.BYTES] == kind.number;
   }
 
-  /// The key of a replica's own state: its applied slot and counters.
+  /// Returns the key of a replica's local state: its applied slot and counters.
   public static byte[] replicaState(long group) {
     ByteArrayOutputStream out = start(0, Kind.REPLICA_STATE);
     out.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(group).array());
     return out.toByteArray();
   }
 
-  /// Everything of one kind in a table.
+  /// Returns the range of a table's keys of one kind.
   public static Range all(long table, Kind kind) {
     byte[] from = start(table, kind).toByteArray();
     return new Range(from, after(from));
   }
 
-  /// Everything that a table stores, of whatever kind.
+  /// Returns the range of all of a table's keys, of every kind.
   public static Range everything(long table) {
     byte[] from = ByteBuffer.allocate(Long.BYTES).putLong(table).array();
     return new Range(from, after(from));
   }
 
-  /// All items with that partition key.
+  /// Returns the range of items that have the given partition key.
   public static Range collection(long table, AttributeValue partition) {
     return collection(start(table, Kind.ITEM), partition);
   }
 
-  /// All entries of one local index with that partition key.
+  /// Returns the range of one local index's entries that have the given partition key.
   public static Range collection(long table, AttributeValue partition, int index) {
     return collection(startIndex(table, index), partition);
   }
 
-  /// The part of a collection whose sort key is exactly `sort` (index entries may be many).
+  /// Narrows a collection to the sort key `sort`. In an index, several entries can match.
   public static Range equalTo(Range collection, AttributeValue sort) {
     byte[] from = extended(collection.from, sort, false);
     return new Range(from, after(from));
   }
 
-  /// The part of a collection whose sort key lies in `[low, high]`; null is unbounded; a bound that
-  /// is not included is left out.
+  /// Narrows a collection to the sort keys between `low` and `high`. A null bound means unbounded.
   public static Range between(
       Range collection,
       @Nullable AttributeValue low,
@@ -301,23 +304,23 @@ public final class StoredKeys {
     return new Range(from, to);
   }
 
-  /// The part of a collection whose sort key begins with `prefix` (S or B).
+  /// Narrows a collection to the sort keys that begin with `prefix` (S or B).
   public static Range beginningWith(Range collection, AttributeValue prefix) {
     byte[] from = extended(collection.from, prefix, true);
     return new Range(from, after(from));
   }
 
-  /// The hash range of one of `segments` equal segments of a table's items.
+  /// Returns the hash range of one of `segments` equal segments of a table's items.
   public static Range segment(long table, int segment, int segments) {
     return segment(start(table, Kind.ITEM).toByteArray(), segment, segments);
   }
 
-  /// The same of the entries of one local index.
+  /// Returns the hash range of one of `segments` equal segments of a local index's entries.
   public static Range segment(long table, int index, int segment, int segments) {
     return segment(startIndex(table, index).toByteArray(), segment, segments);
   }
 
-  /// The smallest byte string greater than every string that begins with `prefix`.
+  /// Returns the smallest byte string greater than every string that begins with `prefix`.
   public static byte[] after(byte[] prefix) {
     int last = prefix.length - 1;
     while (last >= 0 && prefix[last] == (byte) 0xff) {
@@ -331,7 +334,7 @@ public final class StoredKeys {
     return after;
   }
 
-  /// The least key greater than `key`.
+  /// Returns the smallest key greater than `key`.
   public static byte[] successor(byte[] key) {
     return Arrays.copyOf(key, key.length + 1);
   }

@@ -1,6 +1,7 @@
 package dev.evenkeel.codec;
 
-/// First byte of each value; see the package's specification. Never renumbered.
+/// The type tag in the first byte of each value, as specified in the package documentation. Tags
+/// are persisted and must never change.
 final class Tags {
   static final byte S = 0x01;
   static final byte N = 0x02;

@@ -6,7 +6,7 @@ import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.Numbers;
 import java.math.BigDecimal;
 
-/// The size of a stored value by AWS's accounting.
+/// Computes the size of an encoded value as DynamoDB calculates it.
 final class ValueSize {
   private static final int CONTAINER_BYTES = 3;
 
@@ -16,7 +16,7 @@ final class ValueSize {
     return of(new ItemReader(bytes, at));
   }
 
-  /// @param reader stands behind the value afterwards
+  /// @param reader advanced past the value on return
   private static long of(ItemReader reader) {
     AttributeValue.Type type = reader.type();
     reader.skipTag();

@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Reads what a [WireWriter] wrote. Trusts nothing: every method throws an [IOException] where the
-/// bytes end too early or cannot have been written so, and allocates no more than the message is
-/// long. One thread at a time.
+/// Reads the output of a [WireWriter] as untrusted input. Every method throws an [IOException] on
+/// truncated or invalid bytes and allocates no more than the length of the message. Not
+/// thread-safe.
 public final class WireReader {
-  /// The name under which a single value travels.
+  /// The attribute name used to encode a single value as an item.
   static final String VALUE = "v";
 
   private final byte[] bytes;
@@ -30,7 +30,7 @@ public final class WireReader {
   public boolean bool() throws IOException {
     int value = int8();
     if (value != 0 && value != 1) {
-      throw malformed("neither false nor true: " + value);
+      throw malformed("invalid Boolean: " + value);
     }
     return value == 1;
   }
@@ -44,7 +44,7 @@ public final class WireReader {
     return value;
   }
 
-  /// A number from 0 to the greatest `int`, in its shortest form.
+  /// Reads a non-negative `int`, which must be encoded in its shortest form.
   public int varint() throws IOException {
     long value = 0;
     for (int shift = 0; shift < 7 * ItemWriter.VARINT_BYTES_MAX; shift += 7) {
@@ -57,23 +57,23 @@ public final class WireReader {
         return (int) value;
       }
     }
-    throw malformed("no number");
+    throw malformed("invalid varint");
   }
 
-  /// The number of things that follow, each of at least one byte.
+  /// Reads a count of elements that each take at least one byte.
   public int count() throws IOException {
     int count = varint();
     need(count);
     return count;
   }
 
-  /// The number of things that follow.
+  /// Reads an element count.
   ///
-  /// @param max more than that are refused
+  /// @param max larger counts are rejected
   public int count(int max) throws IOException {
     int count = count();
     if (count > max) {
-      throw malformed(count + " where at most " + max + " may be");
+      throw malformed("count " + count + " exceeds the maximum of " + max);
     }
     return count;
   }
@@ -84,7 +84,7 @@ public final class WireReader {
     return Arrays.copyOfRange(bytes, at - length, at);
   }
 
-  /// What is no UTF-8 in it reads as replacement characters.
+  /// Reads a string. Invalid UTF-8 is decoded as replacement characters.
   public String text() throws IOException {
     int length = count();
     at += length;
@@ -103,26 +103,26 @@ public final class WireReader {
     BinaryItem item = item();
     AttributeValue value = item.get(VALUE);
     if (value == null || item.count() != 1) {
-      throw malformed("no single value");
+      throw malformed("expected a single value");
     }
     return value;
   }
 
-  /// Call when everything has been read.
+  /// Checks that the whole message has been read.
   public void end() throws IOException {
     if (at < bytes.length) {
-      throw malformed(bytes.length - at + " bytes too many");
+      throw malformed(bytes.length - at + " trailing bytes");
     }
   }
 
-  /// What to throw where the bytes before this place have no meaning.
+  /// Returns an exception that reports invalid bytes before the current offset.
   public IOException malformed(String problem) {
     return new IOException("malformed message: " + problem + ", before offset " + at);
   }
 
   private void need(int count) throws IOException {
     if (bytes.length - at < count) {
-      throw malformed("it ends too early");
+      throw malformed("unexpected end of input");
     }
   }
 }

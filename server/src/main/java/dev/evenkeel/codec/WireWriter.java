@@ -6,14 +6,14 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Writes a message between nodes part by part, for [WireReader] to read in the same order. Format
-/// of the parts: see the package. One thread at a time.
+/// Writes a message between nodes field by field, for a [WireReader] to read in the same order. The
+/// package documentation describes the field encodings. Not thread-safe.
 public final class WireWriter {
   private byte[] bytes;
   private int at;
   private @Nullable ItemWriter values;
 
-  /// @param bytesExpected room to begin with; it grows
+  /// @param bytesExpected the initial capacity; the buffer grows as needed
   public WireWriter(int bytesExpected) {
     this.bytes = new byte[bytesExpected];
   }
@@ -36,14 +36,14 @@ public final class WireWriter {
     return this;
   }
 
-  /// @param value not negative
+  /// @param value must not be negative
   public WireWriter varint(int value) {
     ensure(ItemWriter.VARINT_BYTES_MAX);
     at = ItemWriter.putVarint(bytes, at, value);
     return this;
   }
 
-  /// A length, and that many bytes.
+  /// Writes a length-prefixed byte array.
   public WireWriter bytes(byte[] value) {
     varint(value.length);
     ensure(value.length);
@@ -60,13 +60,13 @@ public final class WireWriter {
     return bytes(item.bytes());
   }
 
-  /// Whether there is an item, and the item.
+  /// Writes a presence flag, followed by the item unless it is null.
   public WireWriter optionalItem(@Nullable BinaryItem item) {
     bool(item != null);
     return item == null ? this : item(item);
   }
 
-  /// As the item whose only attribute, `v`, has that value.
+  /// Writes a value as an item with the single attribute `v`.
   public WireWriter value(AttributeValue value) {
     if (values == null) {
       values = new ItemWriter();
@@ -75,7 +75,7 @@ public final class WireWriter {
     return item(values.finish());
   }
 
-  /// What was written; the writer is not used any more.
+  /// Returns the encoded message. The writer must not be used afterwards.
   public byte[] finish() {
     return at == bytes.length ? bytes : Arrays.copyOf(bytes, at);
   }

@@ -8,14 +8,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The files of the data browser's page, which lie beside this class. Any thread.
+/// Loads the data browser's files, which are resources next to this class. Thread-safe.
 public final class ConsoleFiles {
-  /// For `Content-Security-Policy`: only the page's own files, nothing inline, in no frame.
+  /// The `Content-Security-Policy`: only the page's own files, no inline code and no framing.
   public static final String SECURITY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
           + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-  /// Nothing above the page's folder, and no other kind of file.
+  /// Excludes paths outside the page's directory and other file types.
   private static final Pattern PATH = Pattern.compile("([a-z-]+/)?[a-z-]+\\.(html|css|js|svg)");
 
   private static final Map<String, String> TYPES =
@@ -27,12 +27,12 @@ public final class ConsoleFiles {
 
   private final Map<String, File> read = new ConcurrentHashMap<>();
 
-  /// @param type of the medium
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares files
+  /// @param type the media type
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   public record File(String type, byte[] content) {}
 
-  /// @param path below the page's address; empty for the page itself
-  /// @return null when there is no such file
+  /// @param path the path relative to the page's URL; empty for the page itself
+  /// @return the file, or null if it does not exist
   public @Nullable File find(String path) {
     String name = path.isEmpty() ? "index.html" : path;
     return PATH.matcher(name).matches() ? read.computeIfAbsent(name, ConsoleFiles::read) : null;
@@ -43,7 +43,7 @@ public final class ConsoleFiles {
       String ending = name.substring(name.lastIndexOf('.') + 1);
       return file == null ? null : new File(TYPES.getOrDefault(ending, ""), file.readAllBytes());
     } catch (IOException e) {
-      throw new UncheckedIOException("a part of the program cannot be read: " + name, e);
+      throw new UncheckedIOException("cannot read console resource: " + name, e);
     }
   }
 }

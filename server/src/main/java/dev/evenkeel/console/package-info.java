@@ -1,19 +1,20 @@
-/// The data browser: the files of a page that uses DynamoDB's API as any client does.
+/// The data browser: the static files of a web page that uses the DynamoDB API like any other
+/// client.
 ///
 /// ```
-/// browser ──▶ GET /console/…          ConsoleFiles    HTML, style and modules, as they lie in the source
-///         ──▶ POST /console/api       an operation, as `POST /` takes it; a session in the place of a signature
-///         ──▶ /console/session        who is signed in, signing in and out (auth.Sessions)
+/// browser ──▶ GET /console/…      ConsoleFiles: HTML, CSS and modules, served unmodified
+///         ──▶ POST /console/api   an operation, like `POST /` but authenticated by a session
+///         ──▶ /console/session    the current user, sign-in and sign-out (Sessions)
 /// ```
 ///
-/// - The page is plain JavaScript modules: no build step, nothing from elsewhere.
-///   `vendor/preact.js` is the one library (Preact with htm); `console/README.md` in the repository
-///   says how it was made, and how the page is tested.
-/// - What users have stored is shown as text. No script but the page's own files runs, whatever an
-///   item holds: [ConsoleFiles#SECURITY] tells the browser so.
-/// - The browser stores nothing but a session cookie, out of reach of scripts.
+/// - The page consists of plain JavaScript modules, with no build step and no external resources.
+///   The only library is `vendor/preact.js` (Preact with htm). `console/README.md` in the
+///   repository explains how that file was produced and how the page is tested.
+/// - User data is always rendered as text. The content security policy, [ConsoleFiles#SECURITY],
+///   ensures that only the page's own scripts run, whatever an item contains.
+/// - The browser stores only a session cookie, which scripts cannot read.
 ///
-/// What is not here: HTTP itself (`http`), sessions (`auth`), anything that knows a table.
+/// HTTP handling and sessions are in other packages. Nothing here knows about tables.
 @NullMarked
 package dev.evenkeel.console;
 

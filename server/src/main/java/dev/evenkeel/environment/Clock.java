@@ -1,16 +1,18 @@
 package dev.evenkeel.environment;
 
-/// Time. Safety rests on the monotonic clock only; the wall clock may jump in either direction.
+/// A source of time. Safety depends only on the monotonic clock; the wall clock may jump in either
+/// direction.
 public interface Clock {
-  /// Nanoseconds since an arbitrary origin; never goes back, and counts the time in which the
-  /// machine was suspended where it can: then it has gone far ahead between two calls. Differences
-  /// only, and only with itself: timers and the JVM's own clock may have stood still meanwhile.
+  /// Returns nanoseconds since an arbitrary origin. The value never decreases. Where possible it
+  /// includes time during which the machine was suspended, so it may leap forward between two
+  /// calls. Compare it only with other values from this method, because timers and the JVM's own
+  /// clock may have paused in the meantime.
   long monotonicNanos();
 
-  /// Microseconds since 1970-01-01T00:00:00Z, as the machine believes; may jump.
+  /// Returns the wall-clock time in microseconds since the Unix epoch. May jump.
   long wallMicros();
 
-  /// Milliseconds since 1970-01-01T00:00:00Z, as the machine believes; may jump.
+  /// Returns the wall-clock time in milliseconds since the Unix epoch. May jump.
   default long wallMillis() {
     return Math.floorDiv(wallMicros(), 1_000L);
   }

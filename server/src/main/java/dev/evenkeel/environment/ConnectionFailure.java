@@ -3,38 +3,38 @@ package dev.evenkeel.environment;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Why there is no connection to another node, in one sentence for the operator, who is told what
-/// to do about it as well where that is known.
+/// A failure to connect to another node. The message explains the cause to the operator and, where
+/// possible, suggests a fix.
 public final class ConnectionFailure extends IOException {
   private static final long serialVersionUID = 1;
 
   private final Kind kind;
 
-  /// What can be told apart.
+  /// The distinguishable causes of a connection failure.
   public enum Kind {
-    /// The machine is there, and nothing listens at the port.
+    /// The host is reachable, but nothing is listening on the port.
     REFUSED("refused"),
-    /// Nothing came back in time.
+    /// The connection attempt timed out.
     NO_ANSWER("no answer"),
-    /// The host has no address.
+    /// The host name does not resolve to an address.
     NAME_UNKNOWN("name unknown"),
-    /// No name server says which address the host has.
+    /// No DNS server responded to the lookup.
     NAME_UNANSWERED("name server silent"),
-    /// One of the two certificates is out of date, or not valid yet.
+    /// One side's certificate has expired or is not yet valid.
     CERTIFICATE_EXPIRED("certificate expired"),
-    /// A certificate is not meant for the side on which it was shown.
+    /// A certificate does not permit the usage (client or server) for which it was presented.
     CERTIFICATE_FOR_ANOTHER_USE("certificate for another use"),
-    /// A certificate is of an authority that this node does not know.
+    /// A certificate was issued by a CA that this node does not trust.
     CERTIFICATE_NOT_TRUSTED("certificate not trusted"),
-    /// The other side does not take this node's certificate, and knows why.
+    /// The peer rejected this node's certificate; only the peer knows the reason.
     CERTIFICATE_NOT_TAKEN("own certificate not taken"),
-    /// One of the two speaks TLS and the other does not.
+    /// Only one side uses TLS.
     ONE_SIDE_WITHOUT_TLS("one side without TLS"),
-    /// The two must not talk with each other, as one of them has found.
+    /// One side determined that the two nodes must not communicate.
     TURNED_AWAY("turned away"),
-    /// There was a connection, and it broke.
+    /// An established connection broke.
     LOST("connection lost"),
-    /// None has been tried yet.
+    /// No connection has been attempted yet.
     NOT_TRIED("not tried yet");
 
     private final String text;
@@ -43,7 +43,7 @@ public final class ConnectionFailure extends IOException {
       this.text = text;
     }
 
-    /// In two or three words.
+    /// Returns a short description of two or three words.
     @Override
     public String toString() {
       return text;

@@ -2,9 +2,9 @@ package dev.evenkeel.environment;
 
 import java.util.random.RandomGenerator;
 
-/// Chance. Each purpose has its own named stream, so that a change in how one is used does not
-/// change what another yields.
+/// A source of randomness. Each purpose has its own named stream, so that changing how one stream
+/// is used does not affect the values of another.
 public interface Entropy {
-  /// The stream of that name; the caller owns it and uses it from one thread at a time.
+  /// Returns the stream with this name. The caller owns it and must not use it concurrently.
   RandomGenerator stream(String name);
 }

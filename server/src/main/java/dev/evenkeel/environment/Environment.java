@@ -1,6 +1,6 @@
 package dev.evenkeel.environment;
 
-/// What one node sees of the outside world. One instance per node, passed in.
+/// A node's access to the outside world. Each node has its own injected instance.
 public interface Environment {
   Clock clock();
 
@@ -12,8 +12,8 @@ public interface Environment {
 
   Network network();
 
-  /// The longest time that a task recently waited for an event loop, a virtual thread or the pool
-  /// for reads. Each call starts the next measurement, so call it regularly while it matters.
+  /// Returns the longest time that a task recently waited for an event loop, a virtual thread or
+  /// the read pool. Each call starts the next measurement, so call it regularly while it matters.
   default long queueDelayNanos() {
     return 0;
   }

@@ -4,81 +4,83 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// Connections between nodes that carry whole frames.
+/// Frame-oriented connections between nodes.
 ///
-/// A node's address is its number. What lies behind a number (host, port, a simulated machine) is
-/// the environment's matter. A connection keeps the order of frames in each direction and breaks
-/// rather than lose one in the middle; when it breaks, nobody knows how many of the last ones came
-/// through.
+/// Nodes are addressed by number; the environment maps each number to a host and port or to a
+/// simulated machine. A connection delivers frames in order in each direction, and breaks rather
+/// than skip one. When it breaks, it is unknown how many of the last frames were delivered.
 public interface Network {
-  /// A longer frame is never sent, and breaks the connection on which it comes.
+  /// The maximum frame size. Longer frames are never sent, and receiving one breaks the connection.
   int FRAME_BYTES_MAX = 16 << 20;
 
-  /// Takes connections of other nodes until what it returns is closed.
+  /// Accepts connections from other nodes until the returned handle is closed.
   ///
-  /// @throws IOException when this node cannot be reached at its address, for the operator
+  /// @throws IOException with a message for the operator if this node cannot listen on its address
   Listening listen(Acceptor acceptor) throws IOException;
 
-  /// Begins to connect; returns at once. The listener is told [ConnectionListener#opened], or
-  /// [ConnectionListener#closed] with the reason.
+  /// Starts connecting and returns immediately. The listener receives either
+  /// [ConnectionListener#opened], or [ConnectionListener#closed] with the reason.
   void connect(int node, ConnectionListener listener);
 
-  /// What listens, until it is closed. Connections that were accepted stay.
+  /// A listening socket. Closing it does not affect connections that were already accepted.
   interface Listening extends AutoCloseable {
     @Override
     void close();
   }
 
-  /// Decides who hears a connection that another node has made.
+  /// Supplies the listener for each incoming connection.
   interface Acceptor {
     ConnectionListener accepted();
 
-    /// A connection that came to nothing before anybody heard it. Whose it was is not known for
-    /// sure; the reason says where it came from.
+    /// Reports an incoming connection that failed before it had a listener. The peer's identity is
+    /// unverified, but the reason includes its address.
     default void failed(ConnectionFailure reason) {}
   }
 
-  /// Hears one connection. Calls come one at a time, in order, on a thread of the network; they
-  /// must not block.
+  /// Receives the events of one connection. Calls are made one at a time, in order, on a network
+  /// thread, and must not block.
   interface ConnectionListener {
-    /// First of all; not called when connecting fails.
+    /// Called first, unless connecting fails.
     void opened(Connection connection);
 
-    /// @param frame in an array of the heap; the listener's to keep
+    /// @param frame a heap buffer that the listener may keep
     void frame(ByteBuffer frame);
 
-    /// Last of all, once.
+    /// Called last, exactly once.
     ///
-    /// @param reason null when one of the two sides closed it in order; a [ConnectionFailure] where
-    ///   more is known than that it broke
+    /// @param reason null if either side closed the connection gracefully; a [ConnectionFailure] if
+    ///     the cause is known
     void closed(@Nullable IOException reason);
   }
 
-  /// The data packets of one direction of a connection.
+  /// The data packet counts for one direction of a connection.
   ///
-  /// @param sent including those that were retransmitted
+  /// @param sent the packets sent, including retransmissions
   record PacketCounts(long sent, long retransmitted) {
     public static final PacketCounts UNKNOWN = new PacketCounts(0, 0);
   }
 
-  /// One end of a connection. Any thread may use it.
+  /// One end of a connection. Thread-safe.
   interface Connection {
-    /// Sends the frame after those sent before, or drops it: when too much waits to be sent, or the
-    /// connection is closed. True says only that it was queued.
+    /// Queues a frame after those sent earlier. Drops the frame if the send queue is full or the
+    /// connection is closed. Returning true means only that the frame was queued.
     ///
-    /// @param frame what remains in it; with an array of the heap, which nobody changes any more
+    /// @param frame a heap buffer whose remaining bytes are sent; it must not be modified
+    ///     afterwards
     boolean send(ByteBuffer frame);
 
-    /// Whether the other side may be that node: false when it proved, by its certificate, to be
-    /// somebody else. Where nothing is proved, true.
+    /// Whether the peer could be the given node. False only if its certificate identifies it as
+    /// something else.
     boolean mayBe(int node);
 
-    /// What this side has sent so far; [PacketCounts#UNKNOWN] where the system does not report it.
+    /// Returns the packets sent so far, or [PacketCounts#UNKNOWN] if the system does not report
+    /// them.
     default PacketCounts packets() {
       return PacketCounts.UNKNOWN;
     }
 
-    /// Closes it after what was sent so far. Frames that come meanwhile may still be heard.
+    /// Closes the connection after the queued frames are sent. Frames that arrive in the meantime
+    /// may still be delivered.
     void close();
   }
 }

@@ -4,33 +4,32 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Objects under names, outside the disks of the region: the archive. Any thread; all methods
+/// Stores named objects outside the cluster's disks, for the archive. Thread-safe; all methods
 /// block.
 ///
-/// A name has small letters, digits, dashes and slashes. What was put is seen by whoever asks from
-/// then on, in every process.
+/// Names consist of lowercase letters, digits, dashes and slashes. Once a put returns, the object
+/// is visible to every process.
 public interface ObjectStore {
-  /// How many names a list has at most.
+  /// The maximum number of names that one list call returns.
   int LISTED_MAX = 1_000;
 
-  /// Stores an object, in place of one of that name; it is durable on return, and there as a whole
-  /// or not at all.
+  /// Stores an object atomically, replacing any object with the same name. It is durable on return.
   void put(String name, byte[] content) throws IOException;
 
-  /// The object of that name, or null where there is none.
+  /// Returns an object's content, or null if it does not exist.
   byte @Nullable [] get(String name) throws IOException;
 
-  /// Names of objects, in the order of their characters: the first [#LISTED_MAX] behind a place.
+  /// Lists up to [#LISTED_MAX] object names in lexicographic order.
   ///
-  /// @param folder which the names begin with; it ends with a slash, and may have more below it
-  /// @param after the place: a name, or any other text; empty for the beginning
+  /// @param folder the prefix to list recursively; must end with a slash
+  /// @param after only names greater than this string are returned; empty to start at the beginning
   List<String> list(String folder, String after) throws IOException;
 
-  /// Deletes objects; those that are gone already are no failure.
+  /// Deletes objects, ignoring those that do not exist.
   void delete(List<String> names) throws IOException;
 
-  /// Deletes every object whose name begins so, and ends with a slash.
+  /// Deletes every object under a prefix.
   ///
-  /// @param folder such as `backups/17/`
+  /// @param folder a prefix that ends with a slash, such as `backups/17/`
   void deleteAll(String folder) throws IOException;
 }

@@ -6,10 +6,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// A job that is done again and again until it is closed or the environment shuts down: with a rest
-/// before each time, or whenever somebody wakes it.
+/// Runs a job repeatedly until it is closed or the environment shuts down, either after a fixed
+/// delay or whenever it is woken.
 public final class Routine implements AutoCloseable {
-  /// Done on a thread of the routine's own, so it may block.
+  /// The work to repeat. It runs on the routine's own thread, so it may block.
   @FunctionalInterface
   public interface Job {
     void run() throws InterruptedException;
@@ -18,22 +18,22 @@ public final class Routine implements AutoCloseable {
   private final Tasks tasks;
   private final String name;
 
-  /// Null where it waits to be woken.
+  /// The delay before each run, or null if the routine runs on demand.
   private final @Nullable Duration rest;
 
   private final Job job;
 
-  /// Completed when there may be something to do; a new one is put in place before each time.
+  /// Completed when there may be work to do. Replaced before each run.
   private volatile CompletableFuture<Void> woken = new CompletableFuture<>();
 
-  /// Whether somebody will wake it after a while.
+  /// Whether a delayed wake-up is already scheduled.
   private final AtomicBoolean isDue = new AtomicBoolean();
 
   private volatile boolean closed;
 
-  /// Rests before each time.
+  /// Creates a routine that waits for a fixed delay before each run.
   ///
-  /// @param name of the thread
+  /// @param name the thread name
   public Routine(Tasks tasks, String name, Duration rest, Job job) {
     this(job, tasks, name, rest);
   }
@@ -45,25 +45,26 @@ public final class Routine implements AutoCloseable {
     this.job = job;
   }
 
-  /// Does the job when it starts, and then whenever it is woken.
+  /// Creates a routine that runs once when started and then whenever it is woken.
   ///
-  /// @param name of the thread
+  /// @param name the thread name
   public static Routine onCall(Tasks tasks, String name, Job job) {
     return new Routine(job, tasks, name, null);
   }
 
-  /// Returns at once.
+  /// Starts the routine and returns immediately.
   public void start() {
     tasks.fork(name, this::run);
     wake();
   }
 
-  /// Has a job that is done on call done once more, after whatever it is doing. Any thread.
+  /// Makes an on-demand routine run again, after the current run if one is in progress.
+  /// Thread-safe.
   public void wake() {
     woken.complete(null);
   }
 
-  /// Has it done once more after a while, if nobody wakes it earlier. Any thread.
+  /// Schedules a wake-up after a delay, unless one is already scheduled. Thread-safe.
   public void wakeAfter(Duration delay) {
     if (!isDue.getAndSet(true)) {
       tasks.after(
@@ -75,12 +76,12 @@ public final class Routine implements AutoCloseable {
     }
   }
 
-  /// A job that takes long looks here where it can end early.
+  /// Whether the routine is closed. Long-running jobs should check this and stop early.
   public boolean isClosed() {
     return closed;
   }
 
-  /// Returns at once; a job that is being done goes on to its end.
+  /// Stops the routine without waiting. A run that is in progress continues to its end.
   @Override
   public void close() {
     closed = true;
@@ -98,7 +99,7 @@ public final class Routine implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a wake-up cannot fail", e);
+      throw new IllegalStateException("wake-up failed unexpectedly", e);
     }
   }
 

@@ -3,40 +3,41 @@ package dev.evenkeel.environment;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
-/// Threads and timers. Code that is simulated starts no thread of its own.
+/// Threads and timers. Code that runs in the simulation must not start threads of its own.
 public interface Tasks {
-  /// An executor that runs its tasks one at a time and in the order given. An idle one runs the
-  /// task at once on the calling thread where the environment can do so, so a task must not assume
-  /// that it runs later, nor that it runs on another thread; and must not block.
+  /// Returns an executor that runs tasks one at a time, in submission order. An idle executor may
+  /// run a task immediately on the calling thread. Tasks must therefore not assume that they run
+  /// later or on another thread, and must not block.
   Executor serial(String name);
 
-  /// An executor with one thread of its own, for work that blocks on the disk (the log's writer).
-  /// Tasks run one at a time and in the order given, never on the calling thread.
+  /// Returns an executor with its own thread, for work that blocks on disk I/O, such as writing the
+  /// log. Tasks run one at a time, in submission order, and never on the calling thread.
   Executor dedicated(String name);
 
-  /// The small pool for reads that may touch the disk.
+  /// Returns the small thread pool for reads that may access the disk.
   Executor reads();
 
-  /// Starts straight-line code on a virtual thread; it may block on futures and on locks of
-  /// `java.util.concurrent`, never on a monitor (`synchronized`).
+  /// Runs sequential code on a new virtual thread. It may block on futures and
+  /// `java.util.concurrent` locks, but never on a monitor (`synchronized`).
   void fork(String name, Runnable body);
 
-  /// Parks the virtual thread that calls for at least that long.
+  /// Parks the calling virtual thread for at least the given time.
   ///
-  /// @throws InterruptedException when the environment shuts down
+  /// @throws InterruptedException if the environment shuts down
   void pause(Duration time) throws InterruptedException;
 
-  /// Runs the task once, after at least `delay`, on a thread of the environment; it must not block.
+  /// Runs the task once, after at least `delay`, on one of the environment's threads. The task must
+  /// not block.
   Timer after(Duration delay, Runnable task);
 
-  /// Says that the calling thread runs the tasks of `loop` in turns: first all that has come from
-  /// outside, then what `loop` was given. Threads that this work needs may be woken once, at the
-  /// end of a turn.
+  /// Declares that the calling thread is an event loop: each iteration handles external events
+  /// first, then the tasks submitted to `loop`. Wake-ups of other threads may then be batched until
+  /// the end of the iteration.
   default void inTurns(Executor loop) {}
 
-  /// A task that waits for its time.
+  /// A scheduled task.
   interface Timer {
-    /// The task will not start after this returns; one that has started goes on.
+    /// Prevents the task from starting. A task that has already started runs to completion.
     void cancel();
   }
 }

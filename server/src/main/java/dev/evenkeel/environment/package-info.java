@@ -1,13 +1,13 @@
-/// The outside world as five interfaces: [Clock], [Tasks], [Disk], [Network], [Entropy].
+/// Abstracts the outside world as five interfaces: [Clock], [Tasks], [Disk], [Network] and
+/// [Entropy].
 ///
-/// Everything below the edges reaches time, threads, files, other nodes and chance through an
-/// [Environment] that is passed in, one per node, never through a static. `runtime` holds the real
-/// one; the simulation holds one in which a whole cluster runs in one thread under virtual time and
-/// every run repeats from its seed. `ArchitectureTest` bans the direct calls.
+/// Core code accesses time, threads, files, other nodes and randomness only through an injected
+/// [Environment], one per node, and never through static methods. `ArchitectureTest` forbids the
+/// direct calls. Production uses the real implementation. The simulation provides one that runs a
+/// whole cluster on a single thread in virtual time, so every run is reproducible from its seed.
 ///
-/// Over them, a [Routine] repeats a job until it is closed.
-///
-/// What is not here yet: the object store; it comes with the first code that needs it.
+/// [Routine] builds on these interfaces to run a job repeatedly. [ObjectStore] abstracts the
+/// archive's storage.
 @NullMarked
 package dev.evenkeel.environment;
 

@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/// Makes expiry entries for the items that a table had before it had an expiry attribute, in the
-/// partitions that lead in this process; then the table's expiry is ENABLED.
+/// Backfills expiry entries in locally led partitions for items that predate the table's TTL
+/// attribute. Marks TTL as ENABLED when all partitions are done.
 public final class ExpiryFiller implements AutoCloseable {
-  /// Items looked at in one step.
+  /// Number of items scanned per step.
   private static final int STEP = 500;
 
   private static final System.Logger LOGGER = System.getLogger(ExpiryFiller.class.getName());
@@ -37,7 +37,7 @@ public final class ExpiryFiller implements AutoCloseable {
   private final ExpiryOptions options;
   private final Routine routine;
 
-  /// Groups that splits have made and that are known to have all their entries. The loop's.
+  /// Split children whose backfill is known to be complete. Accessed only by the background task.
   private final Set<Long> filled = new HashSet<>();
 
   public ExpiryFiller(
@@ -54,12 +54,12 @@ public final class ExpiryFiller implements AutoCloseable {
     this.routine = new Routine(environment.tasks(), "expiry-filler", LOOK, this::look);
   }
 
-  /// Starts the loop; returns at once.
+  /// Starts the loop without blocking.
   public void start() {
     routine.start();
   }
 
-  /// Ends the loop after the step that it is at.
+  /// Stops the loop after its current step.
   @Override
   public void close() {
     routine.close();
@@ -76,7 +76,7 @@ public final class ExpiryFiller implements AutoCloseable {
     }
   }
 
-  /// A partition that a split has made has no entries from its parent.
+  /// Backfills split children, which do not inherit their parent's expiry entries.
   private void fillSplit(Table table, Expiry expiry) throws InterruptedException {
     Partitioning partitioning = table.schema().partitioning();
     for (long group : partitioning.splits().isEmpty() ? List.<Long>of() : partitioning.groups()) {
@@ -88,7 +88,7 @@ public final class ExpiryFiller implements AutoCloseable {
     }
   }
 
-  /// @return whether a replica here leads that group, and nothing is left to fill
+  /// Backfills the group if it is led locally, and returns whether the backfill is complete.
   private boolean isFilledHere(long group, Expiry expiry) throws InterruptedException {
     for (StorageNode node : nodes) {
       StorageReplica replica = node.replica(group);
@@ -113,7 +113,7 @@ public final class ExpiryFiller implements AutoCloseable {
         }
       }
     }
-    // One node tells the catalogue for all.
+    // Only the leader of the first partition updates the catalogue.
     if (isFilled
         && router.isLedHere(table.schema().partitioning().group(0))
         && isFilledEverywhere(table)) {
@@ -121,7 +121,7 @@ public final class ExpiryFiller implements AutoCloseable {
     }
   }
 
-  /// Whether every partition knows of the attribute and has looked through its items.
+  /// Whether every partition has the TTL attribute in its schema and has finished its backfill.
   private boolean isFilledEverywhere(Table table) {
     for (long group : table.schema().partitioning().groups()) {
       boolean isFilled =
@@ -135,9 +135,9 @@ public final class ExpiryFiller implements AutoCloseable {
     return true;
   }
 
-  /// Fills as far as it goes while this replica leads.
+  /// Backfills for as long as this replica leads.
   ///
-  /// @return whether nothing is left to fill
+  /// @return whether the backfill is complete
   private boolean isFilled(StorageReplica replica, String attribute) throws InterruptedException {
     try {
       while (!routine.isClosed() && replica.serves()) {
@@ -163,8 +163,8 @@ public final class ExpiryFiller implements AutoCloseable {
     return false;
   }
 
-  /// Expiry that was turned off and on since has items to be looked through again: each change of
-  /// it raises the generation.
+  /// Marks TTL as ENABLED unless the generation has changed. If TTL was disabled and re-enabled in
+  /// the meantime, the items must be scanned again.
   private void enabled(Table table) {
     try {
       catalogue.change(
@@ -175,10 +175,10 @@ public final class ExpiryFiller implements AutoCloseable {
                   ? now.withDerivation(derivation -> derivation.expiryEnabled())
                   : now);
     } catch (ApiException e) {
-      // The system partition has no leader now, or the table is gone; the next look comes.
+      // The system partition has no leader, or the table was deleted. Retry on the next poll.
       LOGGER.log(
           System.Logger.Level.DEBUG,
-          "table " + table.name() + " stays as it is: " + e.getMessage());
+          "cannot mark TTL as enabled on table " + table.name() + ": " + e.getMessage());
     }
   }
 }

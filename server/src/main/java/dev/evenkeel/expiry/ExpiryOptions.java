@@ -3,23 +3,23 @@ package dev.evenkeel.expiry;
 import dev.evenkeel.environment.Clock;
 import java.time.Duration;
 
-/// How eagerly a node looks after expiry.
+/// Per-node settings for TTL processing.
 ///
-/// @param look between two looks at its partitions
-/// @param deletionsPerSecondMax over all partitions of the node
-/// @param fillsPerSecondMax items looked at, over all partitions of the node
+/// @param look interval between sweeps of the node's partitions
+/// @param deletionsPerSecondMax deletion rate limit across all of the node's partitions
+/// @param fillsPerSecondMax backfill scan rate limit, in items, across all of the node's partitions
 public record ExpiryOptions(Duration look, int deletionsPerSecondMax, int fillsPerSecondMax) {
   public static final ExpiryOptions DEFAULT =
       new ExpiryOptions(Duration.ofMillis(500), 1_000, 20_000);
 
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
-  /// When a change that is asked for now is given up, by the monotonic clock.
+  /// Returns the deadline for a change submitted now, on the monotonic clock.
   static long deadline(Clock clock) {
     return clock.monotonicNanos() + ANSWER_WITHIN.toNanos();
   }
 
-  /// How long to rest after so many steps of which a second has at most `perSecondMax`.
+  /// Returns the delay after `steps` operations that keeps the rate at or below `perSecondMax`.
   static Duration rest(int steps, int perSecondMax) {
     return Duration.ofNanos(Math.ceilDiv(steps * 1_000_000_000L, perSecondMax));
   }

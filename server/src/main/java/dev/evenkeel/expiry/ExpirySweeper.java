@@ -23,10 +23,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes items that have expired, in the partitions that lead in this process. Not while the wall
-/// clock of the node is not believed: see [dev.evenkeel.replica.WallClocks].
+/// Deletes expired items from locally led partitions. Pauses while the node's wall clock appears to
+/// be ahead; see [dev.evenkeel.replica.WallClocks].
 public final class ExpirySweeper implements AutoCloseable {
-  /// Deletions that are under way at once, and entries read at once.
+  /// Number of expiry entries read per page, which also bounds the deletions in flight.
   private static final int PAGE = 100;
 
   private static final System.Logger LOGGER = System.getLogger(ExpirySweeper.class.getName());
@@ -39,7 +39,7 @@ public final class ExpirySweeper implements AutoCloseable {
   private final Probes probes;
   private final Counter deleted;
 
-  /// Seconds for which the oldest item that was due at the last look had been so.
+  /// How many seconds overdue the oldest expired item was at the last sweep.
   private volatile long lagSeconds;
 
   private final Routine routine;
@@ -60,16 +60,16 @@ public final class ExpirySweeper implements AutoCloseable {
     this.deleted = telemetry.counter("expiry.deleted.items", "Items deleted because they expired.");
     telemetry.gauge(
         "expiry.lag.seconds",
-        "How long the oldest item that had expired and was not deleted had been so.",
+        "Seconds by which the oldest undeleted expired item was overdue at the last sweep.",
         () -> lagSeconds);
   }
 
-  /// Starts the loop; returns at once.
+  /// Starts the loop without blocking.
   public void start() {
     routine.start();
   }
 
-  /// Ends the loop after the page that it is at.
+  /// Stops the loop after its current page.
   @Override
   public void close() {
     routine.close();
@@ -79,9 +79,9 @@ public final class ExpirySweeper implements AutoCloseable {
     lagSeconds = look();
   }
 
-  /// Looks once at every partition.
+  /// Sweeps every locally led partition once.
   ///
-  /// @return for how many seconds the oldest item that was due had been so
+  /// @return how many seconds overdue the oldest expired item was
   long look() throws InterruptedException {
     long lag = 0;
     for (StorageNode node : nodes) {
@@ -96,9 +96,9 @@ public final class ExpirySweeper implements AutoCloseable {
     return lag;
   }
 
-  /// Deletes all that is due in a partition that leads here.
+  /// Deletes all expired items in a locally led partition.
   ///
-  /// @return for how many seconds the oldest had been due
+  /// @return how many seconds overdue the oldest one was
   private long sweep(StorageReplica replica) throws InterruptedException {
     Table table = table(replica.partition().table());
     if (table == null) {
@@ -118,7 +118,7 @@ public final class ExpirySweeper implements AutoCloseable {
     } catch (IOException e) {
       LOGGER.log(
           System.Logger.Level.WARNING,
-          "what expires in table " + table.name() + " cannot be read: " + e.getMessage());
+          "cannot read the expiry entries of table " + table.name() + ": " + e.getMessage());
     }
     return oldest < 0 ? 0 : Math.max(0, now() - oldest);
   }
@@ -141,7 +141,7 @@ public final class ExpirySweeper implements AutoCloseable {
           probes.hit("expiry.item-deleted");
         }
         case WriteOutcome.ConditionFailed _ -> probes.hit("expiry.item-renewed");
-        // What became of the others is seen at the next look.
+        // For any other outcome, the next sweep checks the item again.
         default -> probes.hit("expiry.deletion-not-applied");
       }
     }
@@ -150,9 +150,9 @@ public final class ExpirySweeper implements AutoCloseable {
     }
   }
 
-  /// What deletes an item if it has expired.
+  /// Returns a write that deletes the item only if it has expired.
   ///
-  /// @param now seconds since 1970
+  /// @param now seconds since the epoch
   static ItemWrite deletion(TableSchema table, BinaryItem item, long now) {
     AttributeValue partition =
         Objects.requireNonNull(

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes all that has expired of one table, at once, on whichever node its partition leads: for
-/// those who cannot wait for the [ExpirySweeper], tests above all.
+/// Deletes all expired items of one table immediately, wherever its partitions are led. Meant for
+/// callers that cannot wait for the [ExpirySweeper], mainly tests.
 ///
-/// It reads the whole table, so that it needs nothing of the leader but what any node may ask.
+/// Scans the whole table, so it needs only requests that any node can send to a leader.
 public final class TableSweep {
   private static final long MICROS_PER_SECOND = 1_000_000L;
   private static final int UNDER_WAY_MAX = 100;
@@ -39,13 +39,13 @@ public final class TableSweep {
     this.environment = environment;
   }
 
-  /// Deletes what has expired by now. Blocks.
+  /// Deletes the items that have expired by now. Blocks.
   ///
-  /// @param name of the table
-  /// @return how many items this has deleted; others that had expired as well may have been deleted
-  ///   by the [ExpirySweeper] before
-  /// @throws ApiException where there is no such table, nothing of it expires, or its partition
-  ///   cannot be read or written
+  /// @param name the table name
+  /// @return the number of items deleted by this call, excluding any that the [ExpirySweeper]
+  ///     deleted first
+  /// @throws ApiException if the table does not exist, has no TTL enabled, or cannot be read or
+  ///     written
   public long run(String name) {
     Table table = catalogue.named(name);
     Expiry expiry = table.derivation().expiry();
@@ -69,7 +69,7 @@ public final class TableSweep {
     return deleted;
   }
 
-  /// As fast as the partitions let a client read.
+  /// Reads one page, waiting and retrying while the partition throttles.
   private Page page(Table table, StoredKeys.Range range) {
     PageRead read =
         new PageRead(range, false, Integer.MAX_VALUE, Limits.PAGE_BYTES_MAX, null, null);
@@ -85,7 +85,7 @@ public final class TableSweep {
         environment.tasks().pause(BUSY_PAUSE);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
-        throw ApiException.internal("the node is about to stop");
+        throw ApiException.internal("the node is shutting down");
       }
     }
   }
@@ -114,11 +114,11 @@ public final class TableSweep {
   private static boolean isDeleted(Table table, WriteOutcome outcome) {
     return switch (outcome) {
       case WriteOutcome.Applied _ -> true;
-      // Renewed, or deleted, meanwhile; or a transaction has it.
+      // The item was renewed or deleted in the meantime, or is locked by a transaction.
       case WriteOutcome.ConditionFailed _, WriteOutcome.Conflict _ -> false;
       default ->
           throw ApiException.internal(
-              "what has expired in table " + table.name() + " cannot be deleted now");
+              "expired items in table " + table.name() + " cannot be deleted right now");
     };
   }
 }

@@ -1,23 +1,22 @@
-/// Time to live: items that have expired are deleted.
+/// Time to Live (TTL): deletes expired items.
 ///
-/// A partition keeps an entry for each item that expires, ordered by the second in which it does
-/// (`partition.ItemExpiry`). Two loops a node look after the partitions that lead there:
-/// [ExpirySweeper] deletes what is due, [ExpiryFiller] makes the entries of items that were there
-/// before their table had an expiry attribute, and then says in the catalogue that it is ENABLED.
-///
-/// [TableSweep] does at once for one table what the former loop does for all of them.
+/// Each partition keeps an expiry entry for every item with a TTL, ordered by expiry second
+/// (`ItemExpiry`). Two loops per node handle the locally led partitions. [ExpirySweeper] deletes
+/// expired items. [ExpiryFiller] backfills entries for items that predate the table's TTL
+/// attribute, then marks TTL as ENABLED in the catalogue. [TableSweep] sweeps a single table on
+/// demand.
 ///
 /// Invariants:
-/// - An item is deleted only if, by its newest state, its time has come: the leader checks again as
-///   it evaluates the deletion, so that an item that was renewed stays.
-/// - A deletion is an entry of the log like any other, marked as made by the service.
-/// - Nothing is kept besides the partitions' own state: another leader goes on where this one was.
 ///
-/// Deletions are limited in rate, a node, and so is filling, so that neither takes the place of
-/// requests. What is due and not deleted shows in the metric of lag.
+/// - An item is deleted only if its latest state has expired. The leader checks again when it
+///   evaluates the deletion, so a renewed item survives.
+/// - A deletion is an ordinary log entry, marked as made by the service.
+/// - All state is in the partitions, so a new leader resumes where the previous one stopped.
 ///
-/// Threads: straight-line code on virtual threads. Failure: what could not be done is seen again at
-/// the next look.
+/// Deletions and backfill are rate-limited per node so that they do not crowd out client requests.
+/// Overdue deletions show up in the lag metric.
+///
+/// Threading: blocking code on virtual threads. Failed work is retried on the next poll.
 @NullMarked
 package dev.evenkeel.expiry;
 

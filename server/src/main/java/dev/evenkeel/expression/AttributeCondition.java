@@ -5,16 +5,16 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A condition on one top-level attribute: an entry of KeyConditions, QueryFilter or ScanFilter.
+/// A condition on one top-level attribute: an entry in KeyConditions, QueryFilter or ScanFilter.
 ///
-/// @param operator ComparisonOperator
-/// @param values AttributeValueList; empty where the request has none
+/// @param operator the ComparisonOperator
+/// @param values the AttributeValueList; empty if the request omits it
 public record AttributeCondition(ComparisonOperator operator, List<AttributeValue> values) {
   public AttributeCondition {
     values = List.copyOf(values);
   }
 
-  /// @throws ApiException a ValidationException, when the values do not suit the operator
+  /// @throws ApiException a ValidationException if the values are not valid for the operator
   Condition on(String attribute) {
     operator.check(values);
     Path path = Path.of(attribute);
@@ -35,10 +35,10 @@ public record AttributeCondition(ComparisonOperator operator, List<AttributeValu
     };
   }
 
-  /// The keys that it wants.
+  /// Returns the range of keys that match this condition.
   ///
-  /// @throws ApiException a ValidationException, when the values do not suit the operator, or the
-  ///   operator does not make a range
+  /// @throws ApiException a ValidationException if the values are not valid for the operator, or
+  ///     the operator does not define a range
   SortRange range() {
     operator.check(values);
     return switch (operator) {
@@ -64,7 +64,7 @@ public record AttributeCondition(ComparisonOperator operator, List<AttributeValu
     return new Condition.Predicate(new Operand.Call(function, List.of(operands)));
   }
 
-  /// Unlike NOT contains, it fails where the attribute is absent.
+  /// Unlike `NOT contains(…)`, the legacy operator is false if the attribute is absent.
   private Condition notContains(Path path) {
     return new Condition.And(
         List.of(

@@ -4,10 +4,10 @@ import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue;
 import org.jspecify.annotations.Nullable;
 
-/// An entry of AttributeUpdates.
+/// An entry in AttributeUpdates.
 ///
-/// @param action what to do; a request that does not say means [Action#PUT]
-/// @param value the value, or null where the request has none
+/// @param action the action; [Action#PUT] if the request omits it
+/// @param value the value, or null if the request omits it
 public record AttributeUpdate(Action action, @Nullable AttributeValue value) {
   public enum Action {
     PUT,
@@ -17,7 +17,7 @@ public record AttributeUpdate(Action action, @Nullable AttributeValue value) {
 
   private static final String INVALID = "One or more parameter values were invalid: ";
 
-  /// @throws ApiException a ValidationException, when the action does not take the value
+  /// @throws ApiException a ValidationException if the value is not valid for the action
   UpdateAction on(String attribute) {
     Path path = Path.of(attribute);
     if (value == null) {

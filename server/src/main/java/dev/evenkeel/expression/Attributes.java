@@ -5,11 +5,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The top-level attributes that a bound condition looks at.
+/// Collects the top-level attributes that a bound condition refers to.
 final class Attributes {
   private Attributes() {}
 
-  /// In the order of the expression.
+  /// Returns the attribute names in expression order.
   static Set<String> of(Condition condition) {
     Set<String> names = new LinkedHashSet<>();
     for (Path path : paths(condition)) {
@@ -18,7 +18,7 @@ final class Attributes {
     return names;
   }
 
-  /// All paths, in the order of the expression.
+  /// Returns all paths in expression order.
   static List<Path> paths(Condition condition) {
     List<Path> paths = new ArrayList<>();
     collect(condition, paths);

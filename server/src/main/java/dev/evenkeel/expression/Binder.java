@@ -3,7 +3,7 @@ package dev.evenkeel.expression;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Puts names and values in the place of aliases and placeholders, from left to right.
+/// Replaces aliases with names and placeholders with values, from left to right.
 final class Binder {
   private final ExpressionKind kind;
   private final ExpressionScope scope;
@@ -48,7 +48,8 @@ final class Binder {
     return new Path(elements);
   }
 
-  /// Only checks that the aliases are defined, where names are to be reported before values.
+  /// Checks only that the aliases are defined. Used where undefined names must be reported before
+  /// undefined values.
   void resolveNames(Operand operand) {
     switch (operand) {
       case Path path -> bind(path);

@@ -34,7 +34,7 @@ public enum ComparisonOperator {
     this.argumentsMax = argumentsMax;
   }
 
-  /// Checks number and types of the values that it is given.
+  /// Checks the number and types of the operator's arguments.
   void check(List<AttributeValue> values) {
     if (values.size() < argumentsMin || values.size() > argumentsMax) {
       throw ApiException.validation(

@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A condition on one item, as a tree.
+/// The syntax tree of a condition on one item.
 public sealed interface Condition extends Term {
-  /// Whether the item meets it; null is an item without attributes.
+  /// Whether the item satisfies the condition. Null is treated as an item with no attributes.
   default boolean test(@Nullable BinaryItem item) {
     return Evaluation.test(this, new ItemView(item));
   }
 
-  /// Whether to test items of so many bytes takes milliseconds, so that it must not be done where
-  /// others wait.
+  /// Whether evaluating the condition on items of this size takes milliseconds, and so must not run
+  /// on a thread that others are waiting for.
   default boolean takesLong(long bytes) {
     return Evaluation.takesLong(this, bytes);
   }
 
-  /// The top-level attributes that it looks at, in order.
+  /// Returns the top-level attributes that the condition refers to, in expression order.
   default Set<String> attributes() {
     return Attributes.of(this);
   }
@@ -49,7 +49,7 @@ public sealed interface Condition extends Term {
     }
   }
 
-  /// A function whose result is true or false.
+  /// A call to a function that returns a Boolean.
   record Predicate(Operand.Call call) implements Condition {}
 
   /// The comparison operators.
@@ -71,12 +71,12 @@ public sealed interface Condition extends Term {
       return text;
     }
 
-    /// Whether it needs values that have an order.
+    /// Whether the operator requires operands of an ordered type.
     boolean orders() {
       return this != EQ && this != NE;
     }
 
-    /// The operator that says the same with the operands exchanged.
+    /// Returns the equivalent operator for swapped operands.
     public Comparator mirrored() {
       return switch (this) {
         case EQ, NE -> this;

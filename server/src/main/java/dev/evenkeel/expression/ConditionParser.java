@@ -8,37 +8,38 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads conditions.
+/// Parses condition expressions.
 ///
 /// ```
-///   or         := and (OR and)*
-///   and        := not (AND not)*
-///   not        := NOT* comparison
-///   comparison := operand ('=' | '<>' | '<' | '<=' | '>' | '>=') operand
-///               | operand BETWEEN operand AND operand
-///               | operand IN '(' operand (',' operand)* ')'
-///               | function | '(' or ')'
-///   operand    := path | placeholder | function | '(' operand ')'
+/// or         := and (OR and)*
+/// and        := not (AND not)*
+/// not        := NOT* comparison
+/// comparison := operand ('=' | '<>' | '<' | '<=' | '>' | '>=') operand
+///             | operand BETWEEN operand AND operand
+///             | operand IN '(' operand (',' operand)* ')'
+///             | function | '(' or ')'
+/// operand    := path | placeholder | function | '(' operand ')'
 /// ```
 ///
-/// Keeps the open parentheses on a stack of its own, since clients nest them as deep as there may
-/// be operators: a program that joins conditions one by one sends `(((a OR b) OR c) OR d)`.
+/// Open parentheses are kept on an explicit stack, because clients can nest them as deeply as the
+/// operator limit allows. For example, an application that joins conditions one at a time sends
+/// `(((a OR b) OR c) OR d)`.
 ///
 /// Source: [Condition
 /// expressions](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/Expressions.OperatorsAndFunctions.html)
 final class ConditionParser extends OperandParser {
-  /// What was read of one `or` that is not yet complete.
+  /// Parser state for an `or` production that is not yet complete.
   private static final class Level {
-    /// The opening parenthesis, as a token position; −1 for the whole expression.
+    /// Token position of the opening parenthesis, or −1 for the top level.
     final int start;
 
-    /// Complete operands of OR.
+    /// The OR operands parsed so far.
     final List<Condition> ors = new ArrayList<>();
 
-    /// Complete operands of AND, since the last OR.
+    /// The AND operands parsed since the last OR.
     final List<Condition> ands = new ArrayList<>();
 
-    /// NOT in front of the term to come.
+    /// Number of NOTs preceding the next term.
     int nots;
 
     Level(int start) {
@@ -49,7 +50,7 @@ final class ConditionParser extends OperandParser {
   private final Deque<Level> levels = new ArrayDeque<>();
   private Level level = new Level(-1);
 
-  /// Where the parentheses that closed last began and ended, as token positions.
+  /// Token positions of the most recently closed pair of parentheses.
   private int groupStart = -1;
 
   private int groupEnd = -1;
@@ -58,7 +59,7 @@ final class ConditionParser extends OperandParser {
     super(kind, text);
   }
 
-  /// The unbound tree.
+  /// Parses the text into an unbound tree.
   static Condition parse(ExpressionKind kind, String text) {
     ConditionParser parser = new ConditionParser(kind, text);
     Condition condition = parser.expression();
@@ -88,7 +89,7 @@ final class ConditionParser extends OperandParser {
     }
   }
 
-  /// Reads what may stand in front of a term, and its first operand.
+  /// Parses any NOTs and opening parentheses before a term, then its first operand.
   private Operand begin() {
     while (true) {
       if (tokens.acceptKeyword("NOT")) {
@@ -104,7 +105,8 @@ final class ConditionParser extends OperandParser {
     }
   }
 
-  /// Closes the parentheses that end here. A term in parentheses may be an operand of what follows.
+  /// Consumes the closing parentheses after a term. A parenthesized term may be the left operand of
+  /// a comparison that follows.
   private Term closed(Term term) {
     Term whole = term;
     while (!levels.isEmpty() && tokens.peek().is(")")) {
@@ -122,7 +124,7 @@ final class ConditionParser extends OperandParser {
     return whole;
   }
 
-  /// Reads AND or OR behind a term.
+  /// Parses the AND or OR after a term.
   private void connect(Term term) {
     level.ands.add(negated(condition(term)));
     if (tokens.acceptKeyword("OR")) {
@@ -133,7 +135,7 @@ final class ConditionParser extends OperandParser {
     countOperator();
   }
 
-  /// The level as a whole, that term being its last.
+  /// Completes the current level with `term` as its last term, and returns the result.
   private Term ended(Term term) {
     if (level.nots == 0 && level.ands.isEmpty() && level.ors.isEmpty()) {
       return term;
@@ -156,7 +158,7 @@ final class ConditionParser extends OperandParser {
     return negated;
   }
 
-  /// The comparison that the operand begins, or the operand where nothing is compared with it.
+  /// Parses the comparison that starts with `left`. Returns `left` itself if no comparator follows.
   private Term comparison(Operand left) {
     Condition.@Nullable Comparator comparator = Condition.Comparator.of(tokens.peek());
     if (comparator != null) {
@@ -197,7 +199,7 @@ final class ConditionParser extends OperandParser {
     return candidates;
   }
 
-  /// The term as a condition, the current token being the one after it.
+  /// Converts a term to a condition. The current token must be the one after the term.
   private Condition condition(Term term) {
     return switch (term) {
       case Condition condition -> condition;

@@ -5,13 +5,14 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Evaluates bound conditions against one item. An operand without a value makes every comparison
-/// false except `<>`.
+/// Evaluates bound conditions against one item. If an operand has no value, every comparison except
+/// `<>` is false.
 final class Evaluation {
-  /// Bytes from which on the cost of a condition is worked out.
+  /// Minimum item size at which the cost of a condition is estimated.
   private static final long WEIGHED_BYTES_MIN = 16 << 10;
 
-  /// Bytes that a condition looks at, all of them each time that it looks at an attribute.
+  /// A condition is expensive if it reads this many bytes, assuming that each path reads the whole
+  /// item.
   private static final long LONG_BYTES_MIN = 2 << 20;
 
   private Evaluation() {}
@@ -35,7 +36,7 @@ final class Evaluation {
     };
   }
 
-  /// The operand's value in the item, or null.
+  /// Returns the operand's value for the item, or null if it has none.
   static @Nullable AttributeValue value(Operand operand, ItemView item) {
     return switch (operand) {
       case Path path -> path.read(item);

@@ -5,7 +5,7 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An entry of Expected, with the members as the request gave them; null where it did not.
+/// An entry in Expected. Members that the request omits are null.
 public record Expectation(
     @Nullable AttributeValue value,
     @Nullable Boolean exists,
@@ -13,7 +13,7 @@ public record Expectation(
     @Nullable List<AttributeValue> values) {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
-  /// @throws ApiException a ValidationException, when the members do not go together
+  /// @throws ApiException a ValidationException if the combination of members is invalid
   AttributeCondition on(String attribute) {
     if (value != null && values != null) {
       throw invalid("Value and AttributeValueList cannot be used together", attribute);

@@ -7,14 +7,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads what [ExpressionEncoder] wrote. Whatever it returns can be evaluated; all else is an
-/// [IOException]. One object for one expression.
+/// Decodes the output of [ExpressionEncoder]. Returns only trees that can be evaluated, and throws
+/// an [IOException] for any other input. Each instance decodes one expression.
 public final class ExpressionDecoder {
-  /// Conditions and operands within one another: each is an operator or a function, but the
-  /// innermost.
+  /// Maximum nesting of conditions and operands. Every level except the innermost is an operator or
+  /// a function.
   private static final int LEVELS_MAX = Limits.EXPRESSION_OPERATORS_MAX + 1;
 
-  /// Legacy parameters have no bound of their own, so that the list may grow as it is read.
+  /// Cap on a list's initial capacity. Legacy parameters have no length limit, so longer lists grow
+  /// as they are read.
   private static final int ROOM_MAX = 64;
 
   private final WireReader in;
@@ -95,17 +96,17 @@ public final class ExpressionDecoder {
   private Operand.Call predicate() throws IOException {
     Function function = listed(ExpressionFormat.FUNCTIONS);
     if (!function.isPredicate()) {
-      throw in.malformed("no condition: " + function);
+      throw in.malformed("not a predicate: " + function);
     }
     return call(function);
   }
 
-  /// A function that has a value, in the kind of expression that knows it.
+  /// Reads a call to a value-returning function and checks that this kind of expression allows it.
   private Operand.Call valued() throws IOException {
     Function function = listed(ExpressionFormat.FUNCTIONS);
     boolean ofCondition = function == Function.SIZE;
     if (function.isPredicate() || ofCondition != (kind == ExpressionKind.CONDITION)) {
-      throw in.malformed("no operand: " + function);
+      throw in.malformed("not a valid operand: " + function);
     }
     return call(function);
   }
@@ -135,11 +136,11 @@ public final class ExpressionDecoder {
     return switch (tag) {
       case ExpressionFormat.NAME -> new Path.Element.Name(in.text());
       case ExpressionFormat.INDEX -> new Path.Element.Index(in.varint());
-      default -> throw in.malformed("unknown element of a path " + tag);
+      default -> throw in.malformed("unknown path element " + tag);
     };
   }
 
-  /// Reads one thing.
+  /// Reads one list element.
   private interface Part<T> {
     T read() throws IOException;
   }
@@ -156,7 +157,7 @@ public final class ExpressionDecoder {
   private <T> T listed(List<T> values) throws IOException {
     int place = in.int8();
     if (place < 0 || place >= values.size()) {
-      throw in.malformed(place + " is none of " + values);
+      throw in.malformed(place + " is not a valid index into " + values);
     }
     return values.get(place);
   }

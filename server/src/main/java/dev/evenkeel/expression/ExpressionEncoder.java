@@ -3,8 +3,8 @@ package dev.evenkeel.expression;
 import dev.evenkeel.codec.WireWriter;
 import java.util.List;
 
-/// Writes bound conditions and updates into a message between nodes. Format: see the package. What
-/// is not bound is a bug.
+/// Encodes bound conditions and updates for messages between nodes. Passing an unbound tree is a
+/// bug. The package documentation describes the format.
 public final class ExpressionEncoder {
   private final WireWriter out;
 
@@ -102,7 +102,7 @@ public final class ExpressionEncoder {
 
   private void call(Operand.Call call) {
     if (call.arguments().size() != call.function().operands()) {
-      throw new IllegalStateException("not as many operands as it takes: " + call);
+      throw new IllegalStateException("wrong number of operands: " + call);
     }
     out.int8(ExpressionFormat.FUNCTIONS.indexOf(call.function()));
     call.arguments().forEach(this::operand);

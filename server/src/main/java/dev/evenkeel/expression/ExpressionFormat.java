@@ -2,7 +2,8 @@ package dev.evenkeel.expression;
 
 import java.util.List;
 
-/// The numbers of the wire form of bound conditions and updates; see the package.
+/// Constants of the wire format for bound conditions and updates, which the package documentation
+/// describes.
 final class ExpressionFormat {
   static final int VERSION = 0x01;
 
@@ -26,7 +27,7 @@ final class ExpressionFormat {
   static final int ADD = 0x03;
   static final int DELETE = 0x04;
 
-  /// Written by place: new ones go to the end.
+  /// Encoded by list index, so only append new values.
   static final List<Condition.Comparator> COMPARATORS =
       List.of(
           Condition.Comparator.EQ,
@@ -36,7 +37,7 @@ final class ExpressionFormat {
           Condition.Comparator.GT,
           Condition.Comparator.GE);
 
-  /// Written by place: new ones go to the end.
+  /// Encoded by list index, so only append new values.
   static final List<Function> FUNCTIONS =
       List.of(
           Function.ATTRIBUTE_EXISTS,
@@ -50,7 +51,7 @@ final class ExpressionFormat {
           Function.PLUS,
           Function.MINUS);
 
-  /// Written by place: new ones go to the end.
+  /// Encoded by list index, so only append new values.
   static final List<Update.Wording> WORDINGS =
       List.of(Update.Wording.EXPRESSION, Update.Wording.LEGACY);
 

@@ -2,8 +2,8 @@ package dev.evenkeel.expression;
 
 import dev.evenkeel.model.ApiException;
 
-/// The five kinds of expression, by the request's parameter that carries them, and what is compiled
-/// to the same trees from a PartiQL statement.
+/// The five kinds of expression, named after their request parameters, plus PartiQL statements,
+/// which compile to the same trees.
 public enum ExpressionKind {
   CONDITION("ConditionExpression"),
   FILTER("FilterExpression"),
@@ -18,12 +18,12 @@ public enum ExpressionKind {
     this.parameter = parameter;
   }
 
-  /// The parameter's name.
+  /// Returns the name of the request parameter.
   public String parameter() {
     return parameter;
   }
 
-  /// Whether that is a word of this kind's grammar, in whatever case.
+  /// Whether the word is a keyword in this kind's grammar, ignoring case.
   boolean isKeyword(String word) {
     return switch (this) {
       case CONDITION, FILTER, KEY_CONDITION -> isAny(word, "AND", "OR", "NOT", "BETWEEN", "IN");
@@ -41,8 +41,8 @@ public enum ExpressionKind {
     return false;
   }
 
-  /// The error that names this parameter and what is wrong with its expression; of a statement AWS
-  /// says only what is wrong.
+  /// Returns a validation error that names the parameter and the problem. For statements, AWS
+  /// reports only the problem.
   ApiException invalid(String problem) {
     return ApiException.validation(
         this == STATEMENT ? problem : "Invalid " + parameter + ": " + problem);

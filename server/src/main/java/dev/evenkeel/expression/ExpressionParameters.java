@@ -4,16 +4,13 @@ import dev.evenkeel.model.ApiException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Which of an operation's parameters for expressions one request has, and whether they go
-/// together.
+/// Describes which expression parameters a request contains, and validates the combination.
 ///
-/// @param possible the kinds of expression that the operation takes, in the order in which AWS
-///   lists them
-/// @param present those that the request has
-/// @param legacy the names of the legacy parameters that the request has, in the order in which AWS
-///   lists them
-/// @param names whether it has ExpressionAttributeNames
-/// @param values whether it has ExpressionAttributeValues
+/// @param possible the kinds of expression that the operation accepts, in the order AWS lists them
+/// @param present the kinds that the request contains
+/// @param legacy the names of the legacy parameters in the request, in the order AWS lists them
+/// @param names whether the request has ExpressionAttributeNames
+/// @param values whether the request has ExpressionAttributeValues
 public record ExpressionParameters(
     List<ExpressionKind> possible,
     List<ExpressionKind> present,
@@ -26,10 +23,10 @@ public record ExpressionParameters(
     legacy = List.copyOf(legacy);
   }
 
-  /// To be called before anything is parsed.
+  /// Validates the combination of parameters. Call this before parsing any expression.
   ///
-  /// @throws ApiException a ValidationException, when expressions are mixed with legacy parameters,
-  ///   or names or values come without an expression that could use them
+  /// @throws ApiException a ValidationException if expressions are mixed with legacy parameters, or
+  ///     if names or values are given without an expression that could use them
   public void check() {
     refuseMixture();
     if (names && present.isEmpty()) {
@@ -42,7 +39,7 @@ public record ExpressionParameters(
   }
 
   private void refuseMixture() {
-    // KeyConditions go with any other expression.
+    // KeyConditions may be combined with any expression except KeyConditionExpression.
     List<String> mixed =
         present.contains(ExpressionKind.KEY_CONDITION)
             ? legacy
@@ -71,7 +68,7 @@ public record ExpressionParameters(
     }
   }
 
-  /// Searches say which expressions could have used the values.
+  /// For Query and Scan, the error lists the expressions that could have used the values.
   private static String areNull(List<ExpressionKind> users) {
     return users.stream().map(ExpressionKind::parameter).collect(Collectors.joining(" and "))
         + (users.size() == 1 ? " is null" : " are null");

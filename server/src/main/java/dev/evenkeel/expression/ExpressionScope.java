@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The ExpressionAttributeNames and ExpressionAttributeValues of one request, and which of them its
-/// expressions have used so far. One thread at a time.
+/// Holds a request's ExpressionAttributeNames and ExpressionAttributeValues, and tracks which of
+/// them its expressions have used. Not thread-safe.
 public final class ExpressionScope {
   private static final String NAMES = "ExpressionAttributeNames";
   private static final String VALUES = "ExpressionAttributeValues";
@@ -28,14 +28,14 @@ public final class ExpressionScope {
     this.values = values;
   }
 
-  /// A scope without names and values.
+  /// Returns a scope with no names or values.
   public static ExpressionScope empty() {
     return new ExpressionScope(Map.of(), Map.of());
   }
 
-  /// @param names ExpressionAttributeNames, or null where the request has none
-  /// @param values ExpressionAttributeValues, or null where the request has none
-  /// @throws ApiException a ValidationException, when a given map is empty or a key is malformed
+  /// @param names ExpressionAttributeNames, or null if the request has none
+  /// @param values ExpressionAttributeValues, or null if the request has none
+  /// @throws ApiException a ValidationException if a map is empty or a key is malformed
   public static ExpressionScope of(
       @Nullable Map<String, String> names, @Nullable Map<String, AttributeValue> values) {
     checkNames(names);
@@ -46,9 +46,10 @@ public final class ExpressionScope {
         names == null ? Map.of() : names, values == null ? Map.of() : values);
   }
 
-  /// The scope of a request's two parameters, each null where the request has none.
+  /// Creates the scope for a request. Each parameter is null if the request omits it.
   ///
-  /// @throws ApiException a ValidationException, as above, and when together they are too long
+  /// @throws ApiException a ValidationException if a map is empty, a key is malformed, or the
+  ///     combined size exceeds the limit
   public static ExpressionScope ofRequest(
       @Nullable Map<String, String> names, @Nullable BinaryItem values) {
     long bytes = values == null ? 0 : values.size();
@@ -67,23 +68,24 @@ public final class ExpressionScope {
     return of(names, values == null ? null : values.toMap());
   }
 
-  /// @param names ExpressionAttributeNames, or null where the request has none
-  /// @throws ApiException a ValidationException, when it is empty or a key is malformed
+  /// @param names ExpressionAttributeNames, or null if the request has none
+  /// @throws ApiException a ValidationException if the map is empty or a key is malformed
   public static void checkNames(@Nullable Map<String, String> names) {
     if (names != null) {
       checkKeys(NAMES, '#', names.keySet());
     }
   }
 
-  /// @param key of ExpressionAttributeValues; judged before its value
-  /// @throws ApiException a ValidationException, when it is malformed
+  /// @param key a key in ExpressionAttributeValues, which is validated before its value
+  /// @throws ApiException a ValidationException if the key is malformed
   public static void checkValueKey(String key) {
     checkKey(VALUES, ':', key);
   }
 
-  /// Call when all expressions of the request have been read.
+  /// Checks that every name and value was used. Call this after parsing all of the request's
+  /// expressions.
   ///
-  /// @throws ApiException a ValidationException, when a name or a value was used by none of them
+  /// @throws ApiException a ValidationException if a name or value is unused
   public void checkAllUsed() {
     if (used.size() == names.size() + values.size()) {
       return;
@@ -139,7 +141,7 @@ public final class ExpressionScope {
   }
 
   private static void checkKey(String parameter, char mark, String key) {
-    // What is no ASCII is no key: characters are bytes.
+    // Valid keys are ASCII, so the length in characters equals the length in bytes.
     if (key.length() > Limits.PLACEHOLDER_BYTES_MAX) {
       throw ApiException.validation(
           parameter

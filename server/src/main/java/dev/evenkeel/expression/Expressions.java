@@ -9,20 +9,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads expressions. Keeps the unbound trees of the texts it saw last, since programs send few
-/// texts and many values. Safe to share; one instance per node.
+/// Parses and binds expressions. Caches the unbound trees of recently seen texts, because
+/// applications reuse a few texts with many different values. Thread-safe; each node has one
+/// instance.
 ///
-/// Every method throws a ValidationException, with AWS's text, for a mistake in the expression.
+/// Every method throws a ValidationException with AWS's message if the expression is invalid.
 public final class Expressions {
-  /// Bound on the kept texts, in characters; a tree takes some thirty times its text.
+  /// Limit on the total length of the cached texts. A tree takes about 30 times as much memory as
+  /// its text.
   private static final long CACHED_CHARS_MAX = 1L << 20;
 
-  /// Of one `char`.
+  /// Maximum number of UTF-8 bytes per `char`.
   private static final long UTF_8_BYTES_MAX = 3;
 
   private record Text(ExpressionKind kind, String text) {}
 
-  /// What a text means before names and values are known.
+  /// A parsed expression, before names and values are bound.
   private sealed interface Syntax {
     record Test(Condition condition) implements Syntax {}
 
@@ -33,7 +35,7 @@ public final class Expressions {
 
   private final Cache<Text, Syntax> syntax;
 
-  /// Whether the error for a condition that is too long says how long it is.
+  /// Whether the error for an oversized condition includes its size.
   private final boolean sizesShown;
 
   public Expressions() {
@@ -51,39 +53,39 @@ public final class Expressions {
     this.sizesShown = sizesShown;
   }
 
-  /// The same for transactions and Scan, where AWS says of a condition that is too long how long it
-  /// is. Both keep the same texts.
+  /// Returns a variant for transactions and Scan, where AWS's error for an oversized condition
+  /// includes its size. The variant shares this instance's cache.
   public Expressions showingSizes() {
     return new Expressions(syntax, true);
   }
 
-  /// To be called for all expressions of a search before the first is read: an empty one is named
-  /// before any other mistake in them.
+  /// Rejects an empty expression. Call this for every expression in a Query or Scan before parsing
+  /// any of them, because an empty expression is reported ahead of other errors.
   ///
-  /// @param text null where the search has none
+  /// @param text null if the request omits the expression
   public static void refuseEmpty(ExpressionKind kind, @Nullable String text) {
     if (text != null && text.isEmpty()) {
       throw kind.invalid("The expression can not be empty;");
     }
   }
 
-  /// A ConditionExpression.
+  /// Parses a ConditionExpression.
   public Condition condition(String text, ExpressionScope scope) {
     return test(ExpressionKind.CONDITION, text, scope);
   }
 
-  /// A FilterExpression.
+  /// Parses a FilterExpression.
   public Condition filter(String text, ExpressionScope scope) {
     return test(ExpressionKind.FILTER, text, scope);
   }
 
-  /// A KeyConditionExpression whose attributes are not yet compared with a table.
+  /// Parses a KeyConditionExpression without checking its attributes against a table.
   public KeyExpression keyCondition(String text, ExpressionScope scope) {
     return new KeyExpression(
         KeyConditionReader.read(test(ExpressionKind.KEY_CONDITION, text, scope)));
   }
 
-  /// An UpdateExpression.
+  /// Parses an UpdateExpression.
   public Update update(String text, ExpressionScope scope) {
     if (syntax(ExpressionKind.UPDATE, text) instanceof Syntax.Actions(List<UpdateAction> actions)) {
       return new UpdateBinder(ExpressionKind.UPDATE, scope).bind(actions);
@@ -91,7 +93,7 @@ public final class Expressions {
     throw new IllegalStateException(text);
   }
 
-  /// A ProjectionExpression.
+  /// Parses a ProjectionExpression.
   public Projection projection(String text, ExpressionScope scope) {
     if (syntax(ExpressionKind.PROJECTION, text) instanceof Syntax.Paths(List<Path> paths)) {
       Binder binder = new Binder(ExpressionKind.PROJECTION, scope);
@@ -120,7 +122,7 @@ public final class Expressions {
           new Syntax.Test(ConditionParser.parse(text.kind, text.text));
       case UPDATE -> new Syntax.Actions(UpdateParser.parse(text.text));
       case PROJECTION -> new Syntax.Paths(ProjectionParser.parse(text.text));
-      case STATEMENT -> throw new IllegalStateException("statements have a grammar of their own");
+      case STATEMENT -> throw new IllegalStateException("statements use a separate grammar");
     };
   }
 

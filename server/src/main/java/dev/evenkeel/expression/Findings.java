@@ -4,8 +4,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Mistakes that do not stop the parser: the first of each sort is kept, and the gravest is
-/// reported in the end.
+/// Collects errors that do not stop the parser. Keeps the first error of each category and reports
+/// the most severe one at the end.
 final class Findings {
   enum Sort {
     PARENTHESES,
@@ -27,7 +27,7 @@ final class Findings {
     first.putIfAbsent(sort, problem);
   }
 
-  /// Throws the first finding in that order of sorts, where there is one.
+  /// Throws the recorded error whose category comes first in `order`, if there is one.
   void report(Sort... order) {
     for (Sort sort : order) {
       @Nullable String problem = first.get(sort);

@@ -2,7 +2,7 @@ package dev.evenkeel.expression;
 
 import org.jspecify.annotations.Nullable;
 
-/// The functions of the expressions, and the arithmetic operators of SET.
+/// The functions available in expressions, and the arithmetic operators of SET.
 public enum Function {
   ATTRIBUTE_EXISTS("attribute_exists", 1),
   ATTRIBUTE_NOT_EXISTS("attribute_not_exists", 1),
@@ -23,17 +23,17 @@ public enum Function {
     this.operands = operands;
   }
 
-  /// As it is written; names are case-sensitive.
+  /// Returns the case-sensitive name used in expressions.
   public String text() {
     return text;
   }
 
-  /// How many operands it takes.
+  /// Returns the number of operands that the function takes.
   int operands() {
     return operands;
   }
 
-  /// The function of that name in that kind of expression, or null.
+  /// Returns the named function, or null if this kind of expression has no such function.
   static @Nullable Function named(ExpressionKind kind, String name) {
     for (Function function : values()) {
       if (function.text.equals(name)) {
@@ -43,7 +43,7 @@ public enum Function {
     return null;
   }
 
-  /// Whether its result is true or false.
+  /// Whether the function returns a Boolean.
   public boolean isPredicate() {
     return switch (this) {
       case ATTRIBUTE_EXISTS, ATTRIBUTE_NOT_EXISTS, ATTRIBUTE_TYPE, BEGINS_WITH, CONTAINS -> true;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The functions and the arithmetic of the expressions.
+/// Evaluates the functions and arithmetic operators in expressions.
 final class Functions {
   static final String WRONG_TYPE = "An operand in the update expression has an incorrect data type";
   private static final String MISSING =
@@ -17,7 +17,7 @@ final class Functions {
 
   private Functions() {}
 
-  /// A function whose result is true or false.
+  /// Evaluates a function that returns a Boolean.
   static boolean test(Operand.Call call, ItemView item) {
     return switch (call.function()) {
       case ATTRIBUTE_EXISTS -> exists(call.argument(0), item);
@@ -26,13 +26,13 @@ final class Functions {
       case BEGINS_WITH -> beginsWith(argument(call, 0, item), argument(call, 1, item));
       case CONTAINS -> contains(argument(call, 0, item), argument(call, 1, item));
       case SIZE, IF_NOT_EXISTS, LIST_APPEND, PLUS, MINUS ->
-          throw new IllegalStateException("no condition: " + call);
+          throw new IllegalStateException("not a predicate: " + call);
     };
   }
 
-  /// A function that has a value.
+  /// Evaluates a function that returns a value.
   ///
-  /// @throws ApiException a ValidationException, when an operand of SET has none, or a wrong type
+  /// @throws ApiException a ValidationException if a SET operand is missing or has the wrong type
   static @Nullable AttributeValue value(Operand.Call call, ItemView item) {
     return switch (call.function()) {
       case SIZE -> size(argument(call, 0, item));
@@ -43,13 +43,13 @@ final class Functions {
       case LIST_APPEND -> append(call, item);
       case PLUS, MINUS -> arithmetic(call, item);
       case ATTRIBUTE_EXISTS, ATTRIBUTE_NOT_EXISTS, ATTRIBUTE_TYPE, BEGINS_WITH, CONTAINS ->
-          throw new IllegalStateException("no operand: " + call);
+          throw new IllegalStateException("not a valid operand: " + call);
     };
   }
 
-  /// The value of an operand of SET.
+  /// Returns the value of a SET operand.
   ///
-  /// @throws ApiException a ValidationException, when it has none
+  /// @throws ApiException a ValidationException if the operand has no value
   static AttributeValue required(Operand operand, ItemView item) {
     @Nullable AttributeValue value = Evaluation.value(operand, item);
     if (value == null) {
@@ -115,7 +115,7 @@ final class Functions {
         && Arrays.equals(bytes, 0, start.length, start, 0, start.length);
   }
 
-  /// Characters of a string are UTF-16 units, as at AWS.
+  /// As in DynamoDB, the size of a string is its length in UTF-16 code units.
   private static @Nullable AttributeValue size(@Nullable AttributeValue value) {
     return switch (value) {
       case AttributeValue.S(String text) -> AttributeValue.N.of(text.length());

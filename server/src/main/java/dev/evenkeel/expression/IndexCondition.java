@@ -3,11 +3,10 @@ package dev.evenkeel.expression;
 import dev.evenkeel.model.AttributeValue;
 import java.util.List;
 
-/// The key values that a query of a global index wants, of the types that its keys say.
+/// The key values that a query on a global index selects. Their types match the index's key schema.
 ///
-/// @param partition one value of each attribute of its partition key
-/// @param sort ranges of the first attributes of its sort key, of which only the last may be other
-///   than an equality
+/// @param partition one value for each partition key attribute
+/// @param sort ranges for the leading sort key attributes; all but the last must be equalities
 public record IndexCondition(List<AttributeValue> partition, List<SortRange> sort) {
   public IndexCondition {
     partition = List.copyOf(partition);

@@ -16,17 +16,17 @@ import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// One application of an update to one item. Builds the new values along the paths from the leaves
-/// up; what no path touches is shared with the old item, which is never changed. Indexes of lists
-/// are those of the old item.
+/// Applies one update to one item. Builds the new values bottom-up along the update's paths and
+/// shares untouched values with the old item, which is never modified. List indexes refer to
+/// positions in the old item.
 final class ItemUpdate {
   private static final String INVALID_PATH =
       "The document path provided in the update expression is invalid for update";
 
-  /// The item as it was: what operands read.
+  /// The item before the update. Operands read from it.
   private final ItemView before;
 
-  /// The text for a value to which an action does not apply.
+  /// The error message for an action applied to a value of the wrong type.
   private final String wrongType;
 
   private final Room room = new Room();
@@ -36,7 +36,7 @@ final class ItemUpdate {
     this.wrongType = wrongType;
   }
 
-  /// The new values of the attributes that the actions touch; null where one is removed.
+  /// Returns the new value of each updated attribute. Removed attributes map to null.
   Map<String, @Nullable AttributeValue> changes(PathTree<UpdateAction> actions) {
     Map<String, @Nullable AttributeValue> changes = new LinkedHashMap<>();
     for (var entry : actions.attributes().entrySet()) {
@@ -45,7 +45,7 @@ final class ItemUpdate {
     return changes;
   }
 
-  /// The new value of a place; null where there is none any more.
+  /// Returns the new value at a node's path, or null if the value is removed.
   private @Nullable AttributeValue change(
       PathTree.Node<UpdateAction> node, @Nullable AttributeValue value) {
     @Nullable UpdateAction action = node.leaf();
@@ -142,7 +142,8 @@ final class ItemUpdate {
     return List.copyOf(union);
   }
 
-  /// Both are in order. One update may take the same large set out of hundreds of small ones.
+  /// Uses binary search on the sorted lists, because one update may subtract the same large set
+  /// from hundreds of small ones.
   private static <T extends Comparable<T>> List<T> without(List<T> a, List<T> b) {
     return a.stream().filter(each -> Collections.binarySearch(b, each) < 0).toList();
   }

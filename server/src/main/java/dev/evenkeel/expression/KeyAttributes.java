@@ -5,23 +5,23 @@ import dev.evenkeel.model.GlobalIndex;
 import dev.evenkeel.model.KeySchema;
 import java.util.List;
 
-/// What expressions may not do with key attributes, which only the table's definition tells.
-///
-/// Every method throws a ValidationException, with AWS's text, when it is done.
+/// Enforces the restrictions on key attributes in expressions, which depend on the table
+/// definition. Every method throws a ValidationException with AWS's message if a restriction is
+/// violated.
 public final class KeyAttributes {
   private KeyAttributes() {}
 
-  /// A FilterExpression of Query may not look at the keys: that is what the key condition is for.
+  /// Rejects key attributes in a Query's FilterExpression. They belong in the key condition.
   public static void refuseInFilter(Condition filter, KeySchema keys) {
     refuse("Filter Expression", filter, keys);
   }
 
-  /// The same for a QueryFilter.
+  /// Rejects key attributes in a QueryFilter.
   public static void refuseInQueryFilter(Condition filter, KeySchema keys) {
     refuse("QueryFilter", filter, keys);
   }
 
-  /// Paths do not go below a key attribute.
+  /// Rejects nested paths that start at a key attribute.
   public static void requireScalars(Condition condition, KeySchema keys, List<KeySchema> indexes) {
     requireScalars(Attributes.paths(condition), keys, indexes);
   }
@@ -55,7 +55,7 @@ public final class KeyAttributes {
     }
   }
 
-  /// The same for the keys of a global index.
+  /// Rejects a global index's key attributes in the filter of a query on that index.
   public static void refuseInFilter(Condition filter, GlobalIndex index, boolean legacy) {
     List<String> keys = index.keys().own().stream().map(KeySchema.KeyAttribute::name).toList();
     refuse(legacy ? "QueryFilter" : "Filter Expression", filter, keys);

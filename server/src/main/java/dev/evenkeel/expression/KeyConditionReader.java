@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a bound condition as one range for each of its attributes, which is all that a key
-/// condition may be.
+/// Converts a bound condition to one range per attribute, the only form allowed for a key
+/// condition.
 final class KeyConditionReader {
   private static final String INVALID = "Invalid condition in KeyConditionExpression: ";
 
@@ -16,7 +16,7 @@ final class KeyConditionReader {
 
   private KeyConditionReader() {}
 
-  /// The range of each attribute, in the order of the expression.
+  /// Returns each attribute's range, in expression order.
   static SequencedMap<String, SortRange> read(Condition condition) {
     KeyConditionReader reader = new KeyConditionReader();
     reader.condition(condition);
@@ -64,7 +64,7 @@ final class KeyConditionReader {
     add(name, new SortRange(SortRange.Operator.BEGINS_WITH, literal(call.argument(1)), null));
   }
 
-  /// The one attribute among the operands.
+  /// Returns the name of the single attribute among the operands.
   private static String attribute(Operand... operands) {
     @Nullable Path found = null;
     for (Operand operand : operands) {
@@ -106,7 +106,7 @@ final class KeyConditionReader {
     if (operand instanceof Operand.Literal(AttributeValue value)) {
       return value;
     }
-    throw new IllegalStateException("checked before: " + operand);
+    throw new IllegalStateException("expected a literal: " + operand);
   }
 
   private static SortRange.Operator operator(Condition.Comparator comparator) {
@@ -116,7 +116,7 @@ final class KeyConditionReader {
       case LE -> SortRange.Operator.LE;
       case GT -> SortRange.Operator.GT;
       case GE -> SortRange.Operator.GE;
-      case NE -> throw new IllegalStateException("refused before");
+      case NE -> throw new IllegalStateException("<> should have been rejected earlier");
     };
   }
 

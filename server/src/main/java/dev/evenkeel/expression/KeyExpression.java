@@ -5,25 +5,26 @@ import dev.evenkeel.model.GlobalIndex;
 import dev.evenkeel.model.KeySchema;
 import java.util.SequencedMap;
 
-/// A key condition that is well formed, before it is known which attributes are keys.
+/// A well-formed key condition that has not yet been matched against a key schema.
 public final class KeyExpression {
   private final SequencedMap<String, SortRange> ranges;
 
-  /// @param ranges what is wanted of each attribute
+  /// @param ranges the requested range of each attribute
   public KeyExpression(SequencedMap<String, SortRange> ranges) {
     this.ranges = ranges;
   }
 
-  /// The condition on those keys, which are a table's or an index's.
+  /// Matches the condition against the key schema of a table or an index.
   ///
-  /// @throws ApiException a ValidationException, when its attributes or its types do not fit
+  /// @throws ApiException a ValidationException if the attributes or types do not match
   public KeyCondition on(KeySchema keys) {
     return KeyRanges.match(ranges, keys);
   }
 
-  /// The condition on the keys of a global index, each of which may be of several attributes.
+  /// Matches the condition against a global index, whose partition and sort keys may each have
+  /// several attributes.
   ///
-  /// @throws ApiException a ValidationException, when its attributes or its types do not fit
+  /// @throws ApiException a ValidationException if the attributes or types do not match
   public IndexCondition on(GlobalIndex index) {
     return KeyRanges.match(ranges, index.keys());
   }

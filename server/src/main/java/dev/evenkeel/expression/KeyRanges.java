@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Ranges of attributes against a key schema: the partition key by equality, the sort key by any
-/// range, nothing else.
+/// Matches attribute ranges against a key schema. The partition key requires an equality, the sort
+/// key accepts any range, and no other attribute is allowed.
 final class KeyRanges {
   private static final String NOT_SUPPORTED = "Query key condition not supported";
   private static final String INVALID = "One or more parameter values were invalid: ";
@@ -79,7 +79,8 @@ final class KeyRanges {
     return attributes.stream().map(attribute -> typed(ranges, attribute)).toList();
   }
 
-  /// From left to right without a gap; nothing follows what is no equality.
+  /// Sort key attributes must be used from left to right without gaps. Only the last condition may
+  /// be an inequality.
   private static List<SortRange> sort(
       SequencedMap<String, SortRange> ranges, GlobalIndex.Keys keys) {
     int count = ranges.size() - keys.partition().size();
@@ -134,7 +135,7 @@ final class KeyRanges {
     }
   }
 
-  /// No key is as long as the values together.
+  /// Rejects values whose combined size exceeds the sort key limit.
   private static void checkSortSize(List<SortRange> sort) {
     List<AttributeValue> lower = sort.stream().map(SortRange::operand).toList();
     @Nullable AttributeValue upper = sort.getLast().upper();

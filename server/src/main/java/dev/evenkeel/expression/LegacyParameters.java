@@ -11,14 +11,13 @@ import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The parameters that expressions replaced, compiled to what expressions compile to.
-///
-/// Every method throws a ValidationException, with AWS's text, for a mistake in the parameter.
+/// Compiles the legacy parameters that predate expressions to the same trees as expressions. Every
+/// method throws a ValidationException with AWS's message if the parameter is invalid.
 ///
 /// Source: [Legacy conditional
 /// parameters](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/LegacyConditionalParameters.html)
 public final class LegacyParameters {
-  /// How several conditions are joined.
+  /// How multiple conditions are combined.
   public enum ConditionalOperator {
     AND,
     OR
@@ -26,7 +25,7 @@ public final class LegacyParameters {
 
   private LegacyParameters() {}
 
-  /// Expected, with its ConditionalOperator or null.
+  /// Compiles Expected. `operator` is null if the request has no ConditionalOperator.
   public static Condition expected(
       Map<String, Expectation> expected, @Nullable ConditionalOperator operator) {
     checkCount(expected.size());
@@ -35,7 +34,8 @@ public final class LegacyParameters {
     return filter(conditions, operator);
   }
 
-  /// QueryFilter or ScanFilter, with its ConditionalOperator or null.
+  /// Compiles QueryFilter or ScanFilter. `operator` is null if the request has no
+  /// ConditionalOperator.
   public static Condition filter(
       Map<String, AttributeCondition> conditions, @Nullable ConditionalOperator operator) {
     checkCount(conditions.size());
@@ -48,7 +48,7 @@ public final class LegacyParameters {
     return operator == ConditionalOperator.OR ? new Condition.Or(terms) : new Condition.And(terms);
   }
 
-  /// KeyConditions.
+  /// Compiles KeyConditions.
   public static KeyExpression keyConditions(Map<String, AttributeCondition> conditions) {
     SequencedMap<String, SortRange> ranges = new LinkedHashMap<>();
     conditions.values().forEach(condition -> condition.operator().check(condition.values()));
@@ -59,14 +59,14 @@ public final class LegacyParameters {
     return new KeyExpression(ranges);
   }
 
-  /// AttributeUpdates.
+  /// Compiles AttributeUpdates.
   public static Update attributeUpdates(Map<String, AttributeUpdate> updates) {
     List<UpdateAction> actions = new ArrayList<>(updates.size());
     updates.forEach((name, update) -> actions.add(update.on(name)));
     return Update.of(actions, Update.Wording.LEGACY);
   }
 
-  /// AttributesToGet.
+  /// Compiles AttributesToGet.
   public static Projection attributesToGet(List<String> names) {
     Set<String> seen = new HashSet<>();
     for (String name : names) {
@@ -79,7 +79,8 @@ public final class LegacyParameters {
     return Projection.ofAttributes(names);
   }
 
-  /// As many as an expression may have. AWS names no bound of its own; its requests are smaller.
+  /// Applies the operator limit for expressions. AWS documents no limit for legacy conditions, but
+  /// its requests are smaller.
   private static void checkCount(int conditions) {
     if (conditions > Limits.EXPRESSION_OPERATORS_MAX) {
       throw ApiException.validation(
@@ -88,10 +89,10 @@ public final class LegacyParameters {
     }
   }
 
-  /// ConditionalOperator joins something. To be called also for a request that has none of the
-  /// parameters that it joins.
+  /// Checks that a ConditionalOperator has at least two conditions to combine. Call this even if
+  /// the request has no Expected or filter parameter.
   ///
-  /// @param conditions how many it joins
+  /// @param conditions the number of conditions to combine
   public static void checkOperator(@Nullable ConditionalOperator operator, int conditions) {
     if (operator == null || conditions > 1) {
       return;

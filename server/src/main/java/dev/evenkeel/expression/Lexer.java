@@ -3,8 +3,8 @@ package dev.evenkeel.expression;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Cuts an expression into tokens. Never fails: a character that no grammar knows becomes a token
-/// of its own, at which the parser then stops.
+/// Splits an expression into tokens. Never fails: an unrecognized character becomes its own token,
+/// which the parser then rejects.
 final class Lexer {
   private final String text;
   private int at;
@@ -13,7 +13,7 @@ final class Lexer {
     this.text = text;
   }
 
-  /// All tokens, the last one being [Token.Type#END].
+  /// Returns all tokens, ending with [Token.Type#END].
   static List<Token> tokens(String text) {
     Lexer lexer = new Lexer(text);
     List<Token> tokens = new ArrayList<>();
@@ -37,7 +37,7 @@ final class Lexer {
     return new Token(type, text.substring(start, at), start, at);
   }
 
-  /// Moves to the end of the token whose first character is behind us.
+  /// Advances to the end of the token whose first character has just been consumed.
   private Token.Type advance(char first) {
     if (isLetter(first)) {
       skipWord();

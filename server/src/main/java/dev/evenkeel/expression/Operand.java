@@ -3,15 +3,15 @@ package dev.evenkeel.expression;
 import dev.evenkeel.model.AttributeValue;
 import java.util.List;
 
-/// Something that has a value, or none in an item that lacks the attribute.
+/// An expression that evaluates to a value, or to nothing if the item does not have the attribute.
 public sealed interface Operand extends Term
     permits Path, Operand.Placeholder, Operand.Literal, Operand.Call {
-  /// A key of ExpressionAttributeValues, with its colon. Only before binding.
+  /// A key in ExpressionAttributeValues, including the colon. Occurs only in unbound trees.
   record Placeholder(String name) implements Operand {}
 
   record Literal(AttributeValue value) implements Operand {}
 
-  /// A function, or an arithmetic operator, with its operands.
+  /// A function or arithmetic operator applied to its operands.
   record Call(Function function, List<Operand> arguments) implements Operand {
     public Call {
       arguments = List.copyOf(arguments);

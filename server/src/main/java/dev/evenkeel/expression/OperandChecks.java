@@ -5,8 +5,8 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What can be known of operands before there is an item: their number, and the types of literals
-/// and of functions' results.
+/// Static checks on operands that need no item: operand counts, and the types of literals and
+/// function results.
 final class OperandChecks {
   private static final String WRONG_TYPE =
       "Incorrect operand type for operator or function; operator or function: ";
@@ -17,7 +17,7 @@ final class OperandChecks {
     this.kind = kind;
   }
 
-  /// The type that a bound operand has in every item; null where it depends on the item.
+  /// Returns the static type of a bound operand, or null if the type depends on the item.
   static AttributeValue.@Nullable Type type(Operand operand) {
     return switch (operand) {
       case Path _, Operand.Placeholder _ -> null;
@@ -33,12 +33,12 @@ final class OperandChecks {
     };
   }
 
-  /// The functions' places and numbers of operands, the innermost functions first.
+  /// Checks the placement and operand count of each function, innermost first.
   void counts(Operand operand) {
     counts(operand, false);
   }
 
-  /// @param inner whether it is an operand of a function or of arithmetic
+  /// @param inner whether the operand is nested in a function or an arithmetic operation
   private void counts(Operand operand, boolean inner) {
     if (operand instanceof Operand.Call call) {
       call.arguments().forEach(argument -> counts(argument, true));
@@ -57,7 +57,7 @@ final class OperandChecks {
     }
   }
 
-  /// Two operands that are the same path make no sense to AWS.
+  /// Like AWS, rejects two operands that are the same path.
   void distinct(String operator, List<Operand> operands) {
     if (operands.size() == 2
         && operands.getFirst() instanceof Path first
@@ -71,7 +71,7 @@ final class OperandChecks {
     }
   }
 
-  /// The operands' types of functions, the innermost first.
+  /// Checks the operand types of each function, innermost first.
   void types(Operand operand) {
     if (operand instanceof Operand.Call call) {
       call.arguments().forEach(this::types);
@@ -79,7 +79,7 @@ final class OperandChecks {
     }
   }
 
-  /// Comparisons of order need values that have one.
+  /// Checks that a literal in an ordering comparison has an ordered type.
   void ordered(String operator, Operand operand) {
     if (operand instanceof Operand.Literal(AttributeValue value) && !Ordering.has(value.type())) {
       throw kind.invalid(
@@ -93,7 +93,7 @@ final class OperandChecks {
     }
   }
 
-  /// Bounds that are both literals have the same type, and the lower one comes first.
+  /// If both bounds are literals, checks that they have the same type and are in ascending order.
   void bounds(Operand low, Operand high) {
     if (low instanceof Operand.Literal(AttributeValue lower)
         && high instanceof Operand.Literal(AttributeValue upper)) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the grammars have in common: paths, placeholders, function calls and parentheses.
+/// Parses the elements shared by all grammars: paths, placeholders, function calls and parentheses.
 abstract class OperandParser {
   private static final BigInteger INDEX_MAX = BigInteger.valueOf(Integer.MAX_VALUE);
 
@@ -20,10 +20,10 @@ abstract class OperandParser {
     this.findings = new Findings(kind);
   }
 
-  /// One operand of a function.
+  /// Parses one function argument.
   abstract Operand argument();
 
-  /// Reads an operand, with parentheses around it or without.
+  /// Parses an operand, optionally in parentheses.
   final Operand operand() {
     int open = 0;
     while (tokens.accept("(")) {
@@ -40,7 +40,7 @@ abstract class OperandParser {
     return operand;
   }
 
-  /// An operand that was in parentheses: a path may go on behind them.
+  /// Parses the rest of a path that continues after a closing parenthesis.
   final Operand withTail(Operand operand) {
     return operand instanceof Path path ? longerPath(new ArrayList<>(path.elements())) : operand;
   }
@@ -49,7 +49,7 @@ abstract class OperandParser {
     findings.note(Sort.PARENTHESES, "The expression has redundant parentheses;");
   }
 
-  /// Reads an operand that does not begin with a parenthesis.
+  /// Parses an operand that does not start with a parenthesis.
   final Operand leaf() {
     Token token = tokens.peek();
     return switch (token.type()) {
@@ -66,7 +66,7 @@ abstract class OperandParser {
     return longerPath(elements);
   }
 
-  /// Reads what follows the first elements of a path.
+  /// Parses the remaining elements of a path.
   private Path longerPath(List<Path.Element> elements) {
     while (true) {
       if (tokens.accept(".")) {
@@ -148,7 +148,7 @@ abstract class OperandParser {
       return function;
     }
     findings.note(Sort.UNKNOWN_FUNCTION, "Invalid function name; function: " + name);
-    // Any will do: the finding is reported before the tree is used.
+    // Any function will do, because the error is reported before the tree is used.
     return Function.SIZE;
   }
 

@@ -2,7 +2,7 @@ package dev.evenkeel.expression;
 
 import dev.evenkeel.model.AttributeValue;
 
-/// The order of strings, numbers and binaries.
+/// Defines the ordering of strings, numbers and binaries.
 public final class Ordering {
   private Ordering() {}
 
@@ -12,12 +12,12 @@ public final class Ordering {
         || type == AttributeValue.Type.B;
   }
 
-  /// Whether the two have an order between them.
+  /// Whether the two values can be ordered relative to each other.
   static boolean between(AttributeValue left, AttributeValue right) {
     return left.type() == right.type() && has(left.type());
   }
 
-  /// @throws IllegalArgumentException when there is no order between them
+  /// @throws IllegalArgumentException if the values are not comparable
   public static int compare(AttributeValue left, AttributeValue right) {
     return switch (left) {
       case AttributeValue.S(String a) when right instanceof AttributeValue.S(String b) ->
@@ -30,8 +30,8 @@ public final class Ordering {
     };
   }
 
-  /// The order of the UTF-8 bytes, which is that of the code points; the order of UTF-16 units
-  /// differs from it above U+D7FF.
+  /// Compares in UTF-8 byte order, which equals code point order. UTF-16 order differs above
+  /// U+D7FF.
   private static int compare(String a, String b) {
     int length = Math.min(a.length(), b.length());
     for (int i = 0; i < length; i++) {

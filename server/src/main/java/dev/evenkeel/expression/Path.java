@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A document path: an attribute, and the way down into its maps and lists.
+/// A document path: a top-level attribute followed by map keys and list indexes.
 ///
-/// Invariant: not empty; the first element is no index.
+/// Invariant: the path is not empty, and its first element is not an index.
 public record Path(List<Element> elements) implements Operand {
-  /// Most elements that a path may have.
+  /// Maximum number of elements in a path.
   static final int ELEMENTS_MAX = 32;
 
-  /// One step.
+  /// One step in a path.
   public sealed interface Element {
-    /// An attribute's name.
+    /// An attribute name or map key.
     record Name(String name) implements Element {
       @Override
       public String toString() {
@@ -23,10 +23,10 @@ public record Path(List<Element> elements) implements Operand {
       }
     }
 
-    /// A key of ExpressionAttributeNames, with its `#`. Only before binding.
+    /// A key in ExpressionAttributeNames, including the `#`. Occurs only in unbound trees.
     record Alias(String name) implements Element {}
 
-    /// An element of a list, from 0.
+    /// A zero-based list index.
     record Index(int index) implements Element {
       @Override
       public String toString() {
@@ -39,12 +39,12 @@ public record Path(List<Element> elements) implements Operand {
     elements = List.copyOf(elements);
   }
 
-  /// The path of a top-level attribute.
+  /// Returns the path of a top-level attribute.
   public static Path of(String name) {
     return new Path(List.of(new Element.Name(name)));
   }
 
-  /// The top-level attribute, of a bound path.
+  /// Returns the name of the top-level attribute. The path must be bound.
   public String head() {
     if (elements.getFirst() instanceof Element.Name(String name)) {
       return name;
@@ -52,7 +52,7 @@ public record Path(List<Element> elements) implements Operand {
     throw new IllegalStateException("path not bound: " + this);
   }
 
-  /// Whether it goes below the top level.
+  /// Whether the path descends into a map or list.
   public boolean isNested() {
     return elements.size() > 1;
   }
@@ -66,7 +66,7 @@ public record Path(List<Element> elements) implements Operand {
     return true;
   }
 
-  /// What lies there, or null.
+  /// Returns the item's value at this path, or null if there is none.
   public @Nullable AttributeValue read(ItemView item) {
     @Nullable AttributeValue value = item.get(head());
     for (int i = 1; i < elements.size() && value != null; i++) {
@@ -75,7 +75,7 @@ public record Path(List<Element> elements) implements Operand {
     return value;
   }
 
-  /// Whether something lies there, without decoding it where that can be known.
+  /// Whether the item has a value at this path. Avoids decoding the value if possible.
   boolean existsIn(ItemView item) {
     return isNested() ? read(item) != null : item.has(head());
   }
@@ -92,7 +92,7 @@ public record Path(List<Element> elements) implements Operand {
     };
   }
 
-  /// As AWS's messages show it: `[a, b, [1]]`.
+  /// Formats the path as in AWS's error messages: `[a, b, [1]]`.
   @Override
   public String toString() {
     return elements.stream().map(Element::toString).collect(Collectors.joining(", ", "[", "]"));

@@ -12,25 +12,25 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Document paths that share no part of a document, as one tree from the item downwards. Each path
-/// ends at a leaf that holds what is to be done there.
+/// A tree of non-overlapping document paths, rooted at the item. Each path ends at a leaf that
+/// holds the operation for that path.
 ///
-/// @param <T> what a leaf holds
+/// @param <T> the type of a leaf's payload
 final class PathTree<T> {
-  /// Attributes that are looked for one by one.
+  /// Up to this many attributes are looked up individually instead of scanning the item.
   private static final int LOOKS_MAX = 8;
 
-  /// A place in a document.
+  /// A position in a document.
   ///
-  /// Invariant: a leaf has no members and no elements; no node has both.
+  /// Invariant: a leaf has neither members nor elements, and no node has both.
   static final class Node<T> {
-    /// By name, where the place is a map; in the order of the paths.
+    /// Children by name if this node is a map, in the order their paths were added.
     private final SequencedMap<String, Node<T>> members = new LinkedHashMap<>();
 
-    /// By index, where the place is a list.
+    /// Children by index if this node is a list.
     private final NavigableMap<Integer, Node<T>> elements = new TreeMap<>();
 
-    /// The first path that led through or to this place.
+    /// The first path added that reaches this node.
     private final Path path;
 
     private @Nullable T leaf;
@@ -39,7 +39,7 @@ final class PathTree<T> {
       this.path = path;
     }
 
-    /// What is to be done here, or null where paths lead further down.
+    /// Returns the payload, or null if this is an inner node.
     @Nullable T leaf() {
       return leaf;
     }
@@ -48,7 +48,7 @@ final class PathTree<T> {
       return members;
     }
 
-    /// In ascending order.
+    /// Returns the children in ascending index order.
     NavigableMap<Integer, Node<T>> elements() {
       return elements;
     }
@@ -63,7 +63,8 @@ final class PathTree<T> {
       };
     }
 
-    /// The first path through this place that takes it for the other of map and list, or null.
+    /// Returns the first path that treats this node as a map when `element` treats it as a list, or
+    /// vice versa. Returns null if there is no conflict.
     private @Nullable Path conflicting(Path.Element element) {
       if (element instanceof Path.Element.Index) {
         return members.isEmpty() ? null : members.firstEntry().getValue().path;
@@ -81,7 +82,8 @@ final class PathTree<T> {
     this.kind = kind;
   }
 
-  /// Adds a bound path, unless it touches another; then [#check] will say so.
+  /// Adds a bound path. If it overlaps or conflicts with another, records the error for [#check]
+  /// instead.
   void add(Path path, T leaf) {
     Node<T> node = root;
     for (Path.Element element : path.elements()) {
@@ -103,7 +105,7 @@ final class PathTree<T> {
     node.leaf = leaf;
   }
 
-  /// Reports paths that cannot stand together: overlaps before conflicts.
+  /// Throws if any paths overlap or conflict. Overlaps are reported first.
   void check() {
     if (overlap != null) {
       throw kind.invalid(overlap);
@@ -113,13 +115,13 @@ final class PathTree<T> {
     }
   }
 
-  /// The top level, by attribute.
+  /// Returns the top-level nodes by attribute name.
   SequencedMap<String, Node<T>> attributes() {
     return root.members;
   }
 
-  /// What the item has at the paths, by top-level attribute. Costs a look for each attribute that
-  /// is named, or, where they are many, one walk over the item.
+  /// Returns the item's values at the paths, by top-level attribute. Costs one lookup per
+  /// attribute, or a single scan of the item if there are many.
   Map<String, AttributeValue> parts(BinaryItem item) {
     Map<String, AttributeValue> parts = new LinkedHashMap<>();
     if (root.members.size() <= LOOKS_MAX) {
@@ -150,8 +152,8 @@ final class PathTree<T> {
     }
   }
 
-  /// The part of a value that the paths below a node lead to; null where they lead nowhere.
-  /// Elements of lists keep their order and close up.
+  /// Returns the part of a value that the paths under a node select, or null if they select
+  /// nothing. Selected list elements keep their order, without gaps.
   private @Nullable AttributeValue part(Node<T> node, AttributeValue value) {
     if (node.leaf != null) {
       return value;

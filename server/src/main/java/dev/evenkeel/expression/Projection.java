@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/// The part of an item that a request wants.
+/// Selects the parts of an item that a request returns.
 public final class Projection {
   private final PathTree<Path> paths;
   private final List<Path> all;
@@ -16,7 +16,7 @@ public final class Projection {
     this.all = all;
   }
 
-  /// @param paths bound
+  /// @param paths bound paths
   static Projection of(List<Path> paths) {
     PathTree<Path> tree = new PathTree<>(ExpressionKind.PROJECTION);
     paths.forEach(path -> tree.add(path, path));
@@ -24,24 +24,24 @@ public final class Projection {
     return new Projection(tree, List.copyOf(paths));
   }
 
-  /// Whole top-level attributes.
+  /// Returns a projection of whole top-level attributes.
   public static Projection ofAttributes(Iterable<String> names) {
     List<Path> paths = new ArrayList<>();
     names.forEach(name -> paths.add(Path.of(name)));
     return of(paths);
   }
 
-  /// What the item has of it.
+  /// Returns the projected parts of the item.
   public BinaryItem apply(BinaryItem item) {
     return BinaryItem.of(paths.parts(item));
   }
 
-  /// The attributes it looks at, in the order of the expression.
+  /// Returns the projected top-level attributes in expression order.
   public Set<String> topLevelNames() {
     return Collections.unmodifiableSet(paths.attributes().keySet());
   }
 
-  /// All paths, as they were given.
+  /// Returns all paths in their original order.
   List<Path> paths() {
     return all;
   }

@@ -4,13 +4,13 @@ import dev.evenkeel.expression.Findings.Sort;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads projections: document paths with commas between them.
+/// Parses projection expressions, which are comma-separated document paths.
 final class ProjectionParser extends OperandParser {
   private ProjectionParser(String text) {
     super(ExpressionKind.PROJECTION, text);
   }
 
-  /// The unbound paths, as they were written.
+  /// Returns the unbound paths in expression order.
   static List<Path> parse(String text) {
     ProjectionParser parser = new ProjectionParser(text);
     List<Path> paths = new ArrayList<>();

@@ -3,8 +3,8 @@ package dev.evenkeel.expression;
 import java.util.Locale;
 import java.util.Set;
 
-/// Words that may not be an attribute's name in an expression, in whatever case; such an attribute
-/// needs an alias.
+/// Words that cannot be used as attribute names in an expression, regardless of case. An attribute
+/// with such a name needs an alias.
 ///
 /// Source: [Reserved
 /// words](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/ReservedWords.html)

@@ -4,12 +4,12 @@ import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.Limits;
 
-/// What one update may still write. All new values end up in one item, so that an update is refused
-/// as soon as they alone are larger than an item may be, whatever it would have written next.
+/// Tracks how many more bytes an update may write. All new values end up in one item, so the update
+/// is rejected as soon as they alone exceed the item size limit.
 final class Room {
   private long left = Limits.ITEM_BYTES_MAX;
 
-  /// @throws ApiException a ValidationException, when there is no room for the value
+  /// @throws ApiException a ValidationException if the value exceeds the remaining budget
   void take(AttributeValue value) {
     left -= sizeAtLeast(value);
     if (left < 0) {
@@ -17,7 +17,8 @@ final class Room {
     }
   }
 
-  /// The size of the values that an operand names, whether they come to be written or not.
+  /// Returns the total size of the literals in an operand, whether or not they end up being
+  /// written.
   static long literals(Operand operand) {
     return switch (operand) {
       case Operand.Literal(AttributeValue value) -> sizeAtLeast(value);
@@ -26,7 +27,8 @@ final class Room {
     };
   }
 
-  /// Not more than the size by AWS's accounting, and found without encoding anything.
+  /// Returns a lower bound on the value's size as DynamoDB calculates it, without encoding the
+  /// value.
   private static long sizeAtLeast(AttributeValue value) {
     return switch (value) {
       case AttributeValue.S(var text) -> text.length();

@@ -2,15 +2,17 @@ package dev.evenkeel.expression;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/// Finds a part of text or bytes, in time that grows with their lengths and not with one times the
-/// other, whatever they hold: the algorithm of Knuth, Morris and Pratt.
+/// Substring search in strings and byte arrays. Uses the Knuth-Morris-Pratt algorithm, so the
+/// running time is linear for any input.
 final class Search {
-  /// Characters of a part for which every place is tried: a few comparisons each.
+  /// Patterns up to this length use a naive search, which needs only a few comparisons per
+  /// position.
   private static final int SHORT_CHARS_MAX = 8;
 
   private Search() {}
 
-  /// In UTF-8 a character never begins within another, so that the bytes tell.
+  /// Searching the UTF-8 bytes is safe, because one character's encoding never starts inside
+  /// another's.
   static boolean contains(String text, String part) {
     return part.length() <= SHORT_CHARS_MAX
         ? text.contains(part)
@@ -32,8 +34,8 @@ final class Search {
     return false;
   }
 
-  /// For each length of a beginning of the part: how long the longest of its ends is that is a
-  /// beginning of the part, too, and shorter.
+  /// Computes the failure function: for each prefix of the pattern, the length of its longest
+  /// proper suffix that is also a prefix.
   private static int[] borders(byte[] part) {
     int[] borders = new int[part.length + 1];
     int border = 0;
@@ -44,7 +46,8 @@ final class Search {
     return borders;
   }
 
-  /// How much of the part's beginning ends at the next byte, when `matched` of it ended before.
+  /// Returns the length of the matched prefix after consuming `next`, given that `matched` bytes
+  /// matched before.
   private static int extended(byte[] part, int[] borders, int matched, byte next) {
     int length = matched;
     while (length > 0 && part[length] != next) {

@@ -3,11 +3,11 @@ package dev.evenkeel.expression;
 import dev.evenkeel.model.AttributeValue;
 import org.jspecify.annotations.Nullable;
 
-/// The sort keys that a query wants.
+/// The range of sort keys that a query selects.
 ///
-/// @param operator how they relate to the operands
-/// @param operand the value; for [Operator#BETWEEN] the lower bound, inclusive
-/// @param upper for [Operator#BETWEEN] the upper bound, inclusive; else null
+/// @param operator how keys are compared with the operands
+/// @param operand the value to compare with; for [Operator#BETWEEN], the inclusive lower bound
+/// @param upper the inclusive upper bound for [Operator#BETWEEN]; otherwise null
 public record SortRange(Operator operator, AttributeValue operand, @Nullable AttributeValue upper) {
   public enum Operator {
     EQ,

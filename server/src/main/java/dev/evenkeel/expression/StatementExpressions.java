@@ -3,10 +3,10 @@ package dev.evenkeel.expression;
 import dev.evenkeel.model.ApiException;
 import java.util.List;
 
-/// Conditions and updates that a statement states, checked as those of expressions are. They name
-/// no aliases and hold no placeholders.
+/// Validates the conditions and updates of PartiQL statements by the same rules as expressions.
+/// They contain no aliases or placeholders.
 ///
-/// Every method throws a ValidationException, with AWS's text, for operands that do not fit.
+/// Every method throws a ValidationException with AWS's message if an operand is invalid.
 public final class StatementExpressions {
   private StatementExpressions() {}
 
@@ -18,7 +18,7 @@ public final class StatementExpressions {
     return new UpdateBinder(ExpressionKind.STATEMENT, ExpressionScope.empty()).bind(stated);
   }
 
-  /// The error for a function whose result is compared as if it were a value, or is no condition.
+  /// Returns the error for a predicate used as a value, or a value function used as a condition.
   public static ApiException misused(Function function) {
     return ExpressionKind.STATEMENT.invalid(
         "The function is not allowed to be used this way in an expression; function: "

@@ -1,5 +1,5 @@
 package dev.evenkeel.expression;
 
-/// What stands between operators: until the operator after it is known, a term in parentheses may
-/// turn out to be either.
+/// A condition or an operand. The parser cannot tell which of the two a parenthesized term is until
+/// it sees the next operator.
 public sealed interface Term permits Condition, Operand {}

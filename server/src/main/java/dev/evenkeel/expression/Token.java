@@ -1,19 +1,20 @@
 package dev.evenkeel.expression;
 
-/// One word of an expression.
+/// A lexical token in an expression.
 ///
-/// @param text as written; for [Type#END] `<EOF>`
-/// @param start index of its first character, inclusive
-/// @param end index after its last character
+/// @param text the source text; `<EOF>` for [Type#END]
+/// @param start the index of the first character
+/// @param end the index after the last character
 record Token(Type type, String text, int start, int end) {
   enum Type {
-    /// A letter, then letters, digits and underscores: attribute, function or keyword.
+    /// An attribute name, function name or keyword: a letter followed by letters, digits and
+    /// underscores.
     NAME,
-    /// `#` and at least one letter, digit or underscore.
+    /// `#` followed by one or more letters, digits or underscores.
     ALIAS,
-    /// `:` and at least one letter, digit or underscore.
+    /// `:` followed by one or more letters, digits or underscores.
     PLACEHOLDER,
-    /// Digits.
+    /// One or more digits.
     NUMBER,
     /// An operator, punctuation, or any other character.
     SYMBOL,

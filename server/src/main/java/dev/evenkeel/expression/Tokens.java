@@ -20,7 +20,7 @@ final class Tokens {
     return kind;
   }
 
-  /// Index of the current token.
+  /// Returns the index of the current token.
   int position() {
     return at;
   }
@@ -29,7 +29,7 @@ final class Tokens {
     return tokens.get(at);
   }
 
-  /// Whether the token after the current one is that symbol.
+  /// Whether the token after the current one is the given symbol.
   boolean followedBy(String symbol) {
     return at + 1 < tokens.size() && tokens.get(at + 1).is(symbol);
   }
@@ -77,7 +77,7 @@ final class Tokens {
     }
   }
 
-  /// The error for the current token, with its neighbours as the caller wrote them.
+  /// Returns a syntax error for the current token, quoting the surrounding source text.
   ApiException unexpected() {
     Token token = peek();
     Token from = at == 0 ? token : tokens.get(at - 1);

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A change to one item, and what it touches.
+/// A bound update to one item.
 public final class Update {
-  /// How a mistake is worded that shows only in the item.
+  /// Selects the message for type errors that are detected only when the update is applied.
   enum Wording {
-    /// Of UpdateExpression.
+    /// Messages for UpdateExpression.
     EXPRESSION(Functions.WRONG_TYPE),
-    /// Of AttributeUpdates.
+    /// Messages for AttributeUpdates.
     LEGACY("Type mismatch for attribute to update");
 
     private final String wrongType;
@@ -38,13 +38,13 @@ public final class Update {
     this.wording = wording;
   }
 
-  /// @param actions bound
-  /// @throws ApiException a ValidationException, when paths do not go together
+  /// @param actions bound actions
+  /// @throws ApiException a ValidationException if paths overlap or conflict
   static Update of(List<UpdateAction> actions, Wording wording) {
     return of(ExpressionKind.UPDATE, actions, wording);
   }
 
-  /// @param kind what the actions come from, for the text of the error
+  /// @param kind the source of the actions, used in error messages
   static Update of(ExpressionKind kind, List<UpdateAction> actions, Wording wording) {
     PathTree<UpdateAction> tree = new PathTree<>(kind);
     actions.forEach(action -> tree.add(action.path(), action));
@@ -52,31 +52,31 @@ public final class Update {
     return new Update(tree, List.copyOf(actions), wording);
   }
 
-  /// An update that changes nothing, as of a request without UpdateExpression.
+  /// Returns an update that changes nothing, for a request without an UpdateExpression.
   public static Update none() {
     return of(List.of(), Wording.EXPRESSION);
   }
 
-  /// The item after the update.
+  /// Returns the updated item.
   ///
-  /// @param before not changed
-  /// @throws ApiException a ValidationException, when the update does not apply to the item, or
-  ///   makes it larger than an item may be
+  /// @param before the current item, which is not modified
+  /// @throws ApiException a ValidationException if the update cannot be applied to the item or the
+  ///     result exceeds the item size limit
   public BinaryItem apply(BinaryItem before) {
     return changed(before, before);
   }
 
-  /// The item that the update makes where there is none.
+  /// Returns the item that the update creates when none exists.
   ///
-  /// @param key the key attributes, which it gets
-  /// @return null where the update only takes away
-  /// @throws ApiException as [#apply]
+  /// @param key the key attributes of the new item
+  /// @return null if the update has only REMOVE and DELETE actions
+  /// @throws ApiException in the same cases as [#apply]
   public @Nullable BinaryItem create(Map<String, AttributeValue> key) {
     List<UpdateAction> giving = actions.stream().filter(UpdateAction::gives).toList();
     if (giving.isEmpty() && !actions.isEmpty()) {
       return null;
     }
-    // What takes away is passed over, whatever its path.
+    // Skip REMOVE and DELETE actions, even if their paths are invalid.
     Update update = giving.size() == actions.size() ? this : of(giving, wording);
     return update.changed(null, BinaryItem.of(key));
   }
@@ -89,7 +89,7 @@ public final class Update {
     return after;
   }
 
-  /// Whether the values that it sets are alone larger than an item may be, whatever the item.
+  /// Whether the literals in the SET actions alone exceed the item size limit.
   public boolean isTooLarge() {
     long bytes = 0;
     for (UpdateAction action : actions) {
@@ -100,20 +100,20 @@ public final class Update {
     return bytes > Limits.ITEM_BYTES_MAX;
   }
 
-  /// The attributes it touches, in the order of the expression.
+  /// Returns the updated top-level attributes in expression order.
   public Set<String> topLevelNames() {
     return Collections.unmodifiableSet(tree.attributes().keySet());
   }
 
-  /// What an image of the item has at the touched paths: UPDATED_OLD of the item before,
-  /// UPDATED_NEW of the item after.
+  /// Returns an item image's values at the updated paths: UPDATED_OLD for the old image,
+  /// UPDATED_NEW for the new one.
   public Map<String, AttributeValue> updated(@Nullable BinaryItem image) {
     return image == null ? Map.of() : tree.parts(image);
   }
 
-  /// Key attributes never change.
+  /// Rejects updates to key attributes.
   ///
-  /// @throws ApiException a ValidationException, when it touches one
+  /// @throws ApiException a ValidationException if an action targets a key attribute
   public void refuseKeys(KeySchema keys) {
     for (String name : tree.attributes().keySet()) {
       if (keys.contains(name)) {
@@ -125,7 +125,7 @@ public final class Update {
     }
   }
 
-  /// All actions, as they were given.
+  /// Returns all actions in their original order.
   List<UpdateAction> actions() {
     return actions;
   }
@@ -134,7 +134,7 @@ public final class Update {
     return wording;
   }
 
-  /// The touched paths below the top level.
+  /// Returns the updated paths that descend into a map or list.
   List<Path> nestedPaths() {
     List<Path> nested = new ArrayList<>();
     for (UpdateAction action : actions) {

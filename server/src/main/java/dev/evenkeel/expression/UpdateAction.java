@@ -4,12 +4,12 @@ package dev.evenkeel.expression;
 public sealed interface UpdateAction {
   Path path();
 
-  /// Whether there may be more of the item afterwards.
+  /// Whether the action can add data to the item.
   default boolean gives() {
     return this instanceof Set || this instanceof Add;
   }
 
-  /// Gives the path a value.
+  /// Assigns a value to the path.
   record Set(Path path, Operand value) implements UpdateAction {}
 
   record Remove(Path path) implements UpdateAction {}
@@ -17,6 +17,6 @@ public sealed interface UpdateAction {
   /// Adds a number to a number, or elements to a set.
   record Add(Path path, Operand value) implements UpdateAction {}
 
-  /// Takes elements out of a set.
+  /// Removes elements from a set.
   record Delete(Path path, Operand value) implements UpdateAction {}
 }

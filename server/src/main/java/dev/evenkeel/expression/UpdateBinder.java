@@ -4,8 +4,8 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Binds an update and checks it: first all names, then all values, then overlapping paths, then
-/// the types of operands.
+/// Binds and validates an update. Checks names first, then values, then overlapping paths, and
+/// finally operand types.
 final class UpdateBinder {
   private final ExpressionKind kind;
   private final Binder binder;

@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Reads updates.
+/// Parses update expressions.
 ///
 /// ```
-///   update  := (SET set (',' set)* | REMOVE path (',' path)*
-///              | ADD change (',' change)* | DELETE change (',' change)*)+
-///   set     := path '=' value
-///   value   := operand (('+' | '-') operand)? | '(' value ')'
-///   operand := path | placeholder | function | '(' operand ')'
-///   change  := path placeholder
+/// update  := (SET set (',' set)* | REMOVE path (',' path)*
+///           | ADD change (',' change)* | DELETE change (',' change)*)+
+/// set     := path '=' value
+/// value   := operand (('+' | '-') operand)? | '(' value ')'
+/// operand := path | placeholder | function | '(' operand ')'
+/// change  := path placeholder
 /// ```
 ///
 /// Source: [Update
@@ -26,7 +26,7 @@ final class UpdateParser extends OperandParser {
     super(ExpressionKind.UPDATE, text);
   }
 
-  /// The unbound actions, as they were written.
+  /// Returns the unbound actions in expression order.
   static List<UpdateAction> parse(String text) {
     UpdateParser parser = new UpdateParser(text);
     do {
@@ -73,7 +73,7 @@ final class UpdateParser extends OperandParser {
     };
   }
 
-  /// The parentheses in front may close behind the first operand or behind the whole value.
+  /// Leading parentheses may close either after the first operand or after the whole value.
   private Operand value() {
     int open = 0;
     while (tokens.accept("(")) {

@@ -4,7 +4,7 @@ import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.Numbers;
 import java.util.Base64;
 
-/// A scalar value as AWS's messages show it: `{S:abc}`.
+/// Formats a scalar value as in AWS's error messages: `{S:abc}`.
 final class ValueText {
   private ValueText() {}
 

@@ -2,11 +2,11 @@ package dev.evenkeel.http;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What the large answers of one connection hold of the memory for all of them. Any thread.
+/// One connection's share of the memory budget for large responses. Thread-safe.
 ///
-/// A connection may have a quarter of what it leaves to others. So one client alone gets the
-/// largest answers, many get smaller ones, and however many do not read theirs, the next still
-/// finds some room.
+/// A connection may hold up to a quarter of the memory that remains free. A lone client can
+/// therefore get the largest responses, while many clients get smaller ones. Some memory always
+/// remains for the next client, however many others fail to read their responses.
 final class AnswerMemory {
   private static final int SHARE = 4;
 
@@ -17,7 +17,7 @@ final class AnswerMemory {
     this.ofAll = ofAll;
   }
 
-  /// False when there is no room; nothing is taken then.
+  /// Reserves memory. Returns false, reserving nothing, if the budget does not allow it.
   boolean take(long count) {
     long held = bytes.addAndGet(count);
     if (ofAll.take(count)) {

@@ -13,15 +13,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
-/// The body of a large answer on its way to a client, who takes it as fast as it likes.
+/// The body of a large response, streamed at the client's pace.
 ///
-/// It stays on the heap, and its memory is given back as it leaves: only the piece that is being
-/// written is copied to memory outside, where a whole answer to everybody who reads slowly would
-/// not fit. To the channel that is a region of a file, the one kind of message that it writes by
-/// asking for more; to [Tls], which encrypts the pieces, an input in chunks.
+/// The body stays on the heap, and its memory is released as it is sent. Only the chunk being
+/// written is copied off-heap, because whole responses for every slow client would not fit there.
+/// The channel treats this class as a file region, the only message type that it writes by pulling
+/// data. [Tls] treats it as chunked input and encrypts each chunk.
 final class AnswerRegion extends AbstractReferenceCounted
     implements FileRegion, ChunkedInput<ByteBuf> {
-  /// A channel takes regions for weightless, and would never find that a client does not read.
+  /// By default, a channel counts file regions as zero bytes and would never detect a slow client.
   static final MessageSizeEstimator SIZES =
       () -> {
         MessageSizeEstimator.Handle others = DefaultMessageSizeEstimator.DEFAULT.newHandle();
@@ -34,7 +34,7 @@ final class AnswerRegion extends AbstractReferenceCounted
   private final Exchange exchange;
   private final AnswerBytes body;
 
-  /// The array that is being sent, and how much of it was.
+  /// The index of the array being sent, and the offset within it.
   private int array;
 
   private int offset;
@@ -45,7 +45,7 @@ final class AnswerRegion extends AbstractReferenceCounted
     this.body = body;
   }
 
-  /// @param position where the last call ended
+  /// @param position the position at which the previous call ended
   @Override
   public long transferTo(WritableByteChannel target, long position) throws IOException {
     int written = target.write(next());
@@ -78,7 +78,7 @@ final class AnswerRegion extends AbstractReferenceCounted
     }
   }
 
-  /// The client has it all, or has gone.
+  /// Releases the memory once the body has been sent or the client has disconnected.
   @Override
   protected void deallocate() {
     for (; array < body.arrays(); array++) {
@@ -123,7 +123,7 @@ final class AnswerRegion extends AbstractReferenceCounted
     return transferred;
   }
 
-  // Netty's own older form.
+  // A deprecated overload that Netty's interface still requires.
   @SuppressWarnings("InlineMeSuggester")
   @Deprecated
   @Override

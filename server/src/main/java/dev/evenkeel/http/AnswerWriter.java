@@ -11,9 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Writes answers, small ones whole into one buffer. Belongs to one loop and reuses its scratch
-/// space.
-// A failed write closes the channel by itself.
+/// Writes responses, putting a small one into a single buffer. Confined to one event loop, so it
+/// can reuse its scratch space.
+///
+/// A failed write closes the channel automatically.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class AnswerWriter {
   private static final int HEAD_BYTES = 512;
@@ -54,10 +55,10 @@ final class AnswerWriter {
     date = ascii(text);
   }
 
-  /// Writes an answer but for its last part: a small one is one part, a large one is a head and a
-  /// body that leaves as the client takes it.
+  /// Writes all but the last part of a response. A small response has one part. A large one has a
+  /// head, followed by a body that is streamed as the client reads it.
   ///
-  /// @param behind the client has not taken what was sent before
+  /// @param behind whether earlier responses are still waiting for the client to read them
   /// @return the last part, for the connection to write
   Object write(
       ChannelHandlerContext context,
@@ -109,7 +110,7 @@ final class AnswerWriter {
     append(END);
   }
 
-  /// `100 Continue`.
+  /// Returns a `100 Continue` response.
   static ByteBuf toContinue() {
     return Unpooled.wrappedBuffer(CONTINUE);
   }
@@ -146,7 +147,7 @@ final class AnswerWriter {
     length += bytes.length;
   }
 
-  /// In decimal; not negative.
+  /// Appends a non-negative number in decimal.
   private void append(long number) {
     reserve(DIGITS_MAX);
     int digits = 1;

@@ -8,11 +8,11 @@ import dev.evenkeel.telemetry.Telemetry;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/// What stands behind the endpoint.
+/// The services that the endpoint delegates to.
 ///
-/// @param sessions of people at the console
-/// @param state what the node says of itself
-/// @param turns told by each event loop that its thread takes turns: `Tasks.inTurns`
+/// @param sessions the console's sign-in sessions
+/// @param state the node's health and status
+/// @param turns called on each event loop's thread to register it; see `Tasks.registerEventLoop`
 public record Backend(
     Dispatcher dispatcher,
     Authenticator authenticator,

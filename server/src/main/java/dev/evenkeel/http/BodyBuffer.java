@@ -3,9 +3,9 @@ package dev.evenkeel.http;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
-/// A body as it arrives. Grows with what has come, not with what was announced.
+/// Accumulates a request body. It grows with the bytes received, not with the declared length.
 final class BodyBuffer {
-  /// Bodies up to here are allocated at once and are not counted in [Service#bodies].
+  /// Bodies up to this size are allocated in one step and do not count against [Service#bodies].
   static final int SMALL_BYTES = 64 * 1024;
 
   private static final byte[] EMPTY = {};
@@ -16,17 +16,17 @@ final class BodyBuffer {
   private byte[] bytes = EMPTY;
   private int length;
 
-  /// Taken from `memory`.
+  /// The number of bytes reserved from `memory`.
   private int taken;
 
-  /// What an append came to.
+  /// The result of an append.
   enum Outcome {
     APPENDED,
     TOO_LARGE,
     NO_MEMORY
   }
 
-  /// @param announced the Content-Length, or -1 when it is not known
+  /// @param announced the Content-Length, or -1 if it is unknown
   BodyBuffer(long announced, int bytesMax, MemoryBound memory) {
     this.announced = announced;
     this.bytesMax = bytesMax;
@@ -49,12 +49,12 @@ final class BodyBuffer {
     return Outcome.APPENDED;
   }
 
-  /// The whole body; this buffer is not used after.
+  /// Returns the complete body. The buffer must not be used afterwards.
   byte[] whole() {
     return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
   }
 
-  /// Bytes of [Service#bodies] that the owner has to give back.
+  /// Returns the bytes reserved from [Service#bodies], which the owner must release.
   int taken() {
     return taken;
   }

@@ -18,25 +18,29 @@ import java.util.Objects;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// One connection: the order of its answers, when it is read from, its deadlines, its end.
+/// Handles one client connection: response ordering, backpressure, timeouts and closing.
 ///
 /// ```
-/// open ──(answer with close, or the client closed its side)──▶ input ended ──(last answer)──▶ lingering ──▶ closed
-///   └────────────────(a deadline passed, a broken socket)──────────────────────────────────────────────────┘
+/// open ──(closing response, or client half-close)──▶ input ended ──(last response)──▶ lingering
+///   │                                                                                     │
+///   └──(timeout or socket error)──▶ closed ◀──────────────────────────────────────────────┘
 /// ```
-// A close has no outcome that anybody could act on; a failed write closes the channel by itself.
+///
+/// Futures are ignored: the result of a close is not actionable, and a failed write closes the
+/// channel automatically.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Connection extends ChannelInboundHandlerAdapter {
   private static final System.Logger LOG = System.getLogger(Connection.class.getName());
 
-  /// A client that sends nothing for so long after draining began has nothing on its way.
+  /// A client that stays silent this long after draining starts is assumed to have no request in
+  /// transit.
   private static final Duration QUIET = Duration.ofMillis(200);
 
   private final Loop loop;
   private final Intake intake;
   private final AnswerMemory memory;
 
-  /// Requests without an answer sent, oldest first.
+  /// Requests whose responses have not been sent, oldest first.
   private final ArrayDeque<Exchange> inFlight = new ArrayDeque<>();
 
   private @Nullable ChannelHandlerContext context;
@@ -45,30 +49,30 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private boolean flushPending;
   private boolean draining;
 
-  /// When that began.
+  /// When draining started.
   private long drainingSinceNanos;
 
-  /// Nothing more is taken from this client.
+  /// Whether further input from this client is ignored.
   private boolean inputEnded;
 
-  /// The client has closed its side, or is gone. Any thread.
+  /// Whether the client has half-closed or disconnected. Read from any thread.
   private volatile boolean left;
 
   private boolean lingering;
 
-  /// A request has begun to arrive and is not complete.
+  /// Whether a request has been partially received.
   private boolean receiving;
 
-  /// When the wait for the client began: for what, the states above tell.
+  /// When the current wait for the client started. The flags above determine what is awaited.
   private long sinceNanos;
 
-  /// More is waiting to be sent than a client that reads would leave.
+  /// Whether unsent data has exceeded the high-water mark because the client is not reading.
   private boolean stalled;
 
-  /// When the client last took something, while it is stalled.
+  /// When a stalled client last read any data.
   private long stalledSinceNanos;
 
-  /// What was waiting then of the answer that is being sent.
+  /// The unsent bytes of the current response when a stalled client last read any data.
   private long stalledBytes;
 
   Connection(Loop loop) {
@@ -107,20 +111,20 @@ final class Connection extends ChannelInboundHandlerAdapter {
     ctx.flush();
   }
 
-  /// Takes its place behind the requests before it.
+  /// Queues a request after those received earlier.
   void enqueue(Exchange exchange) {
     inFlight.add(exchange);
   }
 
-  /// Called after a request was handed on.
+  /// Pauses reading if too many requests are in flight. Called after dispatching a request.
   void pauseWhenFull() {
     if (inFlight.size() >= loop.service().options().limits().pipelinedMax()) {
       pause();
     }
   }
 
-  /// Takes a reply over and writes, without flushing, every answer whose turn has come; true when
-  /// there was one.
+  /// Marks an exchange as ready and writes, without flushing, all responses that are next in order.
+  /// Returns whether any response was written.
   boolean answered(Exchange exchange) {
     exchange.setReady();
     ChannelHandlerContext ctx = context();
@@ -146,12 +150,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     return wrote;
   }
 
-  /// A fault here is this client's alone: others of the loop wait for their answers.
+  /// Writes a response. An error closes only this connection, so the loop keeps serving the others.
   private void writeOrClose(ChannelHandlerContext ctx, Exchange exchange, Response response) {
     try {
       write(ctx, exchange, response);
     } catch (RuntimeException | Error fault) {
-      LOG.log(System.Logger.Level.ERROR, "connection closed: an answer cannot be written", fault);
+      LOG.log(System.Logger.Level.ERROR, "closing connection: failed to write a response", fault);
       exchange.release();
       ctx.close();
     }
@@ -163,7 +167,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
     boolean behind = !ctx.channel().isWritable();
     if (behind && !exchange.holdCounted(response.content().held())) {
-      // Whoever does not read what is there already gets no more of it when memory is short.
+      // When memory is short, disconnect a client that has not read its earlier responses.
       exchange.release();
       ctx.close();
       return;
@@ -178,7 +182,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     ctx.writeAndFlush(last).addListener(sent -> linger());
   }
 
-  /// Tells the client whose turn it is to send its body.
+  /// Sends `100 Continue` if the oldest in-flight request is waiting for it.
   void continueFirst() {
     Exchange first = inFlight.peek();
     if (first != null && first.isContinueOwed()) {
@@ -188,13 +192,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /// Nothing that comes after this is looked at.
+  /// Ignores all further input.
   void endInput() {
     inputEnded = true;
     receiving = false;
   }
 
-  /// Closes for writing, and waits a moment for the client to close.
+  /// Shuts down the output and waits briefly for the client to close.
   private void linger() {
     ChannelHandlerContext ctx = context();
     if (lingering || !ctx.channel().isActive()) {
@@ -278,18 +282,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     ctx.close();
     if (cause instanceof IOException || cause.getCause() instanceof SSLException) {
-      LOG.log(System.Logger.Level.DEBUG, "connection broke", cause);
+      LOG.log(System.Logger.Level.DEBUG, "connection lost", cause);
       return;
     }
-    LOG.log(System.Logger.Level.ERROR, "connection closed after a fault of the endpoint", cause);
+    LOG.log(System.Logger.Level.ERROR, "closing connection after an internal error", cause);
     if (cause instanceof Error) {
       Thread thread = Thread.currentThread();
       thread.getUncaughtExceptionHandler().uncaughtException(thread, cause);
     }
   }
 
-  /// Takes one more request at most: closes after the last answer. A client that sends nothing for
-  /// a while is closed too; not at once, since a request may be on its way.
+  /// Accepts at most one more request and closes after the last response. An idle connection is
+  /// also closed, but only after a short delay, because a request may be in transit.
   void drain() {
     draining = true;
     drainingSinceNanos = loop.nanos();
@@ -299,7 +303,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     context().close();
   }
 
-  /// @param nowNanos monotonic
+  /// @param nowNanos the current monotonic time
   void checkDeadlines(long nowNanos) {
     HttpTimeouts timeouts = loop.service().options().timeouts();
     long waited = nowNanos - sinceNanos;
@@ -328,7 +332,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /// A client that takes a large answer slowly, but takes it, is not cut off.
+  /// Resets the stall timer if the client has read any data, so that a slow reader is not
+  /// disconnected.
   private void noteProgress(long nowNanos) {
     ChannelOutboundBuffer unsent = context().channel().unsafe().outboundBuffer();
     long bytes = unsent == null ? 0 : left(unsent);
@@ -340,7 +345,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private static long left(ChannelOutboundBuffer unsent) {
     return switch (unsent.current()) {
-      // Over TLS an answer is in many, of the same size.
+      // With TLS, a response is split into many buffers of the same size.
       case ByteBuf buffer -> buffer.readableBytes() + unsent.totalPendingWriteBytes();
       case AnswerRegion region -> region.count() - region.transferred();
       case null, default -> 0;
@@ -354,7 +359,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /// Bytes of a request have come.
+  /// Records that bytes of a request have arrived.
   void receiving() {
     if (!receiving) {
       receiving = true;
@@ -362,13 +367,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /// A request has come whole.
+  /// Records that a request has been fully received.
   void received() {
     receiving = false;
     sinceNanos = loop.tickNanos();
   }
 
-  /// The head has come; the time for the body begins.
+  /// Records that the request head has arrived, and starts the body timeout.
   void headReceived() {
     sinceNanos = loop.tickNanos();
   }
@@ -378,7 +383,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     context().flush();
   }
 
-  /// More is waiting to be sent than a client takes at once.
+  /// Whether unsent data exceeds the channel's high-water mark.
   boolean isLaden() {
     return !context().channel().isWritable();
   }
@@ -399,7 +404,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     return paused;
   }
 
-  /// Whether nobody may be there to take an answer. Any thread.
+  /// Whether the client has half-closed or disconnected, so that it may never read a response.
+  /// Thread-safe.
   boolean isLeft() {
     return left;
   }
@@ -408,12 +414,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     return inputEnded;
   }
 
-  /// Whether the client is there, from any thread.
+  /// Whether the channel is still active. Thread-safe.
   boolean isOpen() {
     return context().channel().isActive();
   }
 
-  /// What its large answers hold.
+  /// Returns the memory budget for this connection's large responses.
   AnswerMemory memory() {
     return memory;
   }
@@ -423,6 +429,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private ChannelHandlerContext context() {
-    return Objects.requireNonNull(context, "a connection belongs to a channel");
+    return Objects.requireNonNull(context, "connection is not attached to a channel");
   }
 }

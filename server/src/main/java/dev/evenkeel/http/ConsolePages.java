@@ -7,12 +7,13 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
-/// The console's address: its files, and who is signed in. Its operations go the way of all others.
+/// Serves the console's static files and sign-in session. Its API operations are routed like all
+/// others.
 final class ConsolePages {
-  /// Where requests of the page come, in the place of `/`.
+  /// The path to which the console sends operations, instead of `/`.
   static final String API = "/console/api";
 
-  /// All addresses of the console begin so.
+  /// The prefix of all console paths.
   static final String HOME = "/console";
 
   private static final String SESSION = "/console/session";
@@ -21,7 +22,7 @@ final class ConsolePages {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
 
-  /// The browser asks again each time: a new version of the program has new files.
+  /// Browsers must revalidate on every load, because the files change with each release.
   private static final String FILE_HEADERS =
       "Cache-Control: no-cache\r\nX-Content-Type-Options: nosniff\r\nReferrer-Policy: no-referrer"
           + "\r\nContent-Security-Policy: "
@@ -30,19 +31,19 @@ final class ConsolePages {
   private final String region;
   private final Supplier<Sessions> sessions;
 
-  /// What browsers are told of each cookie besides.
+  /// Extra attributes appended to every cookie.
   private final String cookies;
 
   private final ConsoleFiles files = new ConsoleFiles();
 
-  /// @param isEncrypted whether clients speak TLS; then browsers are to send cookies only so
+  /// @param isEncrypted whether clients use TLS, in which case cookies are marked `Secure`
   ConsolePages(String region, Supplier<Sessions> sessions, boolean isEncrypted) {
     this.region = region;
     this.sessions = sessions;
     this.cookies = isEncrypted ? "; Secure" : "";
   }
 
-  /// False when that is no address of the console.
+  /// Serves a console request. Returns false if the path does not belong to the console.
   boolean serve(Exchange exchange, HttpMethod method, ParsedHead head, byte[] body) {
     String path = head.path();
     boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
@@ -62,7 +63,7 @@ final class ConsolePages {
   private void file(Exchange exchange, String path) {
     ConsoleFiles.File file = files.find(path);
     if (file == null) {
-      exchange.answer(NOT_FOUND, MediaTypes.TEXT, utf8("There is no such file.\n"));
+      exchange.answer(NOT_FOUND, MediaTypes.TEXT, utf8("File not found.\n"));
       return;
     }
     exchange.setHeaders(FILE_HEADERS);
@@ -89,7 +90,7 @@ final class ConsolePages {
     exchange.answer(OK, MediaTypes.JSON, utf8(state(user == null ? "" : user)));
   }
 
-  /// Names of regions and ids of keys hold nothing that JSON escapes.
+  /// Formats the session state as JSON. Region names and key IDs never need escaping.
   private String state(String user) {
     return "{\"region\":\""
         + region

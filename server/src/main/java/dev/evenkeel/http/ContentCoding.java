@@ -10,7 +10,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// How the body of an answer is compressed.
+/// The compression applied to a response body.
 enum ContentCoding {
   IDENTITY,
   GZIP,
@@ -21,13 +21,13 @@ enum ContentCoding {
 
   private static final int BUFFER_BYTES = 8 * 1024;
 
-  /// The value of `Content-Encoding`.
+  /// Returns the value of the `Content-Encoding` header.
   byte[] wireName() {
     return this == GZIP ? GZIP_NAME : DEFLATE_NAME;
   }
 
-  /// The coding of the highest weight in that `Accept-Encoding`, the first listed among equals;
-  /// identity when neither gzip nor deflate is accepted, or identity is wanted more.
+  /// Chooses the coding with the highest weight in `Accept-Encoding`; ties go to the first listed.
+  /// Returns identity if neither gzip nor deflate is accepted, or if identity has a higher weight.
   static ContentCoding of(@Nullable String acceptEncoding) {
     if (acceptEncoding == null || acceptEncoding.equals("identity")) {
       return IDENTITY;
@@ -63,7 +63,7 @@ enum ContentCoding {
     return name.equalsIgnoreCase("identity") ? IDENTITY : null;
   }
 
-  /// What stands behind `q=`; 0 when it is no number between 0 and 1.
+  /// Parses a `q=` weight. Returns 0 if it is not a number between 0 and 1.
   private static double weight(String parameter) {
     String text = parameter.strip();
     if (!text.startsWith("q=") && !text.startsWith("Q=")) {
@@ -77,21 +77,21 @@ enum ContentCoding {
     }
   }
 
-  /// Compresses `body`, whose memory is given back on the way: both together hold hardly more than
-  /// it did.
+  /// Compresses `body`, releasing its memory along the way, so that peak usage barely exceeds the
+  /// original size.
   AnswerBytes encode(AnswerBytes body) {
     AnswerBytes encoded = new AnswerBytes(body.length() / 2, AnswerRoom.UNBOUNDED);
     try (OutputStream out = encoder(encoded)) {
       for (int i = 0; i < body.arrays(); i++) {
         if (i > 0) {
-          // This may be one of many, and others wait for the same few threads.
+          // Yield, because many compressions may be sharing a few carrier threads.
           Thread.yield();
         }
         out.write(body.array(i), 0, body.lengthOf(i));
         body.giveBack(i);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("memory does not fail", e);
+      throw new UncheckedIOException("in-memory compression failed", e);
     }
     return encoded;
   }

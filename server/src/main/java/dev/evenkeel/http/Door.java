@@ -5,18 +5,19 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Lets connections in no faster than the loops get to know them: when thousands come at once, a
-/// request on a connection that is there already waits for a few of them, not for all.
+/// Limits the rate of accepting connections to what the event loops can register. When thousands of
+/// clients connect at once, a request on an existing connection waits for only a few of them.
 ///
-/// On a thread of its own, so that whoever comes while the loops have much to do waits for them
-/// once, not at every turn.
+/// Runs on its own thread, so a client that connects while the loops are busy waits for them once
+/// rather than on every iteration.
 final class Door extends ChannelInboundHandlerAdapter {
-  /// Connections let in before each loop has had a turn; fewer than the sockets it serves in one.
+  /// The connections accepted before waiting for an iteration of every loop. A loop can handle at
+  /// least this many sockets per iteration.
   private static final int AT_ONCE = 64;
 
   private final Collection<Loop> loops;
 
-  /// Let in since the loops were last waited for.
+  /// The connections accepted since the last wait for the loops.
   private int newcomers;
 
   Door(Collection<Loop> loops) {

@@ -15,25 +15,25 @@ import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/// One request of a connection and its answer. Belongs to the connection's loop until it is
-/// dispatched; then to whoever replies, once; then to the loop again.
+/// One request and its response. It is owned by the connection's event loop until it is dispatched,
+/// then by the thread that responds (exactly once), and then by the loop again.
 final class Exchange implements Caller, AnswerRoom {
   private static final System.Logger LOG = System.getLogger(Exchange.class.getName());
 
-  /// An operation that only reads finds out earlier, and says that it can be tried again.
+  /// Read-only operations detect a memory shortage earlier and return a retryable error instead.
   private static final String NO_ROOM =
-      "The request was carried out, but there is no memory for its answer now";
+      "The request was executed, but there is not enough memory for its response";
 
   private static final AtomicLongFieldUpdater<Exchange> HELD =
       AtomicLongFieldUpdater.newUpdater(Exchange.class, "held");
 
-  /// In the place of what is held, when that was given back.
+  /// The value of `held` after the memory has been released.
   private static final long RELEASED = -1;
 
-  /// From this size on an answer is compressed when the client allows.
+  /// The minimum size at which a response is compressed, if the client accepts it.
   private static final int COMPRESSED_BYTES_MIN = 4 * 1024 + 1;
 
-  /// From this size on it is compressed aside, not on the loop.
+  /// The minimum size at which compression is offloaded from the event loop.
   private static final int COMPRESSED_ASIDE_BYTES_MIN = 64 * 1024;
 
   private final Connection connection;
@@ -45,7 +45,7 @@ final class Exchange implements Caller, AnswerRoom {
 
   private boolean keepAlive;
 
-  /// The client waits for `100 Continue` before it sends the body.
+  /// Whether the client is waiting for `100 Continue` before sending the body.
   private boolean continueOwed;
 
   private byte[] mediaType;
@@ -56,21 +56,22 @@ final class Exchange implements Caller, AnswerRoom {
   private long startNanos;
   private int memoryTaken;
 
-  /// What the answer holds of [AnswerMemory]: 0 for a small one.
+  /// The bytes that the response has reserved from [AnswerMemory]; 0 for a small response.
   private volatile long held;
 
-  /// Of the answer's body. Whoever replies counts it, not the loop, for which others wait.
+  /// The CRC32 of the response body. Computed by the responding thread to keep the event loop free.
   private long crc;
 
-  /// Null until the reply, which any thread may write.
+  /// Null until the response is set, which any thread may do.
   private @Nullable Response response;
 
-  /// The loop has taken the reply over. Only then may it look at what the replier wrote.
+  /// Whether the event loop has taken ownership of the response. Only then may it read the fields
+  /// that the responding thread wrote.
   private boolean ready;
 
   private @Nullable Exchange next;
 
-  /// What a CORS preflight asked for, to be granted.
+  /// The headers and method that a CORS preflight requested.
   record Preflight(@Nullable String headers, @Nullable String method) {}
 
   Exchange(Connection connection, HttpRequest request) {
@@ -87,18 +88,18 @@ final class Exchange implements Caller, AnswerRoom {
     return connection;
   }
 
-  /// From here on the exchange counts as a request of that operation.
+  /// Starts counting this exchange as a request of the given operation.
   void start(OperationMeter operation, long nanos) {
     meter = operation;
     startNanos = nanos;
     operation.started();
   }
 
-  /// The answer of an operation, from any thread.
+  /// Completes the exchange with an operation's response. May be called from any thread.
   @Override
   public void accept(Response reply) {
     if (response != null) {
-      throw new IllegalStateException("a request was answered twice");
+      throw new IllegalStateException("request already has a response");
     }
     Response kept = hold(reply.content().held()) ? reply : failure(NO_ROOM);
     if (kept.length() >= COMPRESSED_BYTES_MIN && acceptEncoding != null && connection.isOpen()) {
@@ -118,19 +119,20 @@ final class Exchange implements Caller, AnswerRoom {
     return connection.isLeft();
   }
 
-  /// An answer of the endpoint itself, from any thread.
+  /// Completes the exchange with a response from the endpoint itself. May be called from any
+  /// thread.
   void answer(int status, byte[] type, byte[] body) {
     mediaType = type;
     accept(new Response(status, body, body.length, ""));
   }
 
-  /// Grants a preflight.
+  /// Responds to a CORS preflight by allowing what it requested.
   void grant(Preflight asked) {
     preflight = asked;
     answer(200, MediaTypes.TEXT, new byte[0]);
   }
 
-  /// Lines that the head of the answer has besides its own, with CRLF between them.
+  /// Sets additional response headers, separated by CRLF.
   void setHeaders(String lines) {
     headers = lines;
   }
@@ -159,7 +161,7 @@ final class Exchange implements Caller, AnswerRoom {
     try {
       return new Response(reply.status(), coding.encode(reply.content()), reply.error());
     } catch (RuntimeException | Error fault) {
-      LOG.log(System.Logger.Level.ERROR, "an answer could not be compressed", fault);
+      LOG.log(System.Logger.Level.ERROR, "failed to compress a response", fault);
       coding = ContentCoding.IDENTITY;
       return failure("Internal server error");
     }
@@ -180,7 +182,8 @@ final class Exchange implements Caller, AnswerRoom {
     return bytes <= FREE_BYTES || holdCounted(bytes);
   }
 
-  /// The same for an answer of any size.
+  /// Grows the response's reservation to `bytes`, even for a small response. Returns false on
+  /// failure.
   boolean holdCounted(long bytes) {
     while (true) {
       long before = held;
@@ -201,7 +204,7 @@ final class Exchange implements Caller, AnswerRoom {
     }
   }
 
-  /// Gives back what the answer holds beyond that.
+  /// Shrinks the response's reservation to at most `bytes`.
   void holdNoMoreThan(long bytes) {
     if (held > bytes) {
       long before = HELD.getAndAccumulate(this, bytes, Math::min);
@@ -209,7 +212,7 @@ final class Exchange implements Caller, AnswerRoom {
     }
   }
 
-  /// The answer was sent, or nobody wants it any more: it holds nothing from now on.
+  /// Releases the response's memory for good, after it has been sent or abandoned.
   void release() {
     long before = HELD.getAndSet(this, RELEASED);
     if (before > 0) {
@@ -217,7 +220,7 @@ final class Exchange implements Caller, AnswerRoom {
     }
   }
 
-  /// Gives back what the request held and counts it as finished, once it has its answer.
+  /// Releases the request body's memory and, if there is a response, records the request's metrics.
   void finish() {
     connection.loop().service().bodies().giveBack(memoryTaken);
     if (meter != null && response != null) {
@@ -225,12 +228,12 @@ final class Exchange implements Caller, AnswerRoom {
     }
   }
 
-  /// The body takes that much of [Service#bodies] already.
+  /// Records how many bytes the body has already reserved from [Service#bodies].
   void setMemoryTaken(int bytes) {
     memoryTaken = bytes;
   }
 
-  /// Takes more of it until the request is finished; false when there is none.
+  /// Reserves more body memory until the request finishes. Returns false if none is available.
   boolean holdBody(int bytes) {
     if (bytes > BodyBuffer.SMALL_BYTES) {
       if (!connection.loop().service().bodies().take(bytes)) {
@@ -249,7 +252,7 @@ final class Exchange implements Caller, AnswerRoom {
     ready = true;
   }
 
-  /// The reply once the loop has taken it over, else null.
+  /// Returns the response once the event loop has taken ownership of it, otherwise null.
   @Nullable Response reply() {
     return ready ? response : null;
   }
@@ -282,7 +285,7 @@ final class Exchange implements Caller, AnswerRoom {
     return preflight;
   }
 
-  /// The answer has no body whatever its length says (HEAD).
+  /// Whether the response omits its body regardless of its length, as for a HEAD request.
   boolean isBodyless() {
     return bodyless;
   }

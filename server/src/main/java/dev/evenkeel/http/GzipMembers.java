@@ -8,13 +8,13 @@ import java.util.zip.CRC32;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
-/// Inflates a gzip file, which is one member after another (RFC 1952, section 2.2), each of them
-/// possibly empty.
+/// Decompresses a gzip file, which is a sequence of possibly empty members (RFC 1952, section 2.2).
 ///
-/// Java's own stream calls itself for each member that holds nothing: thousands of them end the
-/// thread. Here work is bounded by the length of the file and by the number of members.
+/// The JDK's stream recurses for each empty member, so thousands of them overflow the stack. Here
+/// the work is bounded by the file's length and by a limit on the number of members.
 final class GzipMembers extends InputStream {
-  /// One is usual; programs that compress blocks of 64 KB apart make some hundreds of a large body.
+  /// Most files have one member. Tools that compress 64 KB blocks separately produce a few hundred
+  /// for a large body.
   private static final int MEMBERS_MAX = 1_000;
 
   private static final int MAGIC = 0x8b1f;
@@ -24,20 +24,20 @@ final class GzipMembers extends InputStream {
   private static final int NAME = 8;
   private static final int COMMENT = 16;
 
-  /// Time, flags of the compressor, operating system.
+  /// The modification time, extra flags and operating system.
   private static final int IGNORED_BYTES = 6;
 
   private final byte[] file;
   private final Inflater inflater = new Inflater(true);
   private final CRC32 crc = new CRC32();
 
-  /// The next byte of a header or a trailer.
+  /// The offset of the next header or trailer byte.
   private int at;
 
   private int members;
   private boolean ended;
 
-  /// @throws IOException when the file does not begin as one
+  /// @throws IOException if the file does not start with a valid gzip header
   GzipMembers(byte[] file) throws IOException {
     this.file = file;
     if (!isMember()) {
@@ -62,7 +62,7 @@ final class GzipMembers extends InputStream {
         return inflated;
       }
       if (!inflater.finished()) {
-        throw new EOFException("a member is not whole");
+        throw new EOFException("truncated gzip member");
       }
       end();
       if (isMember()) {
@@ -78,11 +78,11 @@ final class GzipMembers extends InputStream {
     try {
       return inflater.inflate(into, offset, count);
     } catch (DataFormatException e) {
-      throw new IOException("a member is damaged", e);
+      throw new IOException("corrupt gzip member", e);
     }
   }
 
-  /// Whether another member begins here. What else follows the last one does not count.
+  /// Whether another member starts at the current offset. Any other trailing data is ignored.
   private boolean isMember() {
     return file.length - at >= 2 && ((file[at] & 0xff) | (file[at + 1] & 0xff) << 8) == MAGIC;
   }
@@ -94,7 +94,7 @@ final class GzipMembers extends InputStream {
     int start = at;
     skip(2);
     if (next() != DEFLATE) {
-      throw new IOException("unknown method of compression");
+      throw new IOException("unknown compression method");
     }
     int flags = next();
     skip(IGNORED_BYTES);
@@ -126,13 +126,13 @@ final class GzipMembers extends InputStream {
 
   private static void require(boolean matches) throws IOException {
     if (!matches) {
-      throw new IOException("a member's checksum does not match");
+      throw new IOException("gzip checksum mismatch");
     }
   }
 
   private int next() throws IOException {
     if (at == file.length) {
-      throw new EOFException("a member is not whole");
+      throw new EOFException("truncated gzip member");
     }
     return file[at++] & 0xff;
   }
@@ -147,14 +147,14 @@ final class GzipMembers extends InputStream {
 
   private void skip(int count) throws IOException {
     if (count > file.length - at) {
-      throw new EOFException("a member is not whole");
+      throw new EOFException("truncated gzip member");
     }
     at += count;
   }
 
   private void skipText() throws IOException {
     while (next() != 0) {
-      // Ends with a zero.
+      // Skip to the terminating zero byte.
     }
   }
 

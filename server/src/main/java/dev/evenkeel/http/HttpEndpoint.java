@@ -41,12 +41,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The HTTP endpoint of a node.
-// A close has no outcome that anybody could act on; a failed write closes the channel by itself.
+///
+/// Futures are ignored: the result of a close is not actionable, and a failed write closes the
+/// channel automatically.
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class HttpEndpoint implements AutoCloseable {
   private static final int BACKLOG = 4096;
 
-  /// So many sockets a loop serves before it sees to answers and to the steps of writes again.
+  /// The maximum number of sockets that a loop serves before it returns to its queued tasks, such
+  /// as responses and write steps.
   private static final int TURN_EVENTS = 64;
 
   private static final int UNSENT_BYTES_LOW = 64 * 1024;
@@ -64,14 +67,14 @@ public final class HttpEndpoint implements AutoCloseable {
 
   private final Service service;
 
-  /// The thread of the [Door].
+  /// The thread that accepts connections; see [Door].
   private final EventLoopGroup door;
 
   private final EventLoopGroup group;
   private final Map<EventExecutor, Loop> loops;
   private final Channel listener;
 
-  /// Counted down when the last connection is gone after closing has begun.
+  /// Counted down when the last connection closes during shutdown.
   private final CountDownLatch drained = new CountDownLatch(1);
 
   private volatile Backend backend;
@@ -96,29 +99,29 @@ public final class HttpEndpoint implements AutoCloseable {
     listener = listen(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
   }
 
-  /// Starts to listen; returns when connections are accepted.
+  /// Starts listening and returns once connections are being accepted.
   ///
-  /// @throws IOException when the address cannot be bound, with a text for the operator
+  /// @throws IOException with a message for the operator if the address cannot be bound
   public static HttpEndpoint open(HttpOptions options, Backend backend) throws IOException {
     return new HttpEndpoint(options, backend);
   }
 
-  /// Starts to listen for a node that cannot serve yet. Until [#serve] is called, `/health/live`
+  /// Starts listening for a node that cannot serve yet. Until [#serve] is called, `/health/live`
   /// returns 200 and everything else 503.
   ///
-  /// @throws IOException when the address cannot be bound, with a text for the operator
+  /// @throws IOException with a message for the operator if the address cannot be bound
   public static HttpEndpoint openStarting(HttpOptions options, Telemetry telemetry, Clock clock)
       throws IOException {
     return new HttpEndpoint(options, Starting.backend(telemetry, clock));
   }
 
-  /// Begins to serve requests, after [#openStarting].
+  /// Starts serving requests after [#openStarting].
   public void serve(Backend started) {
     loops.keySet().forEach(loop -> loop.execute(() -> started.turns().accept(loop)));
     backend = started;
   }
 
-  /// Where it listens; with the port that was taken when it was asked for any.
+  /// Returns the listen address, with the actual port if port 0 was requested.
   public InetSocketAddress address() {
     return (InetSocketAddress) listener.localAddress();
   }
@@ -169,7 +172,7 @@ public final class HttpEndpoint implements AutoCloseable {
     return address.getHostString() + ":" + address.getPort();
   }
 
-  /// Sets up an accepted connection, or turns it away.
+  /// Sets up an accepted connection, or rejects it if there are too many.
   private final class Welcome extends ChannelInitializer<Channel> {
     @Override
     protected void initChannel(Channel channel) {
@@ -179,31 +182,31 @@ public final class HttpEndpoint implements AutoCloseable {
       @Nullable Supplier<SslContext> tls = service.options().tls();
       if (open > service.options().limits().connectionsMax()) {
         traffic.refused.increment();
-        // Who waits for a handshake would not understand it.
+        // A client that expects a TLS handshake could not read a plaintext response.
         ByteBuf answer = tls == null ? Unpooled.wrappedBuffer(TOO_MANY) : Unpooled.EMPTY_BUFFER;
         channel.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
         return;
       }
       traffic.accepted.increment();
-      // Else the kernel takes megabytes for a client that does not read; another transport passes
-      // this over.
+      // Otherwise the kernel buffers megabytes for a client that does not read. Transports other
+      // than epoll ignore this option.
       channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, (long) UNSENT_BYTES_HIGH);
       Loop loop = loops.get(channel.eventLoop());
       if (loop == null) {
-        throw new IllegalStateException("a connection on a loop that is not ours");
+        throw new IllegalStateException("connection registered on an unknown event loop");
       }
       if (tls != null) {
         Tls.guard(channel, tls.get(), service.aside());
       }
       Connection connection = attach(channel, loop, service.options().limits().lineBytesMax());
       if (closing) {
-        // Accepted just before: whoever told the others did not see it.
+        // This connection was accepted too late to be included when draining started.
         connection.drain();
       }
     }
   }
 
-  /// Gives the channel its handlers.
+  /// Installs the channel's handlers.
   static Connection attach(Channel channel, Loop loop, int lineBytesMax) {
     Connection connection = new Connection(loop);
     channel.config().setMessageSizeEstimator(AnswerRegion.SIZES);
@@ -217,8 +220,8 @@ public final class HttpEndpoint implements AutoCloseable {
     }
   }
 
-  /// Stops listening, answers what is in flight or on its way, with `Connection: close`, as long as
-  /// [HttpTimeouts#drain] says, then closes every connection. Does nothing the second time.
+  /// Stops listening, then spends up to [HttpTimeouts#drain] responding to in-flight and arriving
+  /// requests with `Connection: close`. Finally closes all connections. Idempotent.
   @Override
   public void close() {
     if (closing) {
@@ -245,7 +248,7 @@ public final class HttpEndpoint implements AutoCloseable {
         System.getLogger(HttpEndpoint.class.getName())
             .log(
                 System.Logger.Level.WARNING,
-                "closing with {0} connections not done",
+                "drain timed out; closing {0} remaining connections",
                 service.traffic().open.get());
       }
     } catch (InterruptedException e) {

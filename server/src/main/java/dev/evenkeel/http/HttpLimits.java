@@ -2,14 +2,14 @@ package dev.evenkeel.http;
 
 import dev.evenkeel.model.Limits;
 
-/// What one client, and all of them together, can make the endpoint hold.
+/// Limits on the resources that clients can consume, individually and together.
 ///
-/// @param connectionsMax open connections; one more is answered 503 and closed
-/// @param pipelinedMax requests of one connection that wait for their answers
-/// @param lineBytesMax request line, and again all header lines together
-/// @param bodyBytesMax one body, as sent and again inflated
-/// @param bodyMemoryBytesMax all large bodies that are being received or served
-/// @param answerMemoryBytesMax all large answers that are being made or sent
+/// @param connectionsMax the number of open connections; further ones get a 503 and are closed
+/// @param pipelinedMax the number of in-flight requests per connection
+/// @param lineBytesMax the size of the request line, and separately of all headers together
+/// @param bodyBytesMax the size of one request body, both before and after decompression
+/// @param bodyMemoryBytesMax the total size of large request bodies being received or processed
+/// @param answerMemoryBytesMax the total size of large responses being built or sent
 public record HttpLimits(
     int connectionsMax,
     int pipelinedMax,
@@ -22,8 +22,8 @@ public record HttpLimits(
   private static final int LINE_BYTES = 16 * 1024;
   private static final int HEAP_SHARE = 4;
 
-  /// A quarter of the heap for large bodies, but room for two of them in any case, and a quarter
-  /// for large answers.
+  /// Returns the default limits: a quarter of the heap for large responses, and another quarter for
+  /// large request bodies, but always enough for two of maximum size.
   public static HttpLimits defaults() {
     long share = Runtime.getRuntime().maxMemory() / HEAP_SHARE;
     long bodies = Math.max(share, 2L * Limits.BODY_BYTES_MAX);

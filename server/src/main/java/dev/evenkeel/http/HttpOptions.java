@@ -5,13 +5,13 @@ import java.net.InetSocketAddress;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// How the endpoint is set up.
+/// The configuration of the HTTP endpoint.
 ///
-/// @param bind where to listen; port 0 takes a free one
-/// @param region named in the health line
-/// @param eventLoops threads that serve connections
-/// @param nativeTransport use epoll where the machine has it, else Java's NIO
-/// @param tls asked for each connection; null: plain HTTP
+/// @param bind the address to listen on; port 0 picks a free port
+/// @param region the region named in the health line
+/// @param eventLoops the number of threads that serve connections
+/// @param nativeTransport whether to use epoll, if available, instead of Java NIO
+/// @param tls supplies the TLS context for each new connection; null for plain HTTP
 /// @param origins the web pages that may send requests while there are no access keys
 public record HttpOptions(
     InetSocketAddress bind,

@@ -2,15 +2,15 @@ package dev.evenkeel.http;
 
 import java.time.Duration;
 
-/// How long the endpoint waits for a client. Kept to about [Loop#TICK].
+/// How long the endpoint waits for a client. Timeouts are accurate to about one [Loop#TICK].
 ///
-/// @param idle between an answer and the next request
+/// @param idle between a response and the next request
 /// @param head from a request's first byte to the end of its headers
-/// @param body from there to the end of the body
-/// @param stalled without the client taking any of what it was sent
-/// @param pressed the same while the memory of large answers is scarce
-/// @param linger for the client to close after the last answer
-/// @param drain for requests in flight when the endpoint closes
+/// @param body from the end of the headers to the end of the body
+/// @param stalled for a client to read any of its pending response data
+/// @param pressed replaces `stalled` while memory for large responses is scarce
+/// @param linger for the client to close after the last response
+/// @param drain for in-flight requests when the endpoint closes
 public record HttpTimeouts(
     Duration idle,
     Duration head,
@@ -19,7 +19,7 @@ public record HttpTimeouts(
     Duration pressed,
     Duration linger,
     Duration drain) {
-  /// Longer than the SDKs keep idle connections (60 s at most), so that a client closes first.
+  /// Longer than the SDKs keep idle connections (at most 60 s), so that the client closes first.
   private static final Duration IDLE = Duration.ofMinutes(2);
 
   private static final Duration HEAD = Duration.ofSeconds(10);

@@ -10,13 +10,14 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.zip.InflaterInputStream;
 
-/// Undoes the `Content-Encoding` of requests: aside from the event loops, because a small body may
-/// inflate to a large one, and a few at a time, because each may need the largest body's memory.
+/// Decompresses request bodies according to their `Content-Encoding`. This runs off the event
+/// loops, because a small body may expand to a large one. Concurrency is limited, because each body
+/// may need the maximum amount of memory.
 final class Inflation {
   private static final System.Logger LOG = System.getLogger(Inflation.class.getName());
   private static final int AT_ONCE_MAX = 2;
 
-  /// More would be a bomb inside a bomb.
+  /// Limits nested encodings, to guard against decompression bombs.
   private static final int CODINGS_MAX = 2;
 
   private final int bytesMax;
@@ -24,17 +25,17 @@ final class Inflation {
   private final Executor aside;
   private final Semaphore permits = new Semaphore(AT_ONCE_MAX);
 
-  /// @param bytesMax of one inflated body
+  /// @param bytesMax the maximum size of a decompressed body
   Inflation(int bytesMax, MemoryBound memory, Executor aside) {
     this.bytesMax = bytesMax;
     this.memory = memory;
     this.aside = aside;
   }
 
-  /// Gives the inflated body to `done`, on another thread.
+  /// Decompresses the body on another thread and passes the result to `done`.
   ///
-  /// @param failed gets what DynamoDB answers: InternalServerError for a coding that is unknown or
-  ///   broken, RequestEntityTooLarge when the result is larger than allowed
+  /// @param failed receives the error that DynamoDB would return: InternalServerError for an
+  ///     unknown or corrupt encoding, or RequestEntityTooLarge if the result is too large
   void start(
       byte[] body, String contentEncoding, Consumer<byte[]> done, Consumer<ApiException> failed) {
     aside.execute(() -> {
@@ -45,7 +46,7 @@ final class Inflation {
         failed.accept(error);
         return;
       } catch (RuntimeException | Error fault) {
-        LOG.log(System.Logger.Level.ERROR, "a body could not be inflated", fault);
+        LOG.log(System.Logger.Level.ERROR, "failed to decompress a request body", fault);
         failed.accept(ApiException.internal("Internal server error"));
         return;
       }

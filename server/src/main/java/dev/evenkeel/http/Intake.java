@@ -15,7 +15,7 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import org.jspecify.annotations.Nullable;
 
-/// Puts the requests of a connection together from what its decoder yields, within bounds.
+/// Assembles a connection's requests from the decoder's output, enforcing size limits.
 final class Intake {
   private static final int BAD_REQUEST = 400;
   private static final int REQUEST_TIMEOUT = 408;
@@ -29,7 +29,7 @@ final class Intake {
   private final Connection connection;
   private final Loop loop;
 
-  /// The request that is arriving; the three are null together.
+  /// The request being received. These three fields are either all set or all null.
   private @Nullable Exchange exchange;
 
   private @Nullable HttpRequest head;
@@ -40,7 +40,7 @@ final class Intake {
     this.loop = loop;
   }
 
-  /// The head of a request is here, or what could not be read as one.
+  /// Handles a request head, which may have failed to decode.
   void begin(HttpRequest request) {
     Exchange begun = new Exchange(connection, request);
     connection.enqueue(begun);
@@ -64,7 +64,7 @@ final class Intake {
     }
   }
 
-  /// The status with which a head is refused that the decoder lets pass; 0 for a good one.
+  /// Validates a decoded head. Returns the HTTP status to reject it with, or 0 if it is valid.
   private static int refusal(HttpRequest request) {
     HttpVersion version = request.protocolVersion();
     HttpHeaders headers = request.headers();
@@ -80,7 +80,7 @@ final class Intake {
     return known ? 0 : NOT_IMPLEMENTED;
   }
 
-  /// A part of the body is here, perhaps the last.
+  /// Handles a chunk of the body, which may be the last.
   void content(HttpContent content) {
     Exchange current = exchange;
     BodyBuffer buffer = body;
@@ -118,7 +118,7 @@ final class Intake {
     connection.pauseWhenFull();
   }
 
-  /// True when the request may go on to its body.
+  /// Handles the `Expect` header. Returns false if the request was rejected.
   private boolean expects(Exchange begun, HttpRequest request) {
     String expectation = request.headers().get(HttpHeaderNames.EXPECT);
     if (expectation == null || !request.protocolVersion().equals(HttpVersion.HTTP_1_1)) {
@@ -133,7 +133,7 @@ final class Intake {
     return true;
   }
 
-  /// The client took too long.
+  /// Responds with 408 because the client was too slow to send its request.
   void timedOut() {
     Exchange current = exchange;
     if (current == null) {
@@ -154,7 +154,8 @@ final class Intake {
     }
   }
 
-  /// Answers in its turn, and takes nothing more from this client.
+  /// Queues an error response after the earlier responses, and ignores further input from this
+  /// client.
   private void refuse(Exchange current, int status) {
     refuse(current, new Response(status, NO_BODY, 0, ""));
   }
@@ -171,7 +172,7 @@ final class Intake {
     current.accept(response);
   }
 
-  /// The rest of the request that is arriving will not come.
+  /// Discards a partially received request that will never be completed.
   void abandon() {
     if (exchange != null) {
       exchange.finish();
@@ -179,7 +180,7 @@ final class Intake {
     forget();
   }
 
-  /// A head has come and its body has not come whole.
+  /// Whether a head has been received but its body is still incomplete.
   boolean isIncomplete() {
     return exchange != null;
   }
@@ -190,7 +191,8 @@ final class Intake {
     body = null;
   }
 
-  /// -1 when the header is missing. The decoder has seen that it is one number.
+  /// Returns the Content-Length, or -1 if the header is absent. The decoder has already validated
+  /// it.
   private static long announcedBytes(HttpHeaders headers) {
     String length = headers.get(HttpHeaderNames.CONTENT_LENGTH);
     return length == null ? -1 : Long.parseLong(length.strip());

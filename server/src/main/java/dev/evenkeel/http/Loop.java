@@ -19,17 +19,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// What the connections of one event loop share. Belongs to that loop, but for [#push].
+/// The state shared by the connections of one event loop. Confined to that loop, except for
+/// [#push].
 final class Loop {
-  /// How often deadlines are looked at.
+  /// The interval between deadline checks.
   static final Duration TICK = Duration.ofMillis(250);
 
-  /// How long large answers are sent in one turn.
+  /// How long each loop iteration may spend sending large responses.
   private static final Duration SENDING = Duration.ofMillis(1);
 
   private static final System.Logger LOG = System.getLogger(Loop.class.getName());
 
-  /// Java's own format of RFC 1123 has days of one digit, which RFC 9110 has not.
+  /// Java's RFC 1123 formatter writes single-digit days, which RFC 9110 does not allow.
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US);
 
@@ -40,18 +41,18 @@ final class Loop {
   private final Set<Connection> connections = new HashSet<>();
   private final Map<String, OperationMeter> meters = new HashMap<>();
 
-  /// Exchanges replied to by other threads, newest first, linked by [Exchange#next].
+  /// A stack of exchanges completed by other threads, newest first, linked through [Exchange#next].
   private final AtomicReference<@Nullable Exchange> replied = new AtomicReference<>();
 
-  /// Connections that have written since replies are being drained.
+  /// Connections written to during the current drain that still need a flush.
   private final List<Connection> unflushed = new ArrayList<>();
 
-  /// Connections with much to send, oldest first.
+  /// Connections with a lot of unsent data, oldest first.
   private final ArrayDeque<Connection> laden = new ArrayDeque<>();
 
   private final Runnable drainReplies = this::drainReplies;
 
-  /// Monotonic time of the last tick; exact enough for deadlines.
+  /// The monotonic time of the last tick, which is precise enough for deadlines.
   private long tickNanos;
 
   Loop(EventExecutor executor, Service service, SplittableRandom random) {
@@ -62,14 +63,14 @@ final class Loop {
     tick();
   }
 
-  /// Begins on the loop's own thread: takes turns, looks at deadlines.
+  /// Registers the event loop and starts the deadline timer. Runs on the loop's thread.
   void start() {
     service.backend().turns().accept(executor);
     executor
         .scheduleAtFixedRate(this::tick, TICK.toNanos(), TICK.toNanos(), TimeUnit.NANOSECONDS)
         .addListener(ended -> {
           if (!ended.isCancelled()) {
-            LOG.log(System.Logger.Level.ERROR, "deadlines are not kept", ended.cause());
+            LOG.log(System.Logger.Level.ERROR, "deadline timer failed; HTTP timeouts are no longer enforced", ended.cause());
           }
         });
   }
@@ -119,12 +120,12 @@ final class Loop {
     connections.remove(connection);
   }
 
-  /// Every connection, as of now.
+  /// Returns a snapshot of this loop's connections.
   List<Connection> connections() {
     return new ArrayList<>(connections);
   }
 
-  /// Hands over an exchange that has its answer, from any thread.
+  /// Hands a completed exchange back to the event loop. Thread-safe.
   void push(Exchange exchange) {
     Exchange top;
     do {
@@ -152,8 +153,8 @@ final class Loop {
     unflushed.clear();
   }
 
-  /// Sends what a connection has written: at once when it is little; much, when everybody else who
-  /// waits for this loop has had a turn.
+  /// Flushes a connection immediately if it has little to send. Otherwise defers the flush to the
+  /// next iteration, so that other connections are served first.
   private void flush(Connection connection) {
     if (!connection.isLaden()) {
       connection.flush();
@@ -175,15 +176,16 @@ final class Loop {
     }
   }
 
-  /// Unlike a task that is executed, a timer that has run out waits until the loop has looked at
-  /// its sockets.
-  // Netty keeps a connection's fault to that connection.
+  /// Runs a task in the next loop iteration. Unlike a task passed to `execute`, an expired timer
+  /// runs only after the loop has polled its sockets.
+  ///
+  /// The future is ignored because Netty confines a connection's errors to that connection.
   @SuppressWarnings("FutureReturnValueIgnored")
   void inNextTurn(Runnable task) {
     executor.schedule(task, 0, TimeUnit.NANOSECONDS);
   }
 
-  /// Looks at the deadlines of all connections, and at the clock for the `Date` header.
+  /// Checks the deadlines of all connections and updates the `Date` header.
   void tick() {
     tickNanos = nanos();
     Instant now = Instant.ofEpochMilli(service.backend().clock().wallMillis());

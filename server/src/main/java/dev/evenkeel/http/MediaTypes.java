@@ -18,7 +18,7 @@ final class MediaTypes {
 
   private MediaTypes() {}
 
-  /// Whether the body of an operation may be of this `Content-Type`.
+  /// Whether this `Content-Type` is valid for an operation's request body.
   static boolean isOperation(@Nullable String contentType) {
     if (AMZ_JSON_TEXT.equals(contentType)) {
       return true;
@@ -33,7 +33,7 @@ final class MediaTypes {
         || type.equalsIgnoreCase(JSON_TEXT);
   }
 
-  /// The type of the answer to an operation whose body is of that `Content-Type`.
+  /// Returns the response media type for a request with this `Content-Type`.
   static byte[] ofAnswer(@Nullable String contentType) {
     return AMZ_JSON_1_1_TEXT.equals(contentType) ? AMZ_JSON_1_1 : AMZ_JSON;
   }

@@ -2,8 +2,8 @@ package dev.evenkeel.http;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Bounds the memory of all large bodies together, or of all large answers. Small ones are bounded
-/// by the number of connections and of requests in flight. Any thread.
+/// A shared memory budget for either large request bodies or large responses. Small ones are
+/// bounded by the limits on connections and in-flight requests. Thread-safe.
 final class MemoryBound {
   private final long bytesMax;
   private final AtomicLong bytes = new AtomicLong();
@@ -12,7 +12,7 @@ final class MemoryBound {
     this.bytesMax = bytesMax;
   }
 
-  /// False when there is no room; nothing is taken then.
+  /// Reserves memory. Returns false, reserving nothing, if the budget would be exceeded.
   boolean take(long count) {
     if (bytes.addAndGet(count) > bytesMax) {
       bytes.addAndGet(-count);
@@ -29,12 +29,12 @@ final class MemoryBound {
     return bytes.get();
   }
 
-  /// What can be taken still.
+  /// Returns the number of bytes still available.
   long free() {
     return bytesMax - bytes.get();
   }
 
-  /// More is taken than is free.
+  /// Whether more than half of the budget is reserved.
   boolean isScarce() {
     return 2 * bytes.get() > bytesMax;
   }

@@ -3,30 +3,31 @@ package dev.evenkeel.http;
 import dev.evenkeel.model.ApiException;
 import java.util.function.Consumer;
 
-/// What the node behind the endpoint says of itself. Asked on an event loop: must not block, where
-/// it does not say otherwise.
+/// The node's health and status, as served by the endpoint. Unless documented otherwise, methods
+/// are called on an event loop and must not block.
 @FunctionalInterface
 public interface NodeState {
-  /// For `GET /health`. Not asked on an event loop: blocks until the first check has ended.
+  /// Serves `GET /health`. Called off the event loop; blocks until the first check has finished.
   Health health();
 
-  /// For `GET /health/ready`: checks whether writes through this process can succeed.
+  /// Serves `GET /health/ready` by checking whether writes through this process can succeed.
   ///
   /// @param done called once, on any thread
   default void checkReadiness(Consumer<Health> done) {
     done.accept(health());
   }
 
-  /// For `GET /status`: a JSON object. Not asked on an event loop: blocks for a fresh verdict.
+  /// Returns the JSON object for `GET /status`. Called off the event loop; blocks for a fresh
+  /// check.
   default String status() {
     return "{}";
   }
 
-  /// For `POST /ttl/sweep`: deletes what has expired of a table. Not asked on an event loop:
+  /// Serves `POST /ttl/sweep` by deleting a table's expired items. Called off the event loop;
   /// blocks.
   ///
-  /// @return how many items it has deleted
-  /// @throws ApiException where it cannot be done; its text goes to whoever asked
+  /// @return the number of items deleted
+  /// @throws ApiException if the sweep is not possible; its message is returned to the client
   default long sweep(String table) {
     throw ApiException.resourceNotFound();
   }

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/// The pages for load balancers, monitors and people.
+/// Serves the health, status and metrics pages for load balancers, monitoring and operators.
 final class Pages {
   private static final System.Logger LOG = System.getLogger(Pages.class.getName());
   private static final int OK = 200;
@@ -22,7 +22,7 @@ final class Pages {
   private final Executor aside;
   private final byte[] healthLine;
 
-  /// Requests for the metrics that wait for the next rendering.
+  /// Metrics requests waiting for the next rendering.
   private final Queue<Exchange> waiting = new ConcurrentLinkedQueue<>();
 
   private final AtomicBoolean rendering = new AtomicBoolean();
@@ -33,7 +33,7 @@ final class Pages {
     this.healthLine = utf8("healthy: dynamodb." + region + ".amazonaws.com ");
   }
 
-  /// False when there is no page of that path.
+  /// Serves a read-only page. Returns false if the path is unknown.
   boolean serve(Exchange exchange, String path) {
     switch (path) {
       case "/" -> exchange.answer(OK, MediaTypes.TEXT, healthLine);
@@ -46,7 +46,8 @@ final class Pages {
     return true;
   }
 
-  /// The pages that are served while the node starts, too. False for any other path.
+  /// Serves the health pages, which are also available during startup. Returns false for other
+  /// paths.
   boolean serveHealth(Exchange exchange, String path) {
     NodeState state = backend.get().state();
     switch (path) {
@@ -61,7 +62,7 @@ final class Pages {
     return true;
   }
 
-  /// Serves a page that does something. False when there is none of that path.
+  /// Serves a page that performs an action. Returns false if the path is unknown.
   boolean act(Exchange exchange, String path, String query) {
     if (!path.equals("/ttl/sweep")) {
       return false;
@@ -71,7 +72,7 @@ final class Pages {
     return true;
   }
 
-  /// Names of tables have no characters that queries escape.
+  /// Runs a TTL sweep. The table name is not URL-decoded, because valid names never need escaping.
   private void sweep(Exchange exchange, String table) {
     try {
       StringBuilder json = new StringBuilder("{\"table\":");
@@ -82,7 +83,7 @@ final class Pages {
     } catch (ApiException error) {
       exchange.answer(error.kind().status(), MediaTypes.TEXT, utf8(error.getMessage() + "\n"));
     } catch (RuntimeException bug) {
-      LOG.log(System.Logger.Level.ERROR, "a sweep failed", bug);
+      LOG.log(System.Logger.Level.ERROR, "TTL sweep failed", bug);
       exchange.answer(FAILED, MediaTypes.TEXT, utf8("Internal server error\n"));
     }
   }
@@ -106,8 +107,9 @@ final class Pages {
     exchange.answer(health.ready() ? OK : UNAVAILABLE, MediaTypes.JSON, body);
   }
 
-  /// Rendered aside, because it takes milliseconds; one at a time, for all that wait, because
-  /// anybody may ask.
+  /// Queues a metrics request. Rendering takes milliseconds, so it runs off the event loop. Because
+  /// the page is unauthenticated, only one rendering runs at a time and all waiting requests share
+  /// it.
   private void metrics(Exchange exchange) {
     waiting.add(exchange);
     if (rendering.compareAndSet(false, true)) {

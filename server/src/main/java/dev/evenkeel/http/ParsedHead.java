@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The head of a request as the authenticator sees it, with its target taken apart.
+/// A request head for the authenticator, with its target split into path and query string.
 final class ParsedHead implements RequestHead {
   private final HttpRequest request;
   private final String path;
@@ -20,7 +20,8 @@ final class ParsedHead implements RequestHead {
     query = mark < 0 ? "" : target.substring(mark + 1);
   }
 
-  /// The absolute form (`http://host/path`), which proxies send, names the path behind the host.
+  /// Strips the scheme and host from an absolute-form target (`http://host/path`), which proxies
+  /// send.
   private static String withoutAuthority(String target) {
     if (target.startsWith("/")) {
       return target;

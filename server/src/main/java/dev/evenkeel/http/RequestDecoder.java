@@ -8,12 +8,12 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import java.util.List;
 
-/// Netty's parser in its strict form, which stops when its connection does not want more.
+/// Netty's HTTP parser in strict mode. It stops decoding while its connection is paused.
 ///
-/// Strict: lines end in CR LF; a repeated Content-Length, one beside Transfer-Encoding, and any
-/// coding but a final `chunked` are refused.
+/// Lines must end in CRLF. It rejects a repeated Content-Length, Content-Length together with
+/// Transfer-Encoding, and any transfer coding other than a final `chunked`.
 final class RequestDecoder extends HttpRequestDecoder {
-  /// No need to cut a body into pieces: it is copied out at once.
+  /// Bodies are copied out immediately, so there is no need to split them into small chunks.
   private static final int CHUNK_BYTES_MAX = 1024 * 1024;
 
   private final Connection connection;
@@ -30,8 +30,8 @@ final class RequestDecoder extends HttpRequestDecoder {
     this.connection = connection;
   }
 
-  /// Bytes that come while the connection is paused wait here; there are at most as many as one
-  /// read of the socket yields, because a paused connection does not read.
+  /// Leaves bytes buffered while the connection is paused. They amount to at most one socket read,
+  /// because a paused connection does not read.
   @Override
   protected void decode(ChannelHandlerContext ctx, ByteBuf buffer, List<Object> out)
       throws Exception {
@@ -43,7 +43,7 @@ final class RequestDecoder extends HttpRequestDecoder {
     }
   }
 
-  /// The superclass would ask for one more read when it has decoded nothing.
+  /// Bypasses the superclass while paused, because it requests another read if nothing was decoded.
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
     if (connection.isPaused()) {
@@ -53,7 +53,7 @@ final class RequestDecoder extends HttpRequestDecoder {
     }
   }
 
-  /// Decodes what waited.
+  /// Decodes the bytes that were buffered while the connection was paused.
   static void resume(ChannelHandlerContext ctx) {
     ChannelInboundInvoker source = Tls.source(ctx.pipeline());
     source.fireChannelRead(Unpooled.EMPTY_BUFFER);

@@ -3,7 +3,8 @@ package dev.evenkeel.http;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
-/// Request ids as AWS's look: 52 characters of upper-case base 32. Unique, not secret.
+/// Generates request IDs in AWS's format: 52 uppercase base-32 characters. They are unique but not
+/// secret.
 final class RequestIds {
   static final int CHARS = 52;
   private static final byte[] ALPHABET =
@@ -19,7 +20,7 @@ final class RequestIds {
     this.random = random;
   }
 
-  /// Writes the next id.
+  /// Writes the next ID into the array at offset `at`.
   void next(byte[] into, int at) {
     int end = at + CHARS - TAIL.length;
     for (int from = at; from < end; from += CHARS_PER_LONG) {

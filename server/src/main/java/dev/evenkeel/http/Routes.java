@@ -11,7 +11,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 
-/// Where a whole request goes.
+/// Routes a complete request to its handler.
 final class Routes {
   private static final System.Logger LOG = System.getLogger(Routes.class.getName());
   private static final AsciiString TARGET = AsciiString.cached("x-amz-target");
@@ -24,11 +24,11 @@ final class Routes {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
 
-  /// From this size on a body is read aside: it takes milliseconds, for which all other clients of
-  /// the loop would wait.
+  /// Bodies of at least this size are parsed off the event loop. Parsing them takes milliseconds,
+  /// which would delay all other clients of the loop.
   private static final int ASIDE_BYTES_MIN = 512 << 10;
 
-  /// Counted for targets that name no operation.
+  /// The operation label in metrics for requests with an unknown target.
   private static final String UNKNOWN_OPERATION = "Unknown";
 
   private final Loop loop;
@@ -39,7 +39,7 @@ final class Routes {
     this.pages = loop.service().pages();
   }
 
-  /// @param body as sent
+  /// @param body the body as received, before decompression
   void serve(Exchange exchange, HttpRequest request, byte[] body) {
     HttpMethod method = request.method();
     ParsedHead head = new ParsedHead(request);

@@ -3,12 +3,12 @@ package dev.evenkeel.http;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/// What all connections of an endpoint share.
+/// The state shared by all connections of an endpoint.
 ///
-/// @param backends yields the present backend, which changes once if the endpoint opens early
-/// @param bodies the memory of large requests
-/// @param answers the memory of large answers
-/// @param aside runs what takes too long for an event loop
+/// @param backends supplies the current backend, which changes once if the endpoint opens early
+/// @param bodies the memory budget for large request bodies
+/// @param answers the memory budget for large responses
+/// @param aside runs work that is too slow for an event loop
 record Service(
     HttpOptions options,
     Supplier<Backend> backends,
@@ -19,7 +19,7 @@ record Service(
     ConsolePages console,
     Inflation inflation,
     Executor aside) {
-  /// @param aside each task on a thread of its own, because tasks wait for each other
+  /// @param aside must run each task on its own thread, because tasks wait for each other
   static Service of(HttpOptions options, Supplier<Backend> backends, Executor aside) {
     MemoryBound bodies = new MemoryBound(options.limits().bodyMemoryBytesMax());
     MemoryBound answers = new MemoryBound(options.limits().answerMemoryBytesMax());

@@ -22,7 +22,7 @@ final class Starting {
 
   private Starting() {}
 
-  /// A backend without operations, which accepts no caller.
+  /// Returns a backend that has no operations and rejects every caller.
   static Backend backend(Telemetry telemetry, Clock clock) {
     return new Backend(
         new Operations(List.of(), ErrorMembers::write, (_, _) -> {}),

@@ -17,32 +17,35 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// What stands between a socket and the handlers of its connection where the endpoint has a
-/// certificate.
+/// The TLS handlers between a socket and its connection, used if the endpoint has a certificate.
 ///
 /// ```
 /// socket ── SslHandler ── ChunkedWriteHandler ── RequestDecoder ── Connection
-///                         asks for the next piece of a large answer when the socket took the last
 /// ```
-// A close has no outcome that anybody could act on; a failed write closes the channel by itself.
+///
+/// The `ChunkedWriteHandler` pulls the next chunk of a large response once the socket has accepted
+/// the previous one.
+///
+/// Futures are ignored: the result of a close is not actionable, and a failed write closes the
+/// channel automatically.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Tls {
   private Tls() {}
 
-  /// Puts it before the handlers of a connection, which are still to come.
+  /// Installs the TLS handlers. Must be called before the connection's own handlers are added.
   ///
-  /// @param aside runs the arithmetic of handshakes, for which an event loop has no time
+  /// @param aside runs the handshake's cryptography, which is too slow for an event loop
   static void guard(Channel channel, SslContext context, Executor aside) {
     channel.pipeline().addLast(new Gate(context, aside), new ChunkedWriteHandler());
   }
 
-  /// Where a connection's decoder gets its bytes from.
+  /// Returns the pipeline stage that feeds the connection's decoder.
   static ChannelInboundInvoker source(ChannelPipeline pipeline) {
     @Nullable ChannelHandlerContext last = pipeline.context(ChunkedWriteHandler.class);
     return last == null ? pipeline : last;
   }
 
-  /// Closes for writing, of which a client that speaks TLS is told first.
+  /// Shuts down the output, sending a TLS `close_notify` first if the connection uses TLS.
   static void shutdownOutput(DuplexChannel channel) {
     @Nullable SslHandler tls = channel.pipeline().get(SslHandler.class);
     if (tls == null) {
@@ -52,7 +55,7 @@ final class Tls {
     }
   }
 
-  /// Finds out what a client speaks, and makes way for the handler of that.
+  /// Detects whether the client uses TLS and replaces itself with the matching handler.
   private static final class Gate extends OptionalSslHandler {
     private final Executor aside;
 
@@ -72,11 +75,11 @@ final class Tls {
     }
   }
 
-  /// Tells a client that speaks plain HTTP what is wrong, and hears nothing more of it.
+  /// Sends an error to a client that uses plain HTTP, and discards its further input.
   private static final class Plain extends ChannelInboundHandlerAdapter {
     private static final String WHY =
         "{\"__type\":\"com.amazon.coral.validate#ValidationException\",\"message\":"
-            + "\"This server speaks TLS: its address begins with https://\"}\n";
+            + "\"This server requires TLS; use an endpoint that starts with https://\"}\n";
     private static final byte[] ANSWER =
         ("HTTP/1.1 400 Bad Request\r\nServer: Server\r\nContent-Type: "
                 + "application/x-amz-json-1.0\r\nConnection: close\r\nContent-Length: "

@@ -1,53 +1,62 @@
-/// The HTTP/1.1 endpoint: bytes of a socket to a request, and its answer back to bytes.
+/// The HTTP/1.1 endpoint. It decodes requests from sockets and writes responses back.
 ///
 /// ```
-///           event loop (one of a few; a connection stays on one)                        any thread
-///  socket ─▶ RequestDecoder ─▶ Connection ─▶ Intake ─▶ Routes ─▶ Authenticator
-///            Netty's parser,    order,        head,     POST /  ─▶ Dispatcher.dispatch ───▶ operation
-///            strict             pauses        body      GET /…                                │
-///  socket ◀─ AnswerWriter ◀──── Connection ◀─────────── Loop ◀────────── Exchange.accept ◀────┘
+/// socket ─▶ RequestDecoder ─▶ Connection ─▶ RequestAggregator ─▶ Routes ─▶ Authenticator
+///           (strict parser)   (ordering,    (head and body)        │
+///                             backpressure)                        ▼
+///                                                         Dispatcher.dispatch
+///                                                                  │ operation (any thread)
+///                                                                  ▼
+/// socket ◀─ ResponseWriter ◀─ Connection ◀─ EventLoopState ◀─ Exchange.accept
 /// ```
 ///
-/// - A request is decoded, authenticated and dispatched on the loop that read it. A reply given
-///   before `dispatch` returns is written at once; one given later, from any thread, is pushed on
-///   the loop's stack of replies. The push that finds the stack empty wakes the loop, so that many
-///   replies cost one wake-up, and each connection is flushed once for all its replies.
-/// - Answers go out in the order of the requests. A connection with [HttpLimits#pipelinedMax]
-///   requests in flight, or whose client does not read its answers, is not read from.
-/// - Large answers share a bounded memory ([AnswerMemory]) from the first item that is gathered
-///   until the client has taken the last byte. They leave the heap piece by piece ([AnswerRegion]).
-///   A fault while one is written ends its connection, and no other. They are sent in turns of a
-///   millisecond, between which the loop serves everybody else.
-/// - What the parser finds ambiguous (Content-Length with Transfer-Encoding, two lengths, a bare
-///   line feed, a chunk that does not end where it says) is answered 400 and nothing behind it is
-///   read: there are never two views of where a request ends.
-/// - Every wait for a client is bounded by [HttpTimeouts], every size by [HttpLimits]. One timer
-///   per loop looks at all its connections; a request schedules none.
-/// - A connection that is closed after an answer is first closed for writing, then read to its end
-///   for a moment, so that the client gets the answer and not a reset.
-/// - [HttpEndpoint#close] stops listening, lets what is in flight finish within
-///   [HttpTimeouts#drain], then closes the rest.
+/// - Each connection stays on one event loop, which decodes, authenticates and dispatches its
+///   requests. A response that is ready before `dispatch` returns is written immediately. A later
+///   response, from any thread, is pushed onto the loop's response stack. Only a push onto an empty
+///   stack wakes the loop, so many responses share one wake-up and each connection is flushed once
+///   per batch.
+/// - Responses are sent in request order. Reading pauses on a connection that has
+///   [HttpLimits#pipelinedMax] requests in flight or whose client is not reading its responses.
+/// - Large responses share a memory budget ([AnswerMemory]) from when their first item is collected
+///   until their last byte is sent. They are copied off the heap in chunks ([AnswerRegion]) and
+///   sent in time slices of one millisecond, between which the loop serves other connections. An
+///   error while writing one closes only its own connection.
+/// - Ambiguous framing (Content-Length with Transfer-Encoding, two lengths, a bare line feed, a
+///   chunk with the wrong size) gets a 400 response, and nothing after it is read. This prevents
+///   request smuggling.
+/// - [HttpTimeouts] bounds every wait for a client, and [HttpLimits] bounds every size. One timer
+///   per loop checks all its connections; requests schedule no timers.
+/// - To close a connection after a response, the endpoint shuts down its output and then briefly
+///   drains its input. This way the client receives the response instead of a reset.
+/// - [HttpEndpoint#close] stops listening, waits up to [HttpTimeouts#drain] for in-flight requests,
+///   and then closes the remaining connections.
 ///
-/// Routes: `POST /` is an operation, named by `X-Amz-Target`, and `POST /admin/v1/…` one that the
-/// path names; `GET /` the health line as DynamoDB has it; `GET /health`, `/health/live` and
-/// `/health/ready` the node's health and `GET /status` its part in the region, all as JSON; `GET
-/// /metrics` Prometheus; `/console` the data browser ([ConsolePages]); `OPTIONS` a CORS preflight.
-/// Everything else is 404 with `<UnknownOperationException/>`, as DynamoDB answers. Order of
-/// checks: framing and size → origin ([AllowedOrigins]) → path, method, media type → target →
-/// signature → decompression → the operation's own.
+/// Routes:
 ///
-/// An endpoint can listen before its node serves ([Starting]).
+/// - `POST /`: the operation named by `X-Amz-Target`
+/// - `POST /admin/v1/…`: the operation named by the path
+/// - `GET /`: DynamoDB's health line
+/// - `GET /health`, `/health/live` and `/health/ready`: the node's health, as JSON
+/// - `GET /status`: the node's view of the cluster, as JSON
+/// - `GET /metrics`: Prometheus metrics
+/// - `/console`: the data browser ([ConsolePages])
+/// - `OPTIONS`: a CORS preflight
 ///
-/// Threads: one takes connections in and gives each to a loop. [HttpEndpoint] from any; everything
-/// else belongs to its event loop, except [Exchange#accept]. What takes too long for a loop
-/// (inflating, compressing much, rendering metrics) runs aside, on virtual threads, and comes back
-/// as a task of the loop.
+/// Anything else gets a 404 with `<UnknownOperationException/>`, as in DynamoDB. Checks run in this
+/// order: framing and size → origin ([AllowedOrigins]) → path, method and media type → target →
+/// signature → decompression → the operation's own validation.
 ///
-/// Where the endpoint has a certificate, [Tls] stands between the socket and these handlers.
+/// The endpoint can listen before its node is ready ([Starting]). If it has a certificate, [Tls]
+/// sits between the socket and these handlers.
 ///
-/// What is not here: HTTP/2, anything that knows an operation, certificates (`runtime`).
+/// Threading: one thread accepts connections and assigns each to a loop. [HttpEndpoint] and
+/// [Exchange#accept] are thread-safe; everything else is confined to its event loop. Slow work
+/// (decompression, compressing large responses, rendering metrics) is offloaded to virtual threads,
+/// and its result returns to the loop as a task.
 ///
-/// Sources: RFC 9110, RFC 9112; the [low-level
+/// Out of scope: HTTP/2, the semantics of operations, and loading certificates.
+///
+/// Sources: RFC 9110, RFC 9112 and the [low-level
 /// API](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/Programming.LowLevelAPI.html)
 @NullMarked
 package dev.evenkeel.http;

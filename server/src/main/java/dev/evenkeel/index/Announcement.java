@@ -14,13 +14,13 @@ import dev.evenkeel.router.RequestRouter;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the catalogue that an index is filled, so that it can be read.
+/// Marks a fully backfilled index as readable in the catalogue.
 record Announcement(Catalogue catalogue, RequestRouter router) {
-  /// Blocks.
+  /// Activates the index if all its partitions are backfilled. Blocks.
   ///
-  /// @param follower the one that speaks for all of its index
-  /// @return whether the catalogue knows; false: it does not know the index yet, or cannot be
-  ///   changed now, or other partitions are not so far
+  /// @param follower the follower that is responsible for activating the index
+  /// @return whether the index is active; false if the catalogue does not have it yet or cannot be
+  ///     updated, or other partitions are still backfilling
   boolean make(IndexFollower follower) {
     Table table = table(follower.base().partition().table());
     TableIndex index = table == null ? null : index(table, follower.index().id());
@@ -37,13 +37,13 @@ record Announcement(Catalogue catalogue, RequestRouter router) {
       catalogue.change(table.name(), now -> now.id() == table.id() ? filled(now, index.id()) : now);
       return true;
     } catch (ApiException _) {
-      // The catalogue cannot be written now, or the table is gone; the next attempt tells.
+      // The catalogue is temporarily unwritable, or the table was deleted. The caller retries.
       return false;
     }
   }
 
-  /// Whether every partition of the index has all of every partition of the table, as it says
-  /// itself: the others may be led by other nodes.
+  /// Whether every index partition has backfilled every table partition. Reads the stored
+  /// positions, because other nodes may lead some of the partitions.
   private boolean isFilled(Table table, GlobalIndex index) {
     for (Partition base : table.schema().partitioning().all()) {
       for (long into : index.partitioning().groups()) {

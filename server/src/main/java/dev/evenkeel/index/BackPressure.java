@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// What a table answers to writes while indexes of it are too far behind.
+/// Builds the error that a table returns for writes while its indexes lag too far.
 ///
 /// Source: [Throttling
 /// reasons](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_ThrottlingReason.html)
@@ -19,24 +19,24 @@ record BackPressure(Catalogue catalogue) {
           + " the table was exceeded. Consider increasing your provisioning level for the"
           + " under-provisioned global secondary indexes with the UpdateTable API";
 
-  /// The refusal, which names each of the indexes by its ARN.
+  /// Returns the throttling error, which lists the ARN of each lagging index.
   ///
-  /// @param table its number
-  /// @param behind at least one
+  /// @param number the table ID
+  /// @param behind the lagging indexes; not empty
   ApiException refusal(long number, List<GlobalIndex> behind) {
     List<Map<String, String>> reasons =
         catalogue.tables().stream()
             .filter(table -> table.id() == number)
             .flatMap(table -> behind.stream().map(index -> reason(table, index)))
             .toList();
-    // A node that does not know the table yet has no ARN to name.
+    // The ARNs are unavailable if this node's catalogue does not have the table yet.
     return ApiException.with(
         ApiException.Kind.PROVISIONED_THROUGHPUT_EXCEEDED,
         TEXT,
         reasons.isEmpty() ? Map.of() : Map.of("ThrottlingReasons", reasons));
   }
 
-  /// In the order in which AWS shows them.
+  /// Returns one throttling reason, with its members in the order AWS uses.
   private static Map<String, String> reason(Table table, GlobalIndex index) {
     SequencedMap<String, String> reason = new LinkedHashMap<>();
     reason.put("reason", "IndexWriteProvisionedThroughputExceeded");

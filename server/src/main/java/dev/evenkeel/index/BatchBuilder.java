@@ -21,26 +21,26 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the batch that takes an index from one position to the next: see the package for why what
-/// it makes is right. Pure.
+/// Builds the batch that advances an index partition from one position to the next. Performs no
+/// I/O. See the package documentation for the correctness argument.
 final class BatchBuilder {
   private final GlobalIndex index;
 
-  /// The index's, whose entries alone are made.
+  /// The target index partition. Entries that belong to other partitions are omitted.
   private final Partition into;
 
-  /// The table's.
+  /// The source table partition.
   private final Partition base;
 
   private final IndexPosition from;
 
-  /// What the batch changes: the newest of each key.
+  /// The batch's changes, keeping only the latest for each key.
   private final Map<Bytes, IndexBatch.Change> changes = new LinkedHashMap<>();
 
   private ChangePosition upTo;
   private IndexBatch.Size size = IndexBatch.Size.NONE;
 
-  /// Items of the table whose entries come with this batch, by stored key, as of `upTo`.
+  /// The items that this batch backfills, by stored key, as of `upTo`.
   private final Map<Bytes, BinaryItem> filling = new LinkedHashMap<>();
 
   private Bytes filled;
@@ -54,21 +54,21 @@ final class BatchBuilder {
     this.filled = from.filled();
   }
 
-  /// Extends what the index covers. Comes before the records: they have to contain every change
-  /// from the index's position up to a time after the items were read.
+  /// Adds a backfill page. Call this before adding change records, which must include every change
+  /// from the index's position up to a time after the page was read.
   ///
-  /// @param items of the table in the order of their stored keys, the first behind what is covered
-  /// @param end the items up to here are covered then
+  /// @param items the table items that follow the backfilled range, in stored key order
+  /// @param end the new end of the backfilled range
   void fill(List<BinaryItem> items, Bytes end) {
     items.forEach(item -> filling.put(stored(index, base, item), item));
     filled = end;
   }
 
-  /// Follows one change, the next behind those before it.
+  /// Applies the next change record. Records must be passed in order.
   void follow(ChangeRecord change) {
     BinaryItem before = change.before();
     BinaryItem after = change.after();
-    BinaryItem either = Objects.requireNonNull(after == null ? before : after, "no change at all");
+    BinaryItem either = Objects.requireNonNull(after == null ? before : after, "change record has neither an old nor a new image");
     Bytes key = stored(index, base, either);
     if (from.covers(key.array())) {
       replace(entry(before), entry(after));
@@ -80,7 +80,7 @@ final class BatchBuilder {
     upTo = change.position();
   }
 
-  /// @return null where the index is there already
+  /// Returns the batch, or null if it would not advance the index.
   @Nullable IndexBatch build() {
     for (BinaryItem item : filling.values()) {
       replace(null, entry(item));
@@ -91,7 +91,8 @@ final class BatchBuilder {
         : new IndexBatch(base.group(), from, to, new ArrayList<>(changes.values()), size);
   }
 
-  /// Null also where another partition of the index keeps it.
+  /// Returns the item's index entry, or null if it has none or the entry belongs to another index
+  /// partition.
   private @Nullable GlobalIndexEntry entry(@Nullable BinaryItem item) {
     GlobalIndexEntry entry = GlobalIndexEntry.of(index, item);
     return entry != null && PartitionKeys.isIn(into, entry.key().array()) ? entry : null;
@@ -107,7 +108,7 @@ final class BatchBuilder {
     size = size.plus(before, after);
   }
 
-  /// Where the table's partition stores an item.
+  /// Returns an item's stored key in the table.
   static Bytes stored(GlobalIndex index, Partition base, BinaryItem item) {
     KeySchema keys = index.keys().table();
     KeyAttribute sort = keys.sort();

@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/// Reads of global indexes that are to show what was committed before them. Where a process is the
-/// whole region it knows what that is: a read waits until the index has followed so far.
+/// Delays global index reads until the index reflects all earlier commits. Works only in a
+/// single-process region, where the latest commit is known locally.
 ///
-/// Any thread; nothing blocks.
+/// Thread-safe and non-blocking.
 public final class FreshReads {
   private final List<StorageNode> here;
   private final Propagator propagator;
@@ -23,11 +23,13 @@ public final class FreshReads {
   private final Duration atMost;
   private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
 
-  /// @param slot of the table's partition, up to which the read wants all changes
+  /// A read that waits for the index to apply a table partition's changes up to `slot`.
   private record Waiting(Propagator.Pair pair, long slot, CompletableFuture<Void> level) {}
 
-  /// @param here all storage nodes of the region, a live view
-  /// @param atMost how long a read waits; zero: none does
+  /// Creates the barrier.
+  ///
+  /// @param here a live view of all storage nodes in the region
+  /// @param atMost the maximum time a read waits; zero disables waiting
   public FreshReads(List<StorageNode> here, Propagator propagator, Tasks tasks, Duration atMost) {
     this.here = here;
     this.propagator = propagator;
@@ -36,10 +38,10 @@ public final class FreshReads {
     propagator.onLevel(this::reached);
   }
 
-  /// For a read that comes now.
+  /// Returns the barrier for a read that arrives now.
   ///
-  /// @return null where the index has all that the table has committed; else completed when it has,
-  ///   or when that took too long
+  /// @return null if the index is caught up; otherwise a future that completes when it catches up
+  ///     or the wait times out
   public @Nullable CompletableFuture<Void> behind(Partitioning table, Partitioning index) {
     if (atMost.isZero()) {
       return null;
@@ -66,15 +68,16 @@ public final class FreshReads {
           timer.cancel();
           waiting.remove(read);
         });
-    // Entries that change no item are told to nobody, and neither is what came before the read
-    // waited.
+    // Poll explicitly: entries that change no item trigger no notification, and the index may have
+    // advanced before this read was queued.
     look(pair.base());
     reached(pair, propagator.level(pair));
     return level;
   }
 
-  /// What was acknowledged is applied in one of the replicas, whoever leads by now. Where that
-  /// one's node is being opened anew, a read may miss the last of it until another leads.
+  /// Returns the highest applied slot among the group's replicas, which covers every acknowledged
+  /// write. While the leader's node is being reopened, a read may miss the latest writes until
+  /// another replica leads.
   private long committed(long base) {
     long slot = 0;
     for (StorageNode node : here) {

@@ -29,13 +29,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One partition of a global index on its way behind one partition of the table, as the node sees
-/// it that leads the latter. At most one batch is on its way at a time.
+/// Replicates one table partition to one partition of a global index. Runs on the table partition's
+/// leader, with at most one batch in flight.
 ///
-/// Every field is a cache: the truth is the position that the index's partition stores, and a batch
-/// that begins elsewhere is refused by it and answered with the position.
+/// All fields are caches. The authoritative position is stored in the index partition, which
+/// rejects a batch that starts anywhere else and responds with its position.
 final class IndexFollower {
-  /// How long to wait until the index has all of the partition of which this one comes.
+  /// Retry delay while the index is still catching up with this partition's split parent.
   private static final Duration INHERITED_AFTER = Duration.ofMillis(10);
 
   private final Propagator propagator;
@@ -43,36 +43,36 @@ final class IndexFollower {
   private final IndexOptions options;
   private final GlobalIndex index;
 
-  /// The index's partition.
+  /// The target index partition.
   private final Partition into;
 
-  /// Led by this node, when last seen.
+  /// The table replica, which was the leader when last checked.
   private final StorageReplica base;
 
-  /// Set before `busy` is cleared.
+  /// Written before `busy` is cleared.
   private volatile IndexPosition position = IndexPosition.START;
 
-  /// Up to here there is no change for this partition of the index besides those that it has: where
-  /// that is further than its position it need not be told.
+  /// The position up to which all changes relevant to this index partition have been delivered. It
+  /// may be ahead of the stored position, because irrelevant changes are not sent.
   private volatile ChangePosition seen = ChangePosition.START;
 
-  /// Whether the index's partition has told where it is, in this leadership.
+  /// Whether the index partition has reported its position during this leadership.
   private volatile boolean known;
 
   private volatile boolean busy;
 
-  /// The partition had applied this when there was nothing left to do.
+  /// The table partition's applied slot when this follower last ran out of work.
   private volatile long quietAt = -1;
 
-  /// Until when nothing is sent, on the monotonic clock.
+  /// Nothing is sent before this time, on the monotonic clock.
   private volatile long pausedUntil;
 
   private volatile long backlog;
 
-  /// The index has the effect of every change up to this slot; −1 while that is not known.
+  /// The table slot up to which the index reflects every change, or −1 if unknown.
   private volatile long level = -1;
 
-  /// Whether the catalogue is being told, or was, that the index is filled.
+  /// Whether activation of the index in the catalogue is in progress or done.
   private volatile boolean announced;
 
   IndexFollower(Propagator propagator, GlobalIndex index, Partition into, StorageReplica base) {
@@ -101,7 +101,8 @@ final class IndexFollower {
     return known && position.isFilled(base.partition());
   }
 
-  /// One follower of each index speaks for all.
+  /// Whether this follower should activate the index. Only the follower that links the first
+  /// partitions of the table and the index does so.
   boolean isToBeAnnounced() {
     boolean isFirst = base.partition().from().length() == 0 && into.from().length() == 0;
     return isFirst && base.serves() && isFilled() && !announced;
@@ -111,18 +112,18 @@ final class IndexFollower {
     announced = is;
   }
 
-  /// Whether the index has all of a partition that has ended, and goes on with its children.
+  /// Whether the index has applied all changes of a split parent and moved on to its children.
   boolean isAtEnd() {
     Ending ending = base.lineage().ending();
     return known && ending != null && position.upTo().equals(ChangePosition.endOf(ending.slot()));
   }
 
-  /// How much of the table has its entries, from 0 to 1.
+  /// Returns the backfill progress, from 0 to 1.
   double filled() {
     return isFilled() ? 1 : PartitionKeys.fraction(base.partition(), position.filled().array());
   }
 
-  /// Up to where the index needs no change records any more; null while that is unknown.
+  /// Returns the position up to which the index no longer needs change records, or null if unknown.
   @Nullable ChangePosition done() {
     return known ? followed() : null;
   }
@@ -131,12 +132,12 @@ final class IndexFollower {
     return seen.compareTo(position.upTo()) > 0 ? seen : position.upTo();
   }
 
-  /// Changes that the index lacks, about.
+  /// Returns the approximate number of changes that the index has yet to apply.
   long backlog() {
     return backlog;
   }
 
-  /// Up to which slot of the partition the index has every change; −1 while that is not known.
+  /// Returns the table slot up to which the index has every change, or −1 if unknown.
   long level() {
     return level;
   }
@@ -145,7 +146,7 @@ final class IndexFollower {
     return busy;
   }
 
-  /// Sends the next batch if there is one. Called by one thread at a time.
+  /// Sends the next batch, if any. Must not be called concurrently.
   void advance() {
     if (busy || environment.clock().monotonicNanos() - pausedUntil < 0) {
       return;
@@ -165,8 +166,8 @@ final class IndexFollower {
     Ending ending = base.lineage().ending();
     try {
       if (!base.lineage().tellsChanges() || applied < position.upTo().slot()) {
-        // Another leads, or this replica lags behind what another has propagated. It may lead again
-        // without a new entry, so there may be something to do by then.
+        // This replica is not the leader, or lags behind what another leader has propagated. It may
+        // regain leadership without a new entry, so do not mark it as idle.
         quietAt = -1;
         busy = false;
         return;
@@ -181,14 +182,15 @@ final class IndexFollower {
         return;
       }
       if (position.equals(IndexPosition.START)) {
-        // What came before is nothing that the index would have: it begins here, and is filled.
+        // A new index starts at the current position. The backfill covers all earlier changes.
         IndexPosition first =
             new IndexPosition(ChangePosition.endOf(applied), IndexPosition.START.filled());
         batch = new IndexBatch(base.group(), position, first, List.of(), IndexBatch.Size.NONE);
         all = ending != null;
       } else {
         Page page = isFilled() || ending != null ? null : page();
-        // Every change that the page shows, and every one that was applied, stands up to here.
+        // Read this after the page, so that it covers every applied change, including those the
+        // page reflects.
         ChangePosition newest = ChangeRecords.newest(base.store(), base.group());
         records = base.changes(followed(), options.recordsMax(), options.bytesMax());
         all = last(records).compareTo(newest) >= 0;
@@ -219,14 +221,15 @@ final class IndexFollower {
     }
   }
 
-  /// Whether the index followed the partition of which this one comes: then it has to have all of
-  /// that, and begins here where it was.
+  /// Whether the index followed this partition's split parent. If so, it must finish the parent
+  /// first and then continues from that position.
   private boolean isInherited() {
     Origin origin = base.lineage().origin();
     return origin != null && origin.had(index);
   }
 
-  /// Where the index's partition is. It says nothing as long as it lacks something of the parent.
+  /// Reads the index partition's position, which does not exist until it has finished the split
+  /// parent.
   private void ask() {
     byte[] key = StoredKeys.indexPosition(into.group(), base.group());
     propagator.ask(
@@ -242,7 +245,7 @@ final class IndexFollower {
         });
   }
 
-  /// With the position from which the index follows the children.
+  /// Returns the final batch of a split parent, which hands the index's position to the children.
   private IndexBatch last(@Nullable IndexBatch batch, Ending ending) {
     IndexPosition end = new IndexPosition(ChangePosition.endOf(ending.slot()), position.filled());
     IndexBatch changes =
@@ -252,8 +255,8 @@ final class IndexFollower {
     return changes.last(end, ending.children().stream().map(Partition::group).toList());
   }
 
-  /// Whether the batch changes nothing but the position, which is told now and then: another leader
-  /// begins to read there.
+  /// Whether the batch can be skipped because it changes only the position. The position is still
+  /// sent occasionally, because a new leader resumes reading there.
   private boolean isForOthers(IndexBatch batch) {
     return isFilled()
         && batch.changes().isEmpty()
@@ -265,7 +268,10 @@ final class IndexFollower {
     return records.isEmpty() ? followed() : records.getLast().position();
   }
 
-  /// @param page null also where the records are not all that it shows
+  /// Builds a batch from change records and an optional backfill page.
+  ///
+  /// @param page null if there is no page, or if the records do not cover all changes that it
+  ///     reflects
   private @Nullable IndexBatch batch(@Nullable Page page, List<ChangeRecord> records) {
     BatchBuilder builder = new BatchBuilder(index, into, base.partition(), position);
     if (page != null) {
@@ -282,11 +288,12 @@ final class IndexFollower {
     return builder.build();
   }
 
-  /// The next items of the table that have no entry yet.
+  /// Reads the next page of items to backfill.
   private Page page() throws IOException {
     StoredKeys.Range all = PartitionKeys.items(base.partition());
     byte[] filled = position.filled().array();
-    // Of a partition that came of a split the position may be the parent's.
+    // After a split, the position may be inherited from the parent and precede this partition's
+    // range.
     byte[] from = Arrays.compareUnsigned(filled, all.from()) > 0 ? filled : all.from();
     PageRead read =
         new PageRead(
@@ -298,7 +305,7 @@ final class IndexFollower {
             null);
     return switch (base.readForNode(read)) {
       case PageOutcome.Read(var page) -> page;
-      case NotLeader _ -> throw new IOException("this replica leads no more");
+      case NotLeader _ -> throw new IOException("this replica is no longer the leader");
       case Refused(var error) -> throw new IOException(error);
       case Unreadable(var reason) -> throw new IOException(reason);
     };
@@ -308,7 +315,9 @@ final class IndexFollower {
     return items * 1_000_000_000L / options.fillItemsPerSecond();
   }
 
-  /// @param upTo every change up to this slot has its effect then
+  /// Sends a batch to the index partition.
+  ///
+  /// @param upTo the table slot up to which the index is complete once the batch is applied
   private void send(IndexBatch batch, List<ChangeRecord> records, long upTo) {
     propagator.send(
         new Request.Follow(into.group(), batch), outcome -> heard(batch, records, upTo, outcome));
@@ -338,8 +347,8 @@ final class IndexFollower {
     end();
   }
 
-  /// An index that is being filled lacks older items, whatever it has followed. Comes before `busy`
-  /// is cleared.
+  /// Records that the index is complete up to a slot. Ignored during backfill, when older items are
+  /// still missing. Must be called before `busy` is cleared.
   private void reached(long slot) {
     if (slot > level && isFilled()) {
       level = slot;
@@ -352,7 +361,7 @@ final class IndexFollower {
     backlog = 0;
     busy = false;
     if (applied != base.state().appliedSlot()) {
-      // What came meanwhile found this follower busy.
+      // Entries applied while this follower was busy did not trigger a poll.
       propagator.look(base);
     }
   }

@@ -2,15 +2,16 @@ package dev.evenkeel.index;
 
 import java.time.Duration;
 
-/// Bounds of what follows changes.
+/// Limits for global index propagation.
 ///
-/// @param recordsMax change records in one batch
-/// @param bytesMax bytes of them, and of items in a page; exceeded by the last item of each
-/// @param fillItemsMax items in one page of a table whose index is filled
-/// @param fillItemsPerSecond items read at most for one index that is filled
-/// @param backlogMax a table takes no writes while an index lacks more changes than about this
-/// @param untoldMax slots by which the position that an index stores may lie behind what it has
-/// @param retryAfter how long a batch that failed waits
+/// @param recordsMax maximum number of change records per batch
+/// @param bytesMax size limit for a batch's records and, separately, for a backfill page; the last
+///     item may exceed it
+/// @param fillItemsMax maximum number of items per backfill page
+/// @param fillItemsPerSecond backfill read rate limit per index
+/// @param backlogMax approximate index lag, in changes, above which the table rejects writes
+/// @param untoldMax how many slots an index's stored position may trail its actual progress
+/// @param retryAfter delay before a failed batch is retried
 public record IndexOptions(
     int recordsMax,
     long bytesMax,
@@ -22,11 +23,12 @@ public record IndexOptions(
   public static final IndexOptions DEFAULT =
       new IndexOptions(2_000, 512L << 10, 250, 25_000, 100_000, 10_000, Duration.ofMillis(50));
 
-  /// A batch is one record of the log. Its share is small: records and a page come together, an
-  /// entry's stored key repeats its key attributes, and takes up to twice their room.
+  /// A batch must fit in one log record, so `bytesMax` is limited to a small fraction of it. A
+  /// batch holds both records and a page, and each entry's stored key repeats its key attributes at
+  /// up to twice their size.
   private static final int SHARES_OF_LOG_RECORD = 8;
 
-  /// The same for a log whose records have at most so many bytes.
+  /// Returns a copy whose batches fit into log records of the given maximum size.
   public IndexOptions within(int logRecordBytesMax) {
     return new IndexOptions(
         recordsMax,

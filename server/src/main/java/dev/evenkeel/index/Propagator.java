@@ -31,29 +31,29 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Has global indexes follow the partitions that are led in this process: one loop, woken when
-/// change records are applied, that sends each index the next batch. Idle partitions cost nothing.
+/// Propagates changes from locally led partitions to their global indexes. A single loop wakes when
+/// change records are applied and sends each index its next batch. Idle partitions cost nothing.
 public final class Propagator implements AutoCloseable, ChangeRetention.Need {
-  /// Partitions are looked at this often also without a reason.
+  /// Interval at which all partitions are polled even without a wake-up.
   private static final Duration LOOK = Duration.ofMillis(500);
 
   private static final Duration ANNOUNCE_AGAIN = Duration.ofMillis(20);
 
-  /// The name of the event that a batch was refused, being from elsewhere.
+  /// The probe that fires when a batch is rejected because it starts at the wrong position.
   public static final String REFUSED = "index.batch-refused";
 
-  /// A global index as it follows the partitions of its table that are led here.
+  /// The progress of a global index relative to the locally led partitions of its table.
   ///
-  /// @param index its number
-  /// @param table number of the table
-  /// @param filled how much of these partitions it has, from 0 to 1
-  /// @param backlog changes that it lacks where it is furthest behind, about
+  /// @param index the index ID
+  /// @param table the table ID
+  /// @param filled backfill progress over these partitions, from 0 to 1
+  /// @param backlog the approximate number of unapplied changes on the partition with the most lag
   public record Following(long index, long table, double filled, long backlog) {}
 
-  /// Who follows whom.
+  /// An index partition and a table partition that it follows.
   ///
-  /// @param index group of the index's partition
-  /// @param base group of the table's partition
+  /// @param index the index partition's group
+  /// @param base the table partition's group
   record Pair(long index, long base) implements Comparable<Pair> {
     private static final Comparator<Pair> ORDER =
         Comparator.comparingLong(Pair::index).thenComparingLong(Pair::base);
@@ -64,7 +64,7 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
     }
   }
 
-  /// Told that an index has the effect of every change up to a slot of its table's partition.
+  /// Notified when an index reflects every change up to a slot of a table partition.
   @FunctionalInterface
   interface LevelListener {
     void reached(Pair pair, long slot);
@@ -84,17 +84,16 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
 
   private final Map<Pair, IndexFollower> followers = new ConcurrentSkipListMap<>();
 
-  /// Partitions that may have something to propagate, by group.
+  /// Partitions that may have changes to propagate, by group.
   private final Map<Long, StorageReplica> pending = new ConcurrentSkipListMap<>();
 
   private volatile LevelListener levels = (_, _) -> {};
   private final Routine propagation;
   private final Routine lookingAtAll;
 
-  /// Whether it is time to look at every partition.
+  /// Whether a poll of all partitions is due.
   private volatile boolean allDue = true;
 
-  /// @param here the storage nodes of this process
   public Propagator(
       Environment environment,
       List<StorageNode> here,
@@ -113,18 +112,18 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
     this.lookingAtAll = new Routine(environment.tasks(), "index-look", LOOK, this::lookAtAll);
     this.telemetry = telemetry;
     this.lag =
-        telemetry.latency("index.lag", "From the commit of a change to its effect on an index.");
-    this.records = telemetry.counter("index.changes", "Changes that indexes have followed.");
-    this.filled = telemetry.counter("index.filled", "Entries of items older than their index.");
+        telemetry.latency("index.lag", "Time from the commit of a change until an index has applied it.");
+    this.records = telemetry.counter("index.changes", "Changes applied to global indexes.");
+    this.filled = telemetry.counter("index.filled", "Index entries written by backfill.");
     telemetry.gauge(
-        "index.backlog", "Changes that the index furthest behind lacks, about.", this::backlog);
+        "index.backlog", "Approximate number of unapplied changes of the index with the most lag.", this::backlog);
     telemetry.gauge(
         "index.filled.share",
-        "How much of its table the index has that is filled least, from 0 to 1.",
+        "Backfill progress of the least complete index, from 0 to 1.",
         () -> followers.values().stream().mapToDouble(IndexFollower::filled).min().orElse(1));
   }
 
-  /// Every index that follows partitions led here.
+  /// Returns the progress of every index that follows a locally led partition.
   public List<Following> following() {
     SortedMap<Long, List<IndexFollower>> byIndex = new TreeMap<>();
     for (IndexFollower each : followers.values()) {
@@ -172,14 +171,15 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
     return least;
   }
 
-  /// How an index is divided now: a partition of its table knows how it began.
+  /// Returns an index's current partitioning. The table partition's schema has only the initial
+  /// one.
   private Partitioning partitioning(GlobalIndex index) {
     Partitioning known = catalogue.partitioning(index.id());
     return known == null ? index.partitioning() : known;
   }
 
-  /// Whether every index has all of a partition that has ended, and follows its children; of
-  /// indexes that are no more nobody asks.
+  /// Whether every index has applied all changes of a split parent and moved on to its children.
+  /// Deleted indexes are ignored.
   public boolean isDoneWith(StorageReplica ended) {
     for (GlobalIndex index : ended.schema().globalIndexes()) {
       Partitioning known = catalogue.partitioning(index.id());
@@ -193,7 +193,7 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
     return true;
   }
 
-  /// Up to which slot of a partition of its table an index is known to have every change.
+  /// Returns the table slot up to which an index partition is known to have every change.
   long level(Pair pair) {
     IndexFollower follower = followers.get(pair);
     return follower == null ? -1 : follower.level();
@@ -215,7 +215,8 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
     return options;
   }
 
-  /// A follower that is busy looks again by itself.
+  /// Schedules a poll after new change records, unless all followers are busy. A busy follower
+  /// polls again when it finishes.
   private void recorded(StorageReplica replica) {
     for (GlobalIndex index : replica.schema().globalIndexes()) {
       for (long into : partitioning(index).groups()) {
@@ -230,13 +231,13 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
     }
   }
 
-  /// Looks at the partition soon. Any thread.
+  /// Schedules a poll of the partition. Thread-safe.
   void look(StorageReplica replica) {
     pending.put(replica.group(), replica);
     propagation.wake();
   }
 
-  /// @param at not before this time, on the monotonic clock
+  /// Schedules a poll of the partition for no earlier than `at`, on the monotonic clock.
   void lookAt(StorageReplica replica, long at) {
     long left = at - environment.clock().monotonicNanos();
     if (left <= 0) {
@@ -254,7 +255,7 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
     router.read(position, done);
   }
 
-  /// The index's partition told where it is.
+  /// Called when an index partition has reported its position.
   void arrived(IndexFollower follower) {
     if (follower.isToBeAnnounced()) {
       announce(follower);
@@ -293,7 +294,8 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
     lookAtPending();
   }
 
-  /// Partitions and followers come and go.
+  /// Removes obsolete followers, retries activations and queues every locally led partition that
+  /// has indexes.
   private void tend() {
     followers.values().removeIf(this::isOver);
     followers.values().stream().filter(IndexFollower::isToBeAnnounced).forEach(this::announce);
@@ -318,7 +320,7 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
     return over;
   }
 
-  /// Tells the catalogue that every item of the table has its entry.
+  /// Activates a backfilled index in the catalogue, retrying in the background.
   private void announce(IndexFollower follower) {
     follower.announced(true);
     environment
@@ -333,7 +335,8 @@ public final class Propagator implements AutoCloseable, ChangeRetention.Need {
                   }
                   environment.tasks().pause(ANNOUNCE_AGAIN);
                 }
-                // It may lead again before anybody has noticed that it did not.
+                // The replica may regain leadership before this follower is removed, so allow
+                // another attempt.
                 follower.announced(false);
               } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();

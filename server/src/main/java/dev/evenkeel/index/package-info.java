@@ -1,44 +1,48 @@
-/// Global secondary indexes: has them follow their tables.
+/// Global secondary indexes: propagates table changes to the index partitions.
 ///
 /// ```
-/// leader of a partition of the table                     leader of a partition of the index
-///   change records ──▶ IndexFollower ─▶ BatchBuilder ──▶ Request.Follow ─▶ entries and position
-///   items (filling) ──▶                                                    in one entry of its log
-/// Propagator: one loop of this process, woken by records       Announcement: filled, so ACTIVE
+/// table partition leader                                        index partition leader
+///   change records ────▶ IndexFollower ─▶ BatchBuilder ─▶ ApplyIndexBatch ─▶ entries and position,
+///   items (backfill) ──▶                                                     in one log entry
+///
+/// Propagator: one loop per process, woken by change records
+/// IndexActivator: marks a backfilled index ACTIVE
 /// ```
 ///
-/// Each partition of an index follows each partition of its table.
+/// Each index partition follows each table partition.
 ///
-/// A request on the table never waits for an index: what a change does to indexes is told by its
-/// change record, which is stored with it. The leader of a partition of the table reads the records
-/// behind the index's position and sends one batch for many of them, to several indexes at once.
+/// Table requests never wait for an index. Each write stores a change record that determines its
+/// effect on the indexes. The table partition's leader reads the records after the index's position
+/// and sends them in batches, to several indexes concurrently.
 ///
 /// Invariants:
-/// - An index holds exactly the entries of the table's items whose stored key is below
-///   [dev.evenkeel.message.IndexPosition#filled], as they were right after the change `upTo`. It
-///   goes from one such state to the next by a batch that its partition takes only at the batch's
-///   own beginning. So what is sent twice, late, out of turn, or by a leader that is none any more,
-///   can neither lose nor double a change nor turn one back; none of this depends on who sends.
-/// - A change of an item that is not covered yet is left out: the page that covers the item shows
-///   it. A page is sent only together with every change from the index's position to a time after
-///   the page was read, which are laid over it; and only by a replica that has applied what the
-///   index has.
-/// - Change records go only when every index of the partition has them
+///
+/// - An index holds exactly the entries of the items whose stored key is below
+///   [dev.evenkeel.message.IndexPosition#filled], as of the change `upTo`. A batch moves the index
+///   from one such state to the next, and is accepted only if the index is at the batch's starting
+///   position. Duplicate, late or reordered batches, including those from a deposed leader,
+///   therefore cannot lose, repeat or revert a change.
+/// - Changes to items that are not yet backfilled are skipped, because the backfill page will
+///   include them. A page is always sent together with every change from the index's position up to
+///   a time after the page was read, applied on top of it. The sender must have applied everything
+///   the index already has.
+/// - Change records are deleted only after every index of the partition has applied them
 ///   ([dev.evenkeel.storagenode.ChangeRetention]).
 ///
-/// A new index begins at the newest change and is filled from the table's items, page by page, at a
-/// bounded rate, in the same batches; what is filled is part of the position, so that another
-/// leader goes on where this one ended. An index of a new table is filled with nothing by the same
-/// steps. Indexes are made and dropped by `autoadmin`.
+/// A new index starts at the latest change and is backfilled page by page, at a limited rate, in
+/// the same batches. Backfill progress is part of the position, so a new leader resumes where the
+/// previous one stopped. An index on a new table goes through the same steps with an empty
+/// backfill. Autoadmin creates and drops indexes.
 ///
-/// Reads of an index are eventual, except where one process is the whole region: there [FreshReads]
-/// has each wait until the index has what was committed when it came.
+/// Index reads are eventually consistent, except in a single-process region. There, [FreshReads]
+/// delays each read until the index has everything committed before the read arrived.
 ///
-/// Failure: what is not answered is tried again from the position that the index tells. An index
-/// that lacks too many changes makes its table refuse writes, until it has caught up.
+/// Failure: a batch without a response is retried from the position that the index reports. If an
+/// index lags too far, its table rejects writes until the index catches up.
 ///
-/// Threads: the loop decides, the pool for reads reads and builds, whoever answers records the
-/// answer. Not here: what an entry is, and how a batch is taken (`partition`); reading (`api`).
+/// Threading: the loop schedules work, the read pool reads and builds batches, and responses are
+/// handled on the thread that delivers them. The entry format, batch application and index reads
+/// are implemented in other packages.
 @NullMarked
 package dev.evenkeel.index;
 

@@ -26,16 +26,16 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// One MemDS server. Leaders tell it their routes; what it has missed it finds by comparing its map
-/// with those of the others, one after the other, and where two contradict each other it asks the
-/// group's own nodes. A server that begins is filled in the same way.
+/// A MemDS server. Leaders publish their routes to it. It recovers missed updates by comparing its
+/// map with each of the other servers in turn, and resolves disagreements by querying the group's
+/// own nodes. A newly started server fills its map the same way.
 public final class MemDs implements AutoCloseable {
-  /// Two servers compare their maps so often.
+  /// Interval between map comparisons with another server.
   public static final Duration COMPARED_EVERY = Duration.ofSeconds(10);
 
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(1);
 
-  /// Whoever describes a group waits no longer for its route.
+  /// Timeout for route lookups made in order to describe a group.
   private static final Duration LOCATED_WITHIN = Duration.ofMillis(100);
 
   private static final byte[] EVERYTHING = {};
@@ -49,14 +49,14 @@ public final class MemDs implements AutoCloseable {
   private final Counter answered;
   private final Routine routine;
 
-  /// Which server is next.
+  /// Round-robin counter that selects the next server to compare with.
   private int turn;
 
   private volatile Spread spread = Spread.NONE;
 
   /// @param others the identities of the other servers
-  /// @param led the route of a group that this node leads; null for others
-  /// @param isServer whether others tell it what they lead
+  /// @param led returns the route of a group if this node leads it, otherwise null
+  /// @param isServer whether leaders publish their routes to this node
   public MemDs(
       Environment environment,
       Messenger<NodeMessage> messenger,
@@ -66,8 +66,8 @@ public final class MemDs implements AutoCloseable {
       BooleanSupplier isServer) {
     this.messenger = messenger;
     this.probes = telemetry.probes();
-    this.answered = telemetry.counter("memds.answers", "Questions of other nodes where a key is.");
-    telemetry.gauge("memds.routes", "Partitions in the map that this node keeps.", map::size);
+    this.answered = telemetry.counter("memds.answers", "Route lookups served for other nodes.");
+    telemetry.gauge("memds.routes", "Partitions in this node's partition map.", map::size);
     this.others = others;
     this.led = led;
     this.isServer = isServer;
@@ -93,7 +93,7 @@ public final class MemDs implements AutoCloseable {
     }
   }
 
-  /// Takes over what another server has and this one lacks; blocks.
+  /// Fetches the routes that the next server has and this one is missing. Blocks.
   public void refresh() {
     List<Long> servers = others.get();
     if (!servers.isEmpty()) {
@@ -101,7 +101,8 @@ public final class MemDs implements AutoCloseable {
     }
   }
 
-  /// How the groups are spread, as another server said last; asks anew.
+  /// Returns the replica distribution last reported by another server, and requests an update in
+  /// the background.
   public Spread spread() {
     List<Long> servers = others.get();
     if (!servers.isEmpty()) {
@@ -118,8 +119,8 @@ public final class MemDs implements AutoCloseable {
     return spread;
   }
 
-  /// What has changed in the catalogue behind a slot, as that server finds out; null where it does
-  /// not say. Blocks.
+  /// Fetches the catalogue changes after slot `since` from a server. Returns null if the server
+  /// does not provide them. Blocks.
   public TogetherOutcome.@Nullable News news(long server, long since) {
     return switch (ask(server, new NodeMessage.CatalogueAt(since))) {
       case NodeMessage.Answer(TogetherOutcome.News news) -> news;
@@ -129,10 +130,10 @@ public final class MemDs implements AutoCloseable {
     };
   }
 
-  /// Asks a server for the routes of groups.
+  /// Requests the routes of groups from a server.
   ///
-  /// @param done told those that are otherwise than the questions say; nothing where it does not
-  ///   answer soon
+  /// @param done receives the routes that differ from those in the queries, or an empty list if the
+  ///     server does not respond in time
   public void locate(long server, List<Question> questions, Consumer<List<Route>> done) {
     messenger.call(
         server,
@@ -143,7 +144,7 @@ public final class MemDs implements AutoCloseable {
                 message(outcome) instanceof NodeMessage.Routes(var routes) ? routes : List.of()));
   }
 
-  /// What this one has and that one lacks, that one finds itself.
+  /// Only pulls. The other server fetches the routes it is missing in its own comparison.
   private void takeOver(long server, byte[] prefix) {
     long own = map.tree().part(prefix).hash();
     if (routine.isClosed()
@@ -165,7 +166,7 @@ public final class MemDs implements AutoCloseable {
       probes.hit("memds.route-missed");
       map.learn(theirs);
     } else if (!own.equals(theirs)) {
-      // Mostly news that is on its way. Only the leader can tell it from an error.
+      // Usually an update is still in flight. Only the leader can distinguish that from an error.
       Route claimed = claimed(own, theirs);
       if (claimed == null) {
         map.learn(theirs);
@@ -175,7 +176,7 @@ public final class MemDs implements AutoCloseable {
     }
   }
 
-  /// What the leader of the group says, or null where none is found.
+  /// Returns the route according to the group's leader, or null if no leader is found.
   private @Nullable Route claimed(Route own, Route theirs) {
     Set<Long> nodes = new LinkedHashSet<>();
     for (Route route : List.of(own, theirs)) {
@@ -195,7 +196,7 @@ public final class MemDs implements AutoCloseable {
     return null;
   }
 
-  /// @return null where no answer comes
+  /// @return null if there is no response
   private @Nullable NodeMessage ask(long node, NodeMessage request) {
     CompletableFuture<@Nullable NodeMessage> answer = new CompletableFuture<>();
     messenger.call(node, request, ANSWER_WITHIN, outcome -> answer.complete(message(outcome)));
@@ -206,7 +207,7 @@ public final class MemDs implements AutoCloseable {
     return outcome instanceof CallOutcome.Answered<NodeMessage>(var message) ? message : null;
   }
 
-  /// What is otherwise than those know it who ask.
+  /// Returns the routes that differ from what the requesting node has cached.
   public NodeMessage.Routes answer(List<Question> questions) {
     List<Route> news = new ArrayList<>();
     for (Question question : questions) {

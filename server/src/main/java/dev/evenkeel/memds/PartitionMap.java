@@ -20,24 +20,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// The routes of all partitions, as one MemDS server knows them: a [PerkleTree] in the order of the
-/// keys, and where each group's entry is.
+/// One MemDS server's view of the routes of all partitions: a [PerkleTree] in key order, plus an
+/// index from group to entry.
 public final class PartitionMap implements Directory {
   private static final byte[] EVERYTHING = {};
 
-  /// Of a part that differs and has no more routes, all are told.
+  /// If a differing subtree has at most this many routes, all of them are sent.
   private static final int TOLD_WHOLE_MAX = 64;
 
   private final RouteForm form = new RouteForm();
   private final ReentrantLock changing = new ReentrantLock();
 
-  /// Changed with `changing` held, as is the next.
+  /// This field and `byGroup` are written only while holding `writeLock`.
   private volatile PerkleTree tree = empty(form);
 
   private final Map<Long, byte[]> byGroup = new ConcurrentHashMap<>();
   private volatile Counted counted = new Counted(tree, Spread.NONE);
 
-  /// @param tree of which it was counted
+  /// @param tree the tree that the distribution was computed from
   private record Counted(PerkleTree tree, Spread spread) {}
 
   private static PerkleTree empty(RouteForm form) {
@@ -48,13 +48,13 @@ public final class PartitionMap implements Directory {
     return tree;
   }
 
-  /// How many partitions it has, those that were split and are kept among them.
+  /// Returns the number of partitions, including retained split parents.
   public int size() {
     return tree.size();
   }
 
-  /// Takes a route in, if nothing newer is known. What a partition was that began at the same key
-  /// is kept under its group: it may still be asked for its changes.
+  /// Adds a route unless a newer one is known. An older partition that started at the same key is
+  /// retained under its group ID, because its change records may still be read.
   @Override
   public boolean learn(Route heard) {
     changing.lock();
@@ -70,11 +70,11 @@ public final class PartitionMap implements Directory {
     }
   }
 
-  /// Puts what a group's leader says in the place of something that is wrong, whatever its
+  /// Replaces an incorrect route with the one reported by the group's leader, regardless of
   /// generation.
   ///
-  /// @param wrong as it was when the leader was asked
-  /// @return whether it was still so
+  /// @param wrong the route that the map held when the leader was queried
+  /// @return whether the map still held that route
   boolean correct(Route wrong, Route right) {
     changing.lock();
     try {
@@ -93,7 +93,7 @@ public final class PartitionMap implements Directory {
     byte[] there = tree.find(key);
     long before = there == null ? route.group() : RouteForm.group(there);
     if (before > route.group()) {
-      // Groups are numbered one after the other: that one came of it.
+      // Group IDs are sequential, so the existing entry was split from this route's partition.
       put(RouteForm.former(route.group()), withoutItems(route));
       return;
     }
@@ -111,13 +111,13 @@ public final class PartitionMap implements Directory {
     PerkleTree next = tree.with(key, form.says(route));
     byte[] entry = next.find(key);
     if (entry == null) {
-      throw new IllegalStateException("an entry is not where it was put");
+      throw new IllegalStateException("entry not found after insertion");
     }
     tree = next;
     byGroup.put(route.group(), entry);
   }
 
-  /// Not where another group has taken the place.
+  /// Removes the entry at `key` unless another group has replaced it.
   private void cut(byte[] key, long group) {
     byte[] entry = tree.find(key);
     if (entry != null && RouteForm.group(entry) == group) {
@@ -157,7 +157,7 @@ public final class PartitionMap implements Directory {
     return entry == null ? null : form.route(entry);
   }
 
-  /// The route of the partition that has an item of that stored key; null where it is not known.
+  /// Returns the route of the partition that contains the stored key, or null if it is unknown.
   public @Nullable Route find(byte[] key) {
     byte[] entry = entry(key);
     return entry == null ? null : form.route(entry);
@@ -203,7 +203,7 @@ public final class PartitionMap implements Directory {
     return all;
   }
 
-  /// Counted anew when something has changed.
+  /// Returns the replica distribution, recomputing it if the map has changed.
   @Override
   public Spread spread() {
     Counted last = counted;

@@ -8,24 +8,24 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// A Patricia tree whose nodes carry Merkle hashes. Keys are bytes in unsigned order. Immutable: a
-/// change makes another tree, which shares all but one path with the one before, so readers need no
-/// lock and see one moment.
+/// A Patricia tree whose nodes carry Merkle hashes. Keys are byte strings in unsigned order. The
+/// tree is immutable: each change returns a new tree that shares all but one path with the old one,
+/// so readers see a consistent snapshot without locking.
 ///
-/// An entry is one array: the length of its key (two bytes), the key, and what it says. See the
-/// package for the tree's form.
+/// An entry is a single array holding the key length (two bytes), the key and the value. The
+/// package documentation describes the layout.
 public final class PerkleTree {
   private static final int KEY_AT = 2;
   private static final int KEY_BYTES_MAX = 0xffff;
 
   private final ToLongFunction<byte[]> hashing;
 
-  /// An entry (`byte[]`) or a [Node]; null for no entries.
+  /// An entry (`byte[]`) or a [Node]; null if the tree is empty.
   private final @Nullable Object root;
 
-  /// The tree without entries.
+  /// Creates an empty tree.
   ///
-  /// @param hashing of an entry: the same on all servers for what says the same
+  /// @param hashing hashes an entry; equivalent entries must have the same hash on all servers
   public PerkleTree(ToLongFunction<byte[]> hashing) {
     this(hashing, null);
   }
@@ -35,25 +35,25 @@ public final class PerkleTree {
     this.root = root;
   }
 
-  /// What a part is made of.
+  /// The immediate children of a subtree.
   ///
-  /// @param own the entry whose key has no byte more; null for none
+  /// @param own the entry whose key ends at the subtree's root, or null
   @SuppressWarnings("ArrayRecordComponent")
   public record Division(byte @Nullable [] own, List<MapPart> parts) {}
 
-  /// A branching of the tree. All keys below it have their first [#depth] bytes in common.
+  /// An inner node. All keys under it share their first [#depth] bytes.
   private static final class Node {
     final int depth;
     final int size;
     final long hash;
 
-    /// The entry whose key ends here.
+    /// The entry whose key ends at this node.
     final byte @Nullable [] own;
 
-    /// In the order of their next byte: entries and nodes.
+    /// Child entries and nodes, ordered by their next key byte.
     final Object[] children;
 
-    /// Which next bytes there are, a bit each.
+    /// A 256-bit bitmap of the next key bytes that have a child.
     final long bits0;
 
     final long bits1;
@@ -85,7 +85,7 @@ public final class PerkleTree {
       this.bits3 = next >>> 6 == 3 ? former.bits3 ^ bit : former.bits3;
     }
 
-    /// One that has nothing yet.
+    /// Creates an empty node.
     Node(int depth) {
       this.depth = depth;
       this.size = 0;
@@ -109,7 +109,7 @@ public final class PerkleTree {
       return (bits >>> next & 1) != 0;
     }
 
-    /// How many children have a lower next byte.
+    /// Returns the number of children whose next key byte is less than `next`.
     int place(int next) {
       long below = (1L << next) - 1;
       return switch (next >>> 6) {
@@ -139,7 +139,7 @@ public final class PerkleTree {
       return new Node(this, next, size + more, hash + gain, all);
     }
 
-    /// @return an entry where only one is left
+    /// @return the remaining entry itself if only one is left
     Object minus(int next, long loss) {
       int place = place(next);
       Object[] left = new Object[children.length - 1];
@@ -148,7 +148,7 @@ public final class PerkleTree {
       return new Node(this, next, size - 1, hash - loss, left).shrunk();
     }
 
-    /// What stands for it where it branches no more.
+    /// Collapses a node that no longer branches into its only entry or child.
     Object shrunk() {
       if (own != null) {
         return children.length == 0 ? own : this;
@@ -161,7 +161,8 @@ public final class PerkleTree {
     return root instanceof Node node ? node.size : root == null ? 0 : 1;
   }
 
-  /// The sum of all entries' hashes: with few exceptions the same only where all entries are.
+  /// Returns the sum of all entry hashes. Barring collisions, trees with equal hashes have equal
+  /// entries.
   public long hash() {
     return root == null ? 0 : hash(root);
   }
@@ -170,17 +171,17 @@ public final class PerkleTree {
     return part instanceof Node node ? node.hash : hashing.applyAsLong((byte[]) part);
   }
 
-  /// The key of an entry.
+  /// Returns an entry's key.
   public static byte[] key(byte[] entry) {
     return Arrays.copyOfRange(entry, KEY_AT, end(entry));
   }
 
-  /// Where the key of an entry ends, and what it says begins.
+  /// Returns the offset at which an entry's key ends and its value starts.
   public static int end(byte[] entry) {
     return KEY_AT + ((entry[0] & 0xff) << Byte.SIZE | (entry[1] & 0xff));
   }
 
-  /// The entry of that key, or null.
+  /// Returns the entry with the given key, or null.
   public byte @Nullable [] find(byte[] key) {
     @Nullable Object at = root;
     while (at instanceof Node node) {
@@ -194,28 +195,28 @@ public final class PerkleTree {
     return at != null && common((byte[]) at, key) < 0 ? (byte[]) at : null;
   }
 
-  /// The last entry that is not behind the key, or null.
+  /// Returns the last entry at or before the key, or null.
   public byte @Nullable [] floor(byte[] key) {
     return before(key, true);
   }
 
-  /// The last entry before the key, or null.
+  /// Returns the last entry strictly before the key, or null.
   public byte @Nullable [] lower(byte[] key) {
     return before(key, false);
   }
 
-  /// The first entry that is not before the key, or null.
+  /// Returns the first entry at or after the key, or null.
   public byte @Nullable [] ceiling(byte[] key) {
     return behind(key, true);
   }
 
-  /// The first entry behind the key, or null.
+  /// Returns the first entry strictly after the key, or null.
   public byte @Nullable [] higher(byte[] key) {
     return behind(key, false);
   }
 
-  /// First looks for the entry that has most in common with the key, by the bytes at which the tree
-  /// branches; that one tells where the key leaves the tree, and so which neighbour is next to it.
+  /// First follows the branching bytes to the entry that shares the longest prefix with the key.
+  /// That entry shows where the key diverges from the tree, which determines its neighbour.
   private byte @Nullable [] before(byte[] key, boolean orEqual) {
     if (root == null) {
       return null;
@@ -225,7 +226,7 @@ public final class PerkleTree {
     if (common < 0 && orEqual) {
       return near;
     }
-    // Whatever begins with the whole key is not before it.
+    // Entries that have the key as a prefix do not sort before it.
     int same = common < 0 ? key.length : common;
     boolean isBefore = same < key.length && isBelow(near, key, same);
     Object at = root;
@@ -274,7 +275,7 @@ public final class PerkleTree {
     return first(isBehind ? at : right);
   }
 
-  /// An entry with which the key has as many first bytes in common as with any.
+  /// Returns an entry that shares the longest prefix with the key.
   private byte[] near(byte[] key) {
     @Nullable Object at = root;
     while (at instanceof Node node) {
@@ -286,7 +287,7 @@ public final class PerkleTree {
         if (node.has(next)) {
           at = node.children[place];
         } else {
-          // Mostly the neighbour that is looked for.
+          // This is usually the neighbour that the caller is looking for.
           @Nullable Object left = place > 0 ? node.children[place - 1] : node.own;
           return left == null ? some(first(node.children[0])) : some(last(left));
         }
@@ -297,18 +298,17 @@ public final class PerkleTree {
 
   private static byte[] some(byte @Nullable [] entry) {
     if (entry == null) {
-      throw new IllegalStateException("a part of the tree has no entry");
+      throw new IllegalStateException("subtree has no entries");
     }
     return entry;
   }
 
-  /// How many first bytes the key of an entry and that key have in common; −1 where they are the
-  /// same.
+  /// Returns the length of the common prefix of an entry's key and `key`, or −1 if they are equal.
   private static int common(byte[] entry, byte[] key) {
     return Arrays.mismatch(entry, KEY_AT, end(entry), key, 0, key.length);
   }
 
-  /// @param at the first byte in which they differ
+  /// @param at the index of the first differing byte
   private static boolean isBelow(byte[] entry, byte[] key, int at) {
     return KEY_AT + at == end(entry) || (entry[KEY_AT + at] & 0xff) < (key[at] & 0xff);
   }
@@ -329,10 +329,10 @@ public final class PerkleTree {
     return (byte[]) at;
   }
 
-  /// The tree with that entry, in the place of one of the same key.
+  /// Returns a tree with the entry added, replacing any entry with the same key.
   public PerkleTree with(byte[] key, byte[] says) {
     if (key.length > KEY_BYTES_MAX) {
-      throw new IllegalArgumentException("a key of " + key.length + " bytes");
+      throw new IllegalArgumentException("key too long: " + key.length + " bytes");
     }
     byte[] entry = new byte[KEY_AT + key.length + says.length];
     entry[0] = (byte) (key.length >>> Byte.SIZE);
@@ -349,7 +349,8 @@ public final class PerkleTree {
     return new PerkleTree(hashing, put(root, key, entry, same, gain));
   }
 
-  /// @param same how many first bytes of the key others have; all of them where it is there
+  /// @param same the length of the longest prefix shared with an existing key, or
+  ///     `Integer.MAX_VALUE` if the key already exists
   private Object put(Object at, byte[] key, byte[] entry, int same, long gain) {
     int more = same == Integer.MAX_VALUE ? 0 : 1;
     if (at instanceof Node node && node.depth <= same) {
@@ -366,7 +367,7 @@ public final class PerkleTree {
     return more == 0 ? entry : parted(at, key, entry, same, gain);
   }
 
-  /// A new branching above a part of the tree.
+  /// Creates a new inner node above a subtree.
   private Node parted(Object part, byte[] key, byte[] entry, int depth, long gain) {
     byte[] former = some(first(part));
     int size = part instanceof Node node ? node.size : 1;
@@ -380,7 +381,7 @@ public final class PerkleTree {
         : branching.plus(key[depth] & 0xff, entry, 1, gain);
   }
 
-  /// The tree without the entry of that key.
+  /// Returns a tree without the entry for the key.
   public PerkleTree without(byte[] key) {
     byte[] entry = find(key);
     return entry == null || root == null
@@ -401,7 +402,7 @@ public final class PerkleTree {
     return left == null ? node.minus(next, loss) : node.with(place, left, -1, -loss);
   }
 
-  /// All entries whose keys begin so, in their order.
+  /// Visits all entries whose keys start with `prefix`, in key order.
   public void forEach(byte[] prefix, Consumer<byte[]> action) {
     @Nullable Object part = below(prefix);
     if (part != null) {
@@ -409,7 +410,7 @@ public final class PerkleTree {
     }
   }
 
-  /// All entries whose keys are in `[from, to)`, in their order.
+  /// Visits all entries whose keys are in `[from, to)`, in key order.
   public void forEach(byte[] from, byte[] to, Consumer<byte[]> action) {
     byte[] entry = ceiling(from);
     while (entry != null && Arrays.compareUnsigned(key(entry), to) < 0) {
@@ -431,7 +432,7 @@ public final class PerkleTree {
     }
   }
 
-  /// All entries whose keys begin so, together.
+  /// Returns the count and combined hash of all entries whose keys start with `prefix`.
   public MapPart part(byte[] prefix) {
     @Nullable Object part = below(prefix);
     return part == null ? new MapPart(prefix, 0, 0) : part(prefix, part);
@@ -441,7 +442,7 @@ public final class PerkleTree {
     return new MapPart(prefix, part instanceof Node node ? node.size : 1, hash(part));
   }
 
-  /// How the entries whose keys begin so are divided at the next byte in which they differ.
+  /// Groups the entries whose keys start with `prefix` by the first byte in which they differ.
   public Division divide(byte[] prefix) {
     @Nullable Object below = below(prefix);
     if (!(below instanceof Node node)) {

@@ -13,36 +13,37 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Routes as entries of the tree, see the package. Nodes' identities are kept once, and entries
-/// have their places: so the same route is other bytes on another server, and has the same hash.
+/// Encodes routes as tree entries in the format that the package documentation describes. Node
+/// identities are interned and entries refer to them by index, so a route has different bytes on
+/// each server but the same hash.
 ///
-/// One thread writes at a time, any reads.
+/// Supports one writer at a time and any number of concurrent readers.
 final class RouteForm {
-  /// Table and kind, as in the stored keys of items.
+  /// Length of the table ID and kind that start an item's stored key.
   private static final int PREFIX_BYTES = Long.BYTES + 1;
 
   private static final int VARINT_BYTES_MAX = 10;
   private static final Bytes NOTHING = new Bytes(new byte[0]);
 
-  /// By place. Replaced when it grows; what is there stays.
+  /// Interned identities by index. Append-only; the array is replaced when it grows.
   private volatile long[] identities = new long[64];
 
   private final Map<Long, Integer> places = new HashMap<>();
 
-  /// The key of a partition: the first that an item in it may be stored under.
+  /// Returns a partition's tree key: the lowest stored key that an item in it can have.
   static byte[] key(Partition partition) {
     return partition.isWithoutItems()
         ? former(partition.group())
         : PartitionKeys.items(partition).from();
   }
 
-  /// The key of a partition that was split: where it began another one begins by now. Behind all
-  /// tables.
+  /// Returns the tree key of a split parent, whose original key now belongs to a child. These keys
+  /// sort after those of all tables.
   static byte[] former(long group) {
     return ByteBuffer.allocate(Long.BYTES).putLong(group | Long.MIN_VALUE).array();
   }
 
-  /// What the entry of a route says.
+  /// Encodes a route as an entry value.
   byte[] says(Route route) {
     Configuration configuration = route.configuration();
     Partition partition = route.partition();
@@ -88,7 +89,7 @@ final class RouteForm {
     out.put((byte) rest);
   }
 
-  /// The number that begins there.
+  /// Reads the varint at offset `at`.
   private static long number(byte[] entry, int at) {
     long value = 0;
     int shift = 0;
@@ -100,7 +101,7 @@ final class RouteForm {
     return value | (long) entry[place] << shift;
   }
 
-  /// Where the next number begins.
+  /// Returns the offset after the varint at `at`.
   private static int behind(byte[] entry, int at) {
     int place = at;
     while (entry[place] < 0) {
@@ -125,9 +126,9 @@ final class RouteForm {
         number(entry, configuration));
   }
 
-  /// Whether an item with that stored key may be in the partition: it does not lie behind its end.
+  /// Whether the stored key is in the same table as the entry's partition and before its end.
   ///
-  /// @param entry not behind the key
+  /// @param entry an entry at or before the key
   static boolean reaches(byte[] entry, byte[] key) {
     int at = rest(entry);
     return Arrays.equals(entry, 2, 2 + Long.BYTES, key, 0, Long.BYTES)
@@ -135,7 +136,7 @@ final class RouteForm {
             || Arrays.compareUnsigned(key, PREFIX_BYTES, key.length, entry, at, entry.length) < 0);
   }
 
-  /// Where the last part begins.
+  /// Returns the offset of the entry's last field.
   private static int rest(byte[] entry) {
     int at = PerkleTree.end(entry);
     for (int i = 0; i < 4; i++) {

@@ -11,27 +11,29 @@ import java.util.SequencedMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// What tables are called, for nodes that are no MemDS servers. Such a node knows all names as of
-/// some slot of the system partition, and is told those that have come, changed or gone since. So
-/// one answer serves every name that its clients wait for, and a table that does not exist costs
-/// what any other does. Any thread.
+/// Serves recent changes to table names to nodes that are not MemDS servers. Such a node knows all
+/// names as of some slot of the system partition, and receives the names created, changed or
+/// deleted since then. One response therefore covers every name its clients are waiting for, and
+/// looking up a nonexistent table costs no more than any other lookup. Thread-safe.
 public final class TableNames {
-  /// Then the oldest are forgotten: whoever has not asked since asks the system partition.
+  /// Maximum number of retained changes. A node that needs older ones queries the system partition
+  /// instead.
   static final int KEPT_MAX = 256;
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// By stored key, the latest last. Invariant: all that changed in the slots `(floor, position]`.
+  /// Changes by stored key, oldest first. Invariant: contains every change in the slots `(floor,
+  /// position]`.
   private final SequencedMap<Bytes, Change> changes = new LinkedHashMap<>();
 
   private long floor;
   private long position;
 
-  /// @param slot it was made there, or before
-  /// @param item of the catalogue; null where it was deleted
+  /// @param slot the change was made at or before this slot
+  /// @param item the catalogue item, or null if it was deleted
   private record Change(long slot, @Nullable BinaryItem item) {}
 
-  /// Takes in what the system partition has told this node of the time behind a slot.
+  /// Records the changes after slot `since` that this node received from the system partition.
   public void learn(long since, TogetherOutcome.News news) {
     lock.lock();
     try {
@@ -55,7 +57,7 @@ public final class TableNames {
     }
   }
 
-  /// What has changed behind a slot; null where that is not known here, or does not fit into one
+  /// Returns the changes after a slot, or null if they are not known locally or do not fit in one
   /// message.
   public TogetherOutcome.@Nullable News since(long slot) {
     lock.lock();

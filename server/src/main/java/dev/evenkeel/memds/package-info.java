@@ -1,45 +1,51 @@
-/// MemDS: who keeps the map of all partitions for those that do not.
+/// MemDS, the service that holds the complete partition map and answers route lookups from other
+/// nodes.
 ///
 /// ```
-/// leaders ─▶ storagenode.Announcements ─▶ PartitionMap ─▶ answers ─▶ the caches of all routers
-///            each change, and all again        ▲                      (routing.RouteMap)
-///            in a steady round                 └─ MemDs: compares itself with other servers
+/// leaders ─▶ RoutePublisher ─▶ PartitionMap ─▶ responses ─▶ the route caches of all routers
+///            every change,          ▲                       (RouteMap)
+///            and all routes         └─ MemDs: anti-entropy with the other servers
+///            periodically
 /// ```
 ///
-/// A [PartitionMap] has a route for each partition, in a [PerkleTree]: a Patricia tree, which
-/// branches only where keys differ, with a hash in each node. Keys are the stored keys at which the
-/// partitions begin, so where an item is is the last entry that is not behind its stored key: a
-/// *floor*. Each entry has its end, and a key behind that is in no partition that is known here.
+/// A [PartitionMap] stores one route per partition in a [PerkleTree]: a Patricia tree, which
+/// branches only where keys differ, with a hash in each node. Each entry is keyed by the first
+/// stored key of its partition, so an item's partition is found by a *floor* lookup of its stored
+/// key. Each entry also records where the partition ends. A key past that end belongs to no known
+/// partition.
 ///
 /// ```
-/// entry = length of the key (2) ‖ key ‖ what it says
-/// key   = table (8) ‖ 1 ‖ from                     a partition
-///       = group (8), its highest bit set           one that was split, and is kept
-/// says  = group ‖ leader ‖ generation ‖ configuration's generation ‖ members (all varints)
-///         ‖ member × 2 + whether it has only the log (varint), for each ‖ to, or the table (8)
+/// entry = key length (2) ‖ key ‖ value
+/// key   = table (8) ‖ 1 ‖ from                     an active partition
+///       | group (8) with its highest bit set       a retained split parent
+/// value = group ‖ leader ‖ generation ‖ configuration generation ‖ member count (all varints)
+///         ‖ for each member: member × 2 + log replica flag (varint) ‖ to, or the table (8)
 /// ```
 ///
-/// Leader and members are places in a list of identities, which each server has for itself.
+/// The leader and members are indexes into a list of node identities that is local to each server.
 ///
-/// **Hashes.** An entry's is that of its route ([dev.evenkeel.message.Route#hash]), a node's the
-/// sum of its entries'. So the sum for any beginning of keys is the same on two servers that know
-/// the same, whatever else they have, and a change costs one path. Servers look for what differs
-/// from the root down.
+/// **Hashes.** An entry's hash is that of its route ([dev.evenkeel.message.Route#hash]), and a
+/// node's hash is the sum of its entries' hashes. Two servers with the same routes under a key
+/// prefix therefore have the same hash for that prefix, regardless of their other entries, and a
+/// change rehashes only one path. Servers find differences by comparing hashes from the root down.
 ///
-/// **Names.** A server follows the catalogue at the system partition, and all other nodes follow it
-/// at a server ([TableNames]), where they also ask when a client names a table that they lack.
+/// **Table names.** A server follows the catalogue on the system partition. All other nodes follow
+/// it through a server ([TableNames]), and also query that server when a client names a table they
+/// do not know.
 ///
 /// Invariants:
-/// - Of two routes of a group the one of the higher ballot counts, then the one of the later
-///   configuration. Of two partitions that begin at the same key the one with the higher group is
-///   the later one: groups are numbered one after the other.
-/// - Where two servers contradict each other, the group's leader is asked, whatever the generations
-///   say: an error does not spread.
-/// - Nothing here decides who may answer: a route may be old, and whoever is asked says so. That a
-///   partition was dropped is what the catalogue says, as it is for replicas.
 ///
-/// Threads: readers take no lock; a change makes another tree. Not here: who is asked when
-/// (`router`).
+/// - Of two routes for a group, the one with the higher ballot wins, and then the one with the
+///   newer configuration. Of two partitions that start at the same key, the one with the higher
+///   group ID is newer, because group IDs are assigned sequentially.
+/// - If two servers disagree, the group's leader is consulted regardless of generations, so an
+///   incorrect route does not spread.
+/// - Routes are hints and never authorize a node to serve a request. A node that is contacted
+///   through a stale route reports that. As for replicas, the catalogue determines whether a
+///   partition was dropped.
+///
+/// Threading: readers take no lock, because each change creates a new tree. The request router
+/// decides which server to query and when.
 @NullMarked
 package dev.evenkeel.memds;
 

@@ -4,19 +4,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a node says of itself with each heartbeat.
+/// The status that a node reports in each heartbeat.
 ///
-/// @param zone that it is in
-/// @param replicas that it has
-/// @param bytes of items in them, as of some seconds ago
-/// @param busy half units a second that clients use of the partitions which they use most, by group
-/// @param shed the tables that it has too little room for, by number: the share of their requests
-///   that it serves, in thousandths
-/// @param map what it has to do with the map of all partitions
-/// @param admits whether it is a server of global admission control
-/// @param archiving null where it archives nothing
-/// @param version of the messages that it understands; a node ends the connection on any other
-/// @param lossy whether its network loses packets, so that other nodes should lead
+/// @param zone the node's zone
+/// @param replicas the number of replicas on the node
+/// @param bytes the size of the items in those replicas, as of a few seconds ago
+/// @param busy client throughput of the busiest partitions, in half units per second by group
+/// @param shed the tables that the node is throttling, by ID, with the share of requests that it
+///     serves in thousandths
+/// @param map the node's role in distributing the partition map
+/// @param admits whether the node is a global admission control server
+/// @param archiving null if the node does not archive
+/// @param version the message version that the node understands; it closes the connection on a
+///     message that it does not know
+/// @param lossy whether the node's network is losing packets, so that other nodes should lead
 public record About(
     String zone,
     int replicas,
@@ -28,19 +29,19 @@ public record About(
     @Nullable Archiving archiving,
     int version,
     boolean lossy) {
-  /// That of this program. 1: uses, grants, and writes that load a table. 2: preloads. 3: keys that
-  /// are used most; it says whether it archives. 4: replica inventories, the health verdict and
-  /// forwarded requests.
+  /// The message version of this release. Version 1 added usage reports, grants and bulk-load
+  /// writes; 2 added preloads; 3 added hot keys and archive reports; 4 added replica inventories,
+  /// the health verdict and forwarded requests.
   public static final int VERSION = 4;
 
-  /// See `shed`.
+  /// The value in `shed` that represents 100 %.
   public static final long WHOLE_SHARE = 1_000;
 
-  /// Of a node that has said nothing.
+  /// The placeholder for a node that has not reported yet.
   public static final About NOTHING =
       new About("", 0, 0, new TreeMap<>(), new TreeMap<>(), Map.TOLD, false, null, 0);
 
-  /// Of a node that loses no packets.
+  /// Creates a report for a node without packet loss.
   public About(
       String zone,
       int replicas,
@@ -54,12 +55,12 @@ public record About(
     this(zone, replicas, bytes, busy, shed, map, admits, archiving, version, false);
   }
 
-  /// Whether it understands all that this program says.
+  /// Whether the node understands every message that this release sends.
   public boolean isCurrent() {
     return version >= VERSION;
   }
 
-  /// Whether it can be told what tables use.
+  /// Whether the node accepts usage reports.
   public boolean knowsUses() {
     return version >= 1;
   }
@@ -74,13 +75,14 @@ public record About(
     return version >= 3;
   }
 
-  /// How a node comes to know where partitions are. Numbers are those of messages.
+  /// How a node learns where partitions are. The numbers are the wire values.
   public enum Map {
-    /// Leaders tell it; it cannot be asked. So it is with nodes of versions before MemDS.
+    /// Receives routes from leaders but cannot be queried. Nodes of releases before MemDS work this
+    /// way.
     TOLD(0),
-    /// Leaders tell it, and others ask it.
+    /// Receives routes from leaders and serves queries from other nodes.
     KEEPS(1),
-    /// It asks those who keep the map.
+    /// Queries the nodes that keep the map.
     ASKS(2);
 
     private final int number;
@@ -93,7 +95,7 @@ public record About(
       return number;
     }
 
-    /// What this version does not know counts as one that is told.
+    /// Decodes a wire value. Unknown values map to [#TOLD].
     static Map of(int number) {
       return switch (number) {
         case 1 -> KEEPS;

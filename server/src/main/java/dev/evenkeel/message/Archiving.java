@@ -4,12 +4,13 @@ import dev.evenkeel.codec.WireReader;
 import dev.evenkeel.codec.WireWriter;
 import java.io.IOException;
 
-/// How the archive is, as far as one node is in charge of it.
+/// The archive status of the partitions that one node is responsible for.
 ///
-/// @param behindSeconds since when it lacks something of what that node leads
-/// @param rehearsedMillis when that was last compared with what is stored, ms since 1970
-/// @param compared how many partitions; 0 where none was yet
-/// @param problem empty where all were equal
+/// @param behindSeconds how far the archive lags behind the partitions that the node leads
+/// @param rehearsedMillis when the archive was last verified against the stored data, in epoch
+///     milliseconds
+/// @param compared the number of partitions verified; 0 if none has been yet
+/// @param problem empty if all of them matched
 public record Archiving(long behindSeconds, long rehearsedMillis, int compared, String problem) {
   private static final int BYTES_USUAL = 24;
 
@@ -22,7 +23,7 @@ public record Archiving(long behindSeconds, long rehearsedMillis, int compared, 
         .finish();
   }
 
-  /// A later version may say more behind it.
+  /// Ignores trailing bytes, which a later version may add.
   static Archiving decode(byte[] bytes) throws IOException {
     WireReader in = new WireReader(bytes);
     return new Archiving(in.int64(), in.int64(), in.varint(), in.text());

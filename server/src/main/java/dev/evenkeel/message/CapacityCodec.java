@@ -6,8 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The wire form of what routers and global admission control tell each other, and of keys that are
-/// used most. Format: see the package.
+/// Encodes usage reports, grants and hot keys. The package documentation describes the format.
 final class CapacityCodec {
   private static final int VERSION = 0x01;
 
@@ -91,7 +90,7 @@ final class CapacityCodec {
   private static WireReader start(byte[] bytes) throws IOException {
     WireReader in = new WireReader(bytes);
     if (in.int8() != VERSION) {
-      throw in.malformed("capacity in an unknown version");
+      throw in.malformed("unknown capacity message version");
     }
     return in;
   }

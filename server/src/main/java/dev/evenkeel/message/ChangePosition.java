@@ -1,17 +1,17 @@
 package dev.evenkeel.message;
 
-/// Where a change of an item stands in the log of its partition.
+/// The position of an item change in its partition's log.
 ///
-/// @param slot of the entry that made it
-/// @param number within the entry, from 0
+/// @param slot the slot of the entry that made the change
+/// @param number the index of the change within the entry, starting at 0
 public record ChangePosition(long slot, int number) implements Comparable<ChangePosition> {
-  /// Before every change.
+  /// Sorts before every change.
   public static final ChangePosition START = new ChangePosition(0, 0);
 
-  /// Behind every change.
+  /// Sorts after every change.
   public static final ChangePosition END = new ChangePosition(Long.MAX_VALUE, Integer.MAX_VALUE);
 
-  /// Behind the changes of that slot.
+  /// Returns the position after all changes in the slot.
   public static ChangePosition endOf(long slot) {
     return new ChangePosition(slot, Integer.MAX_VALUE);
   }

@@ -4,14 +4,14 @@ import dev.evenkeel.codec.BinaryItem;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// One change of an item, kept in the partition where an index or a stream follows it. Format: see
-/// the package.
+/// One change to an item, stored in partitions that have a global index or a stream. The
+/// documentation of the partition package describes the format.
 ///
-/// @param position in the partition's log
-/// @param commitMicros commit time of the entry, µs since 1970
-/// @param before the item before, or null where there was none
-/// @param after the item after, or null for a deletion
-/// @param byService whether the service itself made it: the item had expired
+/// @param position the position in the partition's log
+/// @param commitMicros the entry's commit time in epoch microseconds
+/// @param before the old item, or null if there was none
+/// @param after the new item, or null for a deletion
+/// @param byService whether the service made the change, because the item expired
 public record ChangeRecord(
     ChangePosition position,
     long commitMicros,
@@ -24,8 +24,8 @@ public record ChangeRecord(
   private static final int BY_SERVICE = 0x04;
   private static final int HEADER_BYTES = 2 + Long.BYTES;
 
-  /// @param before bytes of an item, or null
-  /// @param after bytes of an item, or null
+  /// @param before the encoded old item, or null
+  /// @param after the encoded new item, or null
   public static byte[] encode(
       long commitMicros, byte @Nullable [] before, byte @Nullable [] after, boolean byService) {
     int flags =
@@ -37,7 +37,7 @@ public record ChangeRecord(
     return out.array();
   }
 
-  /// @throws IllegalStateException when the version is unknown
+  /// @throws IllegalStateException if the format version is unknown
   public static ChangeRecord decode(ChangePosition position, byte[] value) {
     ByteBuffer in = ByteBuffer.wrap(value);
     byte version = in.get();
@@ -51,12 +51,12 @@ public record ChangeRecord(
     return new ChangeRecord(position, commitMicros, before, after, (flags & BY_SERVICE) != 0);
   }
 
-  /// The commit time of an encoded record.
+  /// Returns the commit time of an encoded record.
   public static long commitMicros(byte[] value) {
     return ByteBuffer.wrap(value).getLong(2);
   }
 
-  /// As it is stored.
+  /// Returns the record in its stored format.
   public byte[] encode() {
     return encode(
         commitMicros,

@@ -2,13 +2,13 @@ package dev.evenkeel.message;
 
 import java.util.List;
 
-/// Change records that were read, and what is needed to judge them.
+/// A page of change records, with the metadata needed to interpret them.
 ///
-/// @param records in the order of the log
-/// @param applied the slot that had been applied before they were read: no record up to it, behind
-///   the position asked for, is missing unless there are more than were asked for
-/// @param forgotten the position up to which records may have been forgotten by then
-/// @param streams those that the partition knows
+/// @param records in log order
+/// @param applied the applied slot before the read; the page has every record from the requested
+///     position through this slot, unless it reached the requested limit
+/// @param forgotten the position up to which records may have been trimmed
+/// @param streams the streams that the partition knows about
 public record ChangesPage(
     List<ChangeRecord> records, long applied, ChangePosition forgotten, List<StreamSpan> streams) {
   public ChangesPage {

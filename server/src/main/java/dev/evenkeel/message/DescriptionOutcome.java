@@ -3,14 +3,15 @@ package dev.evenkeel.message;
 import dev.evenkeel.model.AttributeValue.Bytes;
 import java.util.List;
 
-/// What became of a question about a partition itself.
+/// The result of a request for partition metadata.
 public sealed interface DescriptionOutcome extends Outcome
     permits DescriptionOutcome.Described, DescriptionOutcome.Halved, NotLeader, Unreadable {
-  /// @param totals of its items, then of the entries of each local index by number; what is missing
-  ///   at the end is nothing
-  /// @param generation of the schema that it has
-  /// @param fillsExpiry whether items that were there before they could expire are still looked
-  ///   through
+  /// A partition's size and schema state.
+  ///
+  /// @param totals the totals for the items, then for each local index by number; missing trailing
+  ///     totals are zero
+  /// @param generation the generation of the partition's schema
+  /// @param fillsExpiry whether the TTL backfill of existing items is still running
   record Described(List<Total> totals, long generation, boolean fillsExpiry)
       implements DescriptionOutcome {
     public Described {
@@ -22,6 +23,7 @@ public sealed interface DescriptionOutcome extends Outcome
     }
   }
 
-  /// @param at what comes behind the table's number and kind; empty where it cannot be split
+  /// @param at the split key, without the table ID and kind prefix; empty if the partition cannot
+  ///     be split
   record Halved(Bytes at) implements DescriptionOutcome {}
 }

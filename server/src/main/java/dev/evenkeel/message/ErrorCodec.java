@@ -10,15 +10,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// An error of the API within an outcome: its kind by the name that AWS gave it, its text, its
-/// further members. Format: see the package.
+/// Encodes an API error inside an outcome: its AWS error name, its message and any additional
+/// members.
 final class ErrorCodec {
   private static final int TEXT = 0x01;
   private static final int ITEM = 0x02;
   private static final int LIST = 0x03;
   private static final int MAP = 0x04;
 
-  /// Lists and maps within one another.
+  /// The maximum nesting depth of lists and maps.
   private static final int LEVELS_MAX = 8;
 
   private ErrorCodec() {}
@@ -65,7 +65,7 @@ final class ErrorCodec {
         list.forEach(element -> member(element, out));
       }
       case Map<?, ?> map -> map(map, out.int8(MAP));
-      default -> throw new IllegalArgumentException("no member of an error: " + member.getClass());
+      default -> throw new IllegalArgumentException("unsupported error member type: " + member.getClass());
     }
   }
 
@@ -80,7 +80,7 @@ final class ErrorCodec {
   private static Object member(WireReader in, int level) throws IOException {
     int kind = in.int8();
     if (level == LEVELS_MAX) {
-      throw in.malformed("members of an error nested too deep");
+      throw in.malformed("error members are nested too deeply");
     }
     return switch (kind) {
       case TEXT -> in.text();
@@ -93,7 +93,7 @@ final class ErrorCodec {
         yield elements;
       }
       case MAP -> map(in, level + 1);
-      default -> throw in.malformed("unknown member of an error " + kind);
+      default -> throw in.malformed("unknown error member type " + kind);
     };
   }
 }

@@ -1,12 +1,12 @@
 package dev.evenkeel.message;
 
-/// What global admission control lets one router admit of a table or an index, until it says
-/// otherwise. All amounts are half units.
+/// The throughput that global admission control allows one router for a table or index, valid until
+/// the next grant. All amounts are in half units.
 ///
 /// @param meter see [Use#meter]
-/// @param perSecond the router's part of the rate; less than one for many small tables
-/// @param lasting the same without what is given or taken for the moment: for a router that hears
-///   nothing more
-/// @param atOnce what the router has at least at this moment, whatever it has used: not 0 while the
-///   table as a whole is within its rate
+/// @param perSecond the router's share of the rate; below 1 for many small tables
+/// @param lasting the share without short-term burst and debt adjustments, used if no further
+///     grants arrive
+/// @param atOnce the level to which the router tops up its bucket, regardless of its usage; nonzero
+///     while the table as a whole is within its rate
 public record Grant(long meter, double perSecond, double lasting, long atOnce) {}

@@ -48,7 +48,8 @@ final class HealthCodec {
     out.varint(inventory.peers().size());
     inventory.peers().forEach(out::int64);
     out.varint(inventory.replicas().size());
-    // Most groups share their members, so each distinct list is written once and then by number.
+    // Most groups have the same members, so each distinct list is written once and then referenced
+    // by number.
     Map<List<Member>, Integer> numbers = new HashMap<>();
     inventory
         .replicas()

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The health of the whole region. One process computes it, and all others request it from there.
+/// The health of the whole region. One process computes it, and the others request it from that
+/// process.
 ///
-/// @param tolerates what the region is laid out to lose when it is healthy
-/// @param problems the worst first
+/// @param tolerates the failure that the region is designed to survive when healthy
+/// @param problems ordered by severity, worst first
 /// @param indispensable the nodes that must not be stopped now, by number, each with the reason
 
 public record HealthVerdict(
@@ -49,12 +50,12 @@ public record HealthVerdict(
     NOTHING
   }
 
-  /// Something that is wrong.
+  /// A problem that affects the region's health.
   ///
-  /// @param subject what it concerns; a subject has one problem at a time
-  /// @param kind stays the same until something changes that is worth a line in the log
-  /// @param sentence what is wrong and what to do
-  /// @param over the log message for when the subject has no problem any more
+  /// @param subject the affected component; a subject has one problem at a time
+  /// @param kind changes only when the problem changes enough to be logged again
+  /// @param sentence describes the problem and how to fix it
+  /// @param over the message to log when the problem is resolved
   public record Problem(String subject, String kind, String sentence, String over) {}
 
   /// @param reason why there is no verdict, and what to do

@@ -5,16 +5,15 @@ import dev.evenkeel.model.AttributeValue.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a global index has to change to follow a partition of its table from one position to
-/// another.
+/// The changes that advance a global index from one position of a base table partition to another.
 ///
-/// @param base the table's partition
-/// @param from where the index has to be, else nothing changes
-/// @param to where it is afterwards
-/// @param changes each of another key
-/// @param size how number and bytes of the index's entries change
-/// @param heirs groups that have taken the place of the table's partition, where this is the last
-///   batch of it: the index follows them from `to` on
+/// @param base the base table partition
+/// @param from the position that the index must be at; otherwise the batch has no effect
+/// @param to the position of the index afterwards
+/// @param changes at most one change per key
+/// @param size the change in the index's entry count and size
+/// @param heirs in the last batch of a split base partition, its children; the index follows them
+///     starting at `to`
 public record IndexBatch(
     long base,
     IndexPosition from,
@@ -32,21 +31,21 @@ public record IndexBatch(
     this(base, from, to, changes, size, List.of());
   }
 
-  /// The same as the last one of the table's partition.
+  /// Returns a copy that is marked as the base partition's last batch.
   public IndexBatch last(IndexPosition end, List<Long> successors) {
     return new IndexBatch(base, from, end, changes, size, successors);
   }
 
-  /// @param key of an entry
-  /// @param item bytes of what it holds, or null to delete it
+  /// @param key the key of the index entry
+  /// @param item the encoded entry, or null to delete it
   @SuppressWarnings("ArrayRecordComponent")
   public record Change(Bytes key, byte @Nullable [] item) {}
 
-  /// @param bytes by AWS's accounting
+  /// @param bytes the size according to AWS's rules
   public record Size(long entries, long bytes) {
     public static final Size NONE = new Size(0, 0);
 
-    /// With the change of one entry.
+    /// Returns this size adjusted for the change of one entry.
     public Size plus(@Nullable GlobalIndexEntry before, @Nullable GlobalIndexEntry after) {
       return new Size(
           entries + (after == null ? 0 : 1) - (before == null ? 0 : 1),

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The wire form of a global index's batches: see the package.
+/// Encodes global index batches. The package documentation describes the format.
 final class IndexBatchCodec {
   private IndexBatchCodec() {}
 

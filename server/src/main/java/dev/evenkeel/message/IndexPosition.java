@@ -10,15 +10,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// How far a global index has followed a partition of its table: the index holds exactly the
-/// entries of those items whose stored key is below `filled`, as they were right after `upTo`.
+/// A global index's progress on one base table partition. The index holds exactly the entries for
+/// the items whose stored key is below `filled`, as of the change `upTo`.
 ///
-/// The index's partition stores it as an item: `slot`, `number`, `filled`.
+/// The index partition stores the position as an item with the attributes `slot`, `number` and
+/// `filled`.
 ///
-/// @param upTo the newest change of the table's partition that the index has
-/// @param filled stored key of an item of the table, or its upper bound
+/// @param upTo the latest change of the base partition that the index reflects
+/// @param filled the backfill cursor: the stored key of a base table item, or the partition's upper
+///     bound
 public record IndexPosition(ChangePosition upTo, Bytes filled) {
-  /// Of an index that has nothing yet.
+  /// The position of an empty index.
   public static final IndexPosition START =
       new IndexPosition(ChangePosition.START, new Bytes(new byte[0]));
 
@@ -26,17 +28,17 @@ public record IndexPosition(ChangePosition upTo, Bytes filled) {
   private static final String NUMBER = "number";
   private static final String FILLED = "filled";
 
-  /// Whether every item of that partition has its entry.
+  /// Whether the backfill of the base partition is complete.
   public boolean isFilled(Partition base) {
     return filled.compareTo(end(base)) >= 0;
   }
 
-  /// Above every stored key of an item of that partition.
+  /// Returns a key above the stored keys of all items in the partition.
   public static Bytes end(Partition base) {
     return new Bytes(PartitionKeys.items(base).to());
   }
 
-  /// Whether the index keeps an entry of the item under that key.
+  /// Whether the backfill has passed the item with this stored key.
   public boolean covers(byte[] item) {
     return Arrays.compareUnsigned(item, filled.array()) < 0;
   }
@@ -49,7 +51,7 @@ public record IndexPosition(ChangePosition upTo, Bytes filled) {
     return BinaryItem.of(item);
   }
 
-  /// @param item as the index's partition stores it; null where it stores none
+  /// @param item the position as stored in the index partition, or null if none is stored
   public static IndexPosition of(@Nullable BinaryItem item) {
     return item == null
         ? START
@@ -61,13 +63,13 @@ public record IndexPosition(ChangePosition upTo, Bytes filled) {
     if (item.get(name) instanceof AttributeValue.N(var value)) {
       return value.longValueExact();
     }
-    throw new IllegalStateException("an index's position has no " + name);
+    throw new IllegalStateException("index position is missing attribute " + name);
   }
 
   private static Bytes filled(BinaryItem item) {
     if (item.get(FILLED) instanceof AttributeValue.B(var bytes)) {
       return bytes;
     }
-    throw new IllegalStateException("an index's position does not say how far it is filled");
+    throw new IllegalStateException("index position is missing its backfill cursor");
   }
 }

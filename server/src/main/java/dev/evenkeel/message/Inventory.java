@@ -5,32 +5,32 @@ import dev.evenkeel.paxos.Disks;
 import java.util.Map;
 import java.util.SortedSet;
 
-/// The replicas of one node, as of the moment when it was asked.
+/// A point-in-time listing of the replicas on one node.
 ///
 /// @param peers the nodes that it is connected to and receives heartbeats from
-/// @param replicas by group; replicas that have failed are left out
+/// @param replicas by group; failed replicas are omitted
 public record Inventory(Disks.State disks, SortedSet<Long> peers, Map<Long, Replica> replicas) {
   /// The applied slot of a replica whose node runs a release that does not report it.
   public static final long SLOT_UNKNOWN = -1;
 
-  /// One replica.
+  /// The state of one replica.
   ///
-  /// @param configuration the newest that the replica knows to be chosen
+  /// @param configuration the latest configuration that the replica knows to be chosen
   public record Replica(State state, long appliedSlot, Configuration configuration) {}
 
-  /// What a replica holds.
+  /// The role of a replica and the data that it holds.
   public enum State {
-    /// It is being rebuilt or copied.
+    /// The replica is being rebuilt or copied.
     INCOMPLETE,
-    /// It holds the partition up to its applied slot.
+    /// The replica holds the partition up to its applied slot.
     FOLLOWER,
-    /// It holds the partition and the lease.
+    /// The replica holds the partition and the lease.
     LEADER,
-    /// It durably holds the change records of a partition that was split.
+    /// The replica durably holds the change records of a partition that was split.
     SPLIT_PARENT
   }
 
-  /// Whether the node has room to accept log entries.
+  /// Whether the node has enough disk space to accept log entries.
   public boolean acceptsEntries() {
     return !disks.full();
   }

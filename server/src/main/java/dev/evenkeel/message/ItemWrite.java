@@ -15,13 +15,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// One conditional change of one item. All data, so that it can go to the leader on another node.
+/// A conditional write to one item. It is plain data, so it can be sent to a leader on another
+/// node.
 ///
 /// @param table the item's table
 /// @param partition the item's partition key
-/// @param sort the item's sort key, null where the table has none
-/// @param condition what must hold of the item before it is changed, bound; or null: no condition
-/// @param change from the item before to the item after
+/// @param sort the item's sort key, or null if the table has none
+/// @param condition the bound condition that the existing item must satisfy, or null if
+///     unconditional
+/// @param change the change to apply
 public record ItemWrite(
     TableSchema table,
     AttributeValue partition,
@@ -30,24 +32,24 @@ public record ItemWrite(
     Change change) {
   /// How an item changes.
   public sealed interface Change {
-    /// @param item takes the place of whatever is there
+    /// @param item replaces any existing item
     record Put(BinaryItem item) implements Change {}
 
     record Delete() implements Change {
       public static final Delete INSTANCE = new Delete();
     }
 
-    /// Deletes the item if it has expired, by what the partition knows of expiry.
+    /// Deletes the item if it has expired according to the partition's TTL settings.
     ///
-    /// @param now seconds since 1970
+    /// @param now the current time in epoch seconds
     record Expire(long now) implements Change {}
 
-    /// Changes nothing: the condition is all that matters.
+    /// Only checks the condition and leaves the item unchanged.
     record Check() implements Change {
       public static final Check INSTANCE = new Check();
     }
 
-    /// @param update bound; an item that is not there starts from its key
+    /// @param update the bound update expression; a missing item is created from its key
     record Modify(Update update) implements Change {}
   }
 
@@ -55,43 +57,44 @@ public record ItemWrite(
     return StoredKeys.item(table.id(), partition, sort);
   }
 
-  /// The replication group that keeps the item.
+  /// Returns the replication group that stores the item.
   public long group() {
     return table.partitioning().count() == 1
         ? table.partitioning().partition(0).group()
         : PartitionKeys.group(table.partitioning(), storedKey());
   }
 
-  /// Bytes of the item that is put; 0 where none is.
+  /// Returns the encoded size of the item for a put, otherwise 0.
   public int bytes() {
     return change instanceof Change.Put(var item) ? item.bytes().length : 0;
   }
 
-  /// Whether to judge the condition takes so long that nobody should wait behind it.
+  /// Whether the condition is so expensive to evaluate that it should not block other requests.
   public boolean isCostly(BinaryItem before) {
     return condition != null && condition.takesLong(before.size()) && !isTooLarge();
   }
 
-  /// Whether it cannot fit any item: then it is refused whatever its condition says.
+  /// Whether the update is too large for any item. Such a write is rejected regardless of its
+  /// condition.
   public boolean isTooLarge() {
     return change instanceof Change.Modify(var update) && update.isTooLarge();
   }
 
-  /// The same change without a condition, which was judged before.
+  /// Returns this write without its condition, for use after the condition has been evaluated.
   public ItemWrite unconditional() {
     return new ItemWrite(table, partition, sort, null, change);
   }
 
-  /// Whether the condition holds of the item, null where there is none.
+  /// Whether the condition holds for the item, which is null if it does not exist.
   public boolean mayChange(@Nullable BinaryItem before) {
     return condition == null || condition.test(before);
   }
 
-  /// Pure; may be called again.
+  /// Computes the new item. Has no side effects, so it may be called repeatedly.
   ///
-  /// @param before the item, or null where there is none
-  /// @return the item afterwards, or null for a deletion
-  /// @throws dev.evenkeel.model.ApiException when the change does not fit the item
+  /// @param before the existing item, or null if there is none
+  /// @return the new item, or null for a deletion
+  /// @throws dev.evenkeel.model.ApiException if the change cannot be applied to the item
   public @Nullable BinaryItem changed(@Nullable BinaryItem before) {
     return switch (change) {
       case Change.Put(var item) -> item;
@@ -102,9 +105,9 @@ public record ItemWrite(
     };
   }
 
-  /// Checks what becomes of the item against the keys of all indexes.
+  /// Validates the new item against the key schemas of all indexes.
   ///
-  /// @throws dev.evenkeel.model.ApiException a ValidationException with AWS's text
+  /// @throws dev.evenkeel.model.ApiException a ValidationException with AWS's message
   public void check(BinaryItem after, List<GlobalIndex> globalIndexes) {
     IndexKeys.check(
         table,

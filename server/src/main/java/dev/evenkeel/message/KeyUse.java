@@ -8,16 +8,16 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/// How much one partition key of a table was used of late, by estimate.
+/// Estimated recent usage of one partition key.
 ///
-/// @param key as people write it; bytes in Base64
-/// @param requests all of them
-/// @param throttled of those the ones that were throttled
+/// @param key the key as text; binary keys are Base64-encoded
+/// @param requests the total number of requests
+/// @param throttled how many of the requests were throttled
 public record KeyUse(String key, long requests, long throttled) {
   private static final int MOST = 20;
 
-  /// Adds up what is said of each key. Of the sums the twenty that are used most, in that order;
-  /// then what else is among the twenty that are throttled most.
+  /// Sums the usage per key. Returns the 20 most used keys in descending order, followed by any
+  /// others among the 20 most throttled.
   public static List<KeyUse> most(Collection<KeyUse> uses) {
     Map<String, KeyUse> sums = new TreeMap<>();
     uses.forEach(use -> sums.merge(use.key, use, KeyUse::plus));

@@ -5,51 +5,53 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A replica in this process: it takes requests as objects, where another node's takes a message.
-/// Any thread.
+/// A replica in this process, which receives requests as objects instead of messages. Thread-safe.
 ///
-/// Times until which somebody waits are on the node's monotonic clock, and kept to some 50 ms. What
-/// is `done` is called exactly once.
+/// Deadlines are on the node's monotonic clock and are accurate to about 50 ms. Each `done`
+/// callback is called exactly once.
 public interface LocalReplica {
-  /// The replication group's number.
+  /// Returns the ID of the replication group.
   long group();
 
-  /// Whether it answers for its group at this moment.
+  /// Whether the replica is currently serving as its group's leader.
   boolean serves();
 
-  /// Answers any request.
+  /// Handles a request of any kind.
   ///
-  /// @param until when a change is answered at the latest, its outcome unknown
+  /// @param until the deadline, at which a pending write completes with an unknown outcome
   /// @param done called on any thread
   void ask(Request request, long until, Consumer<Outcome> done);
 
-  // What is asked most, without a request around it, or on the thread of whoever waits for it.
+  // Fast paths for the most common requests. They avoid the request wrapper or run on the caller's
+  // thread.
 
   /// @param done called on any thread
   void write(ItemWrite write, long until, Consumer<WriteOutcome> done);
 
-  /// Reads an item's applied state.
+  /// Reads an item from the applied state.
   ///
   /// @param key the stored key
-  /// @param consistent whether no acknowledged write may be missing: then this replica has to lead
-  /// @param done called on the calling thread when the item is in memory
+  /// @param consistent whether the read must reflect all acknowledged writes, which requires this
+  ///     replica to be the leader
+  /// @param done called on the calling thread if the item is in memory
   void read(byte[] key, boolean consistent, Consumer<ReadOutcome> done);
 
-  /// Reads a page that is in memory and not a large one. Never blocks.
+  /// Reads a small page from memory. Never blocks.
   ///
-  /// @return null when it is not, or this replica may not answer: the other way to read a page
-  ///   tells
+  /// @return null if the page is large or not in memory, or if this replica cannot serve it; the
+  ///     caller then falls back to the blocking read
   @Nullable Page readMemory(PageRead read, boolean consistent);
 
-  /// Reads a page; blocks on the disk.
+  /// Reads a page. Blocks on disk I/O.
   ///
-  /// @param abandoned from when on the page may end anywhere
+  /// @param abandoned once this returns true, the page may end early
   PageOutcome read(PageRead read, boolean consistent, BooleanSupplier abandoned);
 
-  /// Reads change records; blocks on the disk.
+  /// Reads change records. Blocks on disk I/O.
   ChangesOutcome read(Request.ReadChanges request);
 
-  /// What transactions have left here up to that time, µs since 1970, as far as it is applied.
+  /// Lists the transactions in the applied state that have been pending since `micros` (epoch
+  /// microseconds) or earlier.
   ///
   /// @param done called on any thread
   void unsettled(long micros, Consumer<List<Unsettled>> done);

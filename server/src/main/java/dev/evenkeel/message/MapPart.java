@@ -1,8 +1,8 @@
 package dev.evenkeel.message;
 
-/// A part of the map of all partitions: the entries whose keys begin alike.
+/// A summary of the partition map entries whose keys share a prefix.
 ///
-/// @param prefix with which they begin
+/// @param prefix the common key prefix
 /// @param hash the sum of the entries' hashes
 @SuppressWarnings("ArrayRecordComponent")
 public record MapPart(byte[] prefix, int size, long hash) {}

@@ -1,7 +1,8 @@
 package dev.evenkeel.message;
 
-/// What a transaction of one group leaves there, so that the ledger can find out that it happened.
+/// A marker that a single-group transaction stores in its group, so that the ledger can find out
+/// whether it committed.
 ///
-/// @param epoch of the group's transactions, as far as the coordinator knew when the ledger took
-///   the transaction up: once the group is in a later one, it does not happen any more
+/// @param epoch the group's transaction epoch known to the coordinator when the ledger recorded the
+///     transaction; the transaction cannot commit once the group is in a later epoch
 public record Mark(Transaction transaction, long epoch) {}

@@ -8,73 +8,74 @@ import dev.evenkeel.paxos.Message;
 import dev.evenkeel.paxos.Support;
 import java.util.List;
 
-/// What storage nodes say to each other.
+/// A message between storage nodes.
 public sealed interface NodeMessage {
-  // One-way.
+  // One-way messages.
 
-  /// Asks for support; see [Support].
+  /// A heartbeat, which requests support; see [Support].
   ///
-  /// @param wallMicros what the sender's wall clock shows, for [WallClocks]; 0 for nothing
+  /// @param wallMicros the sender's wall clock time, for [WallClocks]; 0 if not provided
   record Beat(Support.Heartbeat heartbeat, long wallMicros, Disks.State disks, About about)
       implements NodeMessage {}
 
-  /// Gives support.
+  /// Grants support in response to a heartbeat.
   record Supports(Support.Supported supported) implements NodeMessage {}
 
-  /// The sender serves nobody any more, and holds no lease.
+  /// Announces that the sender has stopped serving and holds no leases.
   record Farewell() implements NodeMessage {}
 
-  /// The sender's log is too long, since others lack something in their stores: they are to make
-  /// them durable soon.
+  /// Asks the receiver to flush its store soon. The sender's log is too long and cannot be
+  /// truncated until its peers have flushed.
   record WriteOut() implements NodeMessage {}
 
-  /// One member of a group to another.
+  /// A Paxos message between two members of a group.
   record Protocol(long group, Message message) implements NodeMessage {}
 
-  /// The sender was spoken to as a member of that group and knows nothing of it.
+  /// Reports that the sender received a message for a group of which it has no replica.
   record NoSuchReplica(long group) implements NodeMessage {}
 
-  /// The receiver is no member of the group in this configuration, which is chosen.
+  /// Reports that the receiver is not a member of the group in this chosen configuration.
   record NotMember(long group, Configuration configuration) implements NodeMessage {}
 
-  /// Who leads a group, and who is in it: told to those who keep the region's map, and to the
-  /// members, when it changes and again and again.
+  /// Announces a group's leader and members. Sent to the nodes that keep the partition map and to
+  /// the group's members, on every change and periodically.
   record Leads(Route route) implements NodeMessage {}
 
-  /// Which nodes the region has, as the sender knows them.
+  /// The sender's view of the nodes in the region.
   record Nodes(Roster roster) implements NodeMessage {}
 
-  /// The access keys that the sender knows, in the form of `auth.KeyRing`. Who knows more answers
-  /// with that.
+  /// The sender's access keys, in the `KeyRing` format. A receiver with newer keys sends its own
+  /// back.
   record Keys(String ring) implements NodeMessage {
-    /// Leaves the secrets out.
+    /// Omits the secrets.
     @Override
     public String toString() {
       return "Keys[…]";
     }
   }
 
-  /// The leader of a group is to put the node `to` in the place of the member `from`, or, where
-  /// that is 0, to have `to` lead. To be said again until it is so.
+  /// Asks a group's leader to replace the member `from` with the node `to`, or to transfer
+  /// leadership to `to` if `from` is 0. The sender must repeat it until it takes effect.
   ///
-  /// @param generation of the configuration on which that was decided: on another it is void
+  /// @param generation the configuration generation that the decision was based on; the request is
+  ///     ignored in any other
   record Move(long group, long generation, long from, long to) implements NodeMessage {}
 
-  // Requests and their answers.
+  // Requests and responses.
 
-  /// Asks a replica; answered with [Answer].
+  /// A request to a replica. The response is [Answer].
   record Ask(Request request) implements NodeMessage {}
 
-  /// Answers [Ask].
+  /// The response to [Ask].
   record Answer(Outcome outcome) implements NodeMessage {}
 
-  /// Opens a replica, once: with all members of a new group, or behind `slot` for a node that
-  /// joins. Answered with [Done].
+  /// Opens a replica if it does not exist yet, either as a member of a new group or, for a joining
+  /// node, after `slot`. The response is [Done].
   ///
-  /// @param joins whether the group has a history, which has to be fetched
-  /// @param promised what the sender has promised, with a promise of which the replica begins
-  /// @param unled whether the sender does not lead the group: then only a node opens a replica that
-  ///   never had one
+  /// @param joins whether the group has existing state that must be fetched
+  /// @param promised the sender's promised ballot, which becomes the new replica's initial promise
+  /// @param unled true if the sender is not the group's leader; the receiver then opens a replica
+  ///     only if it never had one
   record Open(
       Partition partition,
       long slot,
@@ -83,7 +84,7 @@ public sealed interface NodeMessage {
       Ballot promised,
       boolean unled)
       implements NodeMessage {
-    /// Of a group that is new.
+    /// Creates a request without a promised ballot, as for a new group.
     public Open(Partition partition, long slot, boolean joins, Configuration configuration) {
       this(partition, slot, joins, configuration, Ballot.NONE, false);
     }
@@ -93,79 +94,82 @@ public sealed interface NodeMessage {
     }
   }
 
-  /// Closes a replica of a group that is no more, and deletes what it holds. Answered with [Done].
+  /// Closes a replica of a deleted group and deletes its data. The response is [Done].
   record Drop(long group) implements NodeMessage {}
 
-  /// Whether the node has a replica of that group, or may have lost one. Answered with [Done].
+  /// Asks whether the node has a replica of the group or may have lost one. The response is [Done].
   record Has(long group) implements NodeMessage {}
 
-  /// Whether a group can spare the sender's replica, which is no member. Answered with [Done].
+  /// Asks whether the sender may delete its replica, which is no longer a member of the group. The
+  /// response is [Done].
   record Spares(long group) implements NodeMessage {}
 
-  /// Where keys are; answered with [Routes].
+  /// Looks up the routes for keys. The response is [Routes].
   record Where(List<Question> questions) implements NodeMessage {}
 
-  /// Whether the node leads that group; answered with [Routes].
+  /// Asks whether the node leads the group. The response is [Routes].
   record Claims(long group) implements NodeMessage {}
 
-  /// Answers [Where] with the routes that are otherwise than the asker knows them, and [Claims]
-  /// with the group's, if the node leads it.
+  /// The response to [Where], with the routes that differ from the requester's. Also the response
+  /// to [Claims], with the group's route if the node is its leader.
   record Routes(List<Route> routes) implements NodeMessage {}
 
-  /// In what the receiver's map of all partitions differs from the sender's; see
-  /// `routing.Directory`. Answered with [Compared].
+  /// Asks how the receiver's partition map differs from the sender's; see `Directory`. The response
+  /// is [Compared].
   ///
-  /// @param prefix of the keys in the part that is compared
+  /// @param prefix the key prefix of the range to compare
   @SuppressWarnings("ArrayRecordComponent")
   record Compare(byte[] prefix, long hash) implements NodeMessage {}
 
-  /// Answers [Compare].
+  /// The response to [Compare].
   record Compared(List<MapPart> parts, List<Route> routes) implements NodeMessage {
     public static final Compared SAME = new Compared(List.of(), List.of());
   }
 
-  /// How the groups are spread over the nodes; answered with [Spreads].
+  /// Asks how the groups are distributed over the nodes. The response is [Spreads].
   record HowSpread() implements NodeMessage {}
 
-  /// Answers [HowSpread].
+  /// The response to [HowSpread].
   record Spreads(Spread spread) implements NodeMessage {}
 
-  /// How much has come of a replica that is being rebuilt there. Answered with [Fetched].
+  /// Asks how many bytes a rebuilding replica has received. The response is [Fetched].
   record Fetching(long group) implements NodeMessage {}
 
-  /// Answers [Fetching].
+  /// The response to [Fetching].
   record Fetched(long bytes) implements NodeMessage {}
 
-  /// Has a replica of a group that begins with a backup's items read them from the archive, and
-  /// make them durable. Answered at once, with [Preloaded]; with [Done] where there is no such
-  /// replica.
+  /// Asks a replica of a group that is created from a backup to load its items from the archive and
+  /// make them durable. The node responds immediately with [Preloaded], or with [Done] if it has no
+  /// such replica.
   record Preloads(long group) implements NodeMessage {}
 
-  /// Answers [Preloads].
+  /// The response to [Preloads].
   ///
-  /// @param bytes of the items that are there
-  /// @param isDurable whether all are, and would outlive a crash
-  /// @param problem why it does not go on; empty where it does
+  /// @param bytes the size of the items loaded so far
+  /// @param isDurable whether all items are loaded and durable
+  /// @param problem why loading is stuck; empty if it is not
   record Preloaded(long bytes, boolean isDurable, String problem) implements NodeMessage {}
 
-  /// Up to where the sender knows the catalogue. A MemDS server tells what has changed since, as an
-  /// [Answer]; where it cannot, or the sender names no slot, only up to where it knows it itself.
+  /// Reports the sender's catalogue position. A MemDS server responds with the changes since then,
+  /// as an [Answer]. If it cannot, or if the sender gave no slot, it responds with only its own
+  /// position.
   ///
-  /// @param position a slot of the system partition; 0 for none, −1 where it cannot be found out
+  /// @param position a slot of the system partition; 0 for none, −1 if it cannot be determined
   record CatalogueAt(long position) implements NodeMessage {}
 
-  /// What a router has let tables be used; answered with [Grants].
+  /// A router's table usage. The response is [Grants].
   record Uses(List<Use> uses) implements NodeMessage {}
 
-  /// Answers [Uses]: what the router may admit from now on.
+  /// The response to [Uses]: the rates that the router may admit from now on.
   record Grants(List<Grant> grants) implements NodeMessage {}
 
-  /// Which keys of a table clients have asked the receiver for most; answered with [UsedKeys].
+  /// Requests the keys of a table that the receiver's clients have used most. The response is
+  /// [UsedKeys].
   ///
-  /// @param ofRegion whether it is to ask all other processes, too
+  /// @param ofRegion whether the receiver should also query all other processes
   record WhichKeys(long table, boolean ofRegion) implements NodeMessage {}
 
-  /// Answers [WhichKeys].
+  /// The response to [WhichKeys].
   record UsedKeys(List<KeyUse> keys) implements NodeMessage {}
 
   /// Requests an [InventoryReport]. Since version 4.
@@ -177,31 +181,32 @@ public sealed interface NodeMessage {
   /// Requests a [VerdictReport]. Since version 4.
   ///
   /// @param isFresh whether the verdict must be computed after the request arrives
-  /// @param hopsLeft how often the request may still be passed on towards the system leader
+  /// @param hopsLeft how many more times the request may be forwarded towards the system leader
   record GetVerdict(boolean isFresh, int hopsLeft) implements NodeMessage {}
 
   /// The response to [GetVerdict].
   record VerdictReport(HealthVerdict verdict) implements NodeMessage {}
 
-  /// Answers [Open], [Drop], [Has] and [Spares].
+  /// The response to [Open], [Drop], [Has] and [Spares].
   ///
-  /// @param problem empty when it is done
+  /// @param problem empty on success
   record Done(String problem) implements NodeMessage {}
 
-  /// Asks for a piece of a partition's state; answered with [Piece].
+  /// Requests a chunk of a partition's snapshot. The response is [Piece].
   ///
-  /// @param from the first key; empty for the beginning
+  /// @param from the first key; empty to start at the beginning
   @SuppressWarnings("ArrayRecordComponent")
   record Fetch(long group, byte[] from, int bytesMax) implements NodeMessage {}
 
-  /// A piece of state.
+  /// A chunk of a partition's snapshot.
   ///
-  /// @param problem not empty when there is none
-  /// @param applied the slot that was applied before the piece was read
-  /// @param totals of that slot, see [Growth], and twice eight bytes: see ReplicaState.Order
-  /// @param pairs keys and values in turn, each with its length before it
-  /// @param next the first key of the next piece; empty when this was the last
-  /// @param checksum CRC-32C of `pairs`
+  /// @param problem why no chunk could be read; empty on success
+  /// @param applied the applied slot before the chunk was read
+  /// @param totals the totals at that slot (see [Growth]), followed by two 8-byte values (see
+  ///     `ReplicaState.Order`)
+  /// @param pairs alternating keys and values, each prefixed with its length
+  /// @param next the first key of the next chunk; empty for the last chunk
+  /// @param checksum the CRC-32C of `pairs`
   @SuppressWarnings("ArrayRecordComponent")
   record Piece(String problem, long applied, byte[] totals, byte[] pairs, byte[] next, int checksum)
       implements NodeMessage {}

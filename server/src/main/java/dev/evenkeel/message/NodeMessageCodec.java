@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The wire form of what storage nodes say to each other. Format: see the package.
+/// Encodes messages between storage nodes. The package documentation describes the format.
 public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
   static final int BEAT = 1;
   static final int SUPPORTS = 2;
@@ -31,7 +31,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
   static final int LEADS = 7;
   static final int ASK = 8;
   static final int ANSWER = 9;
-  // 10 to 12, 19, 20 and 22 were in the protocol's first version.
+  // Kinds 10 to 12, 19, 20 and 22 were used by the first protocol version.
   static final int OPEN = 13;
   static final int DROP = 14;
   static final int HAS = 15;
@@ -64,7 +64,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
   static final int GET_VERDICT = 45;
   static final int VERDICT_REPORT = 46;
 
-  // Numbers of fields.
+  // Field numbers.
   private static final int KIND = 1;
   private static final int GROUP = 2;
   private static final int BODY = 3;
@@ -209,7 +209,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     out.fixed64(GROUP, group);
   }
 
-  /// As the log has it: with the slot behind which it is in force.
+  /// Writes the configuration in its log record format, which includes the slot after which it
+  /// takes effect.
   private static void configuration(Configuration configuration, MessageOutput out) {
     out.bytes(CONFIGURATION, RecordFormat.encode(new AcceptorRecord.Based(0, configuration)));
   }
@@ -291,7 +292,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     out.end(begun);
   }
 
-  /// Nothing where it is all of the table with the group's number.
+  /// Writes nothing if the partition is the whole table whose ID equals the group ID.
   private static void encode(Partition partition, MessageOutput out) {
     if (!partition.isWhole()) {
       out.fixed64(TABLE, partition.table());
@@ -341,7 +342,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     return Fields.of(in).message();
   }
 
-  /// What was read of one message.
+  /// The decoded fields of one message.
   private static final class Fields {
     private static final byte[] NO_BYTES = {};
 
@@ -358,7 +359,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
     private int checksum;
     private boolean stalled;
 
-    /// 0: the group's number.
+    /// 0 means that the table ID equals the group ID.
     private long table;
 
     private byte[] from = NO_BYTES;
@@ -440,7 +441,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       if (RecordFormat.decode(bytes) instanceof AcceptorRecord.Based(long _, var configuration)) {
         return configuration;
       }
-      throw new IOException("a message without the configuration that it speaks of");
+      throw new IOException("message is missing its configuration");
     }
 
     NodeMessage message() throws IOException {
@@ -503,7 +504,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
         case DONE -> new NodeMessage.Done(text);
         case FETCH -> new NodeMessage.Fetch(group, next, bytesMax());
         case PIECE -> new NodeMessage.Piece(text, number, totals, body, next, checksum);
-        default -> throw new IOException("no message between nodes is of kind " + kind);
+        default -> throw new IOException("unknown node message kind " + kind);
       };
     }
 
@@ -543,14 +544,14 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
 
     private Configuration configuration() throws IOException {
       if (configuration == null) {
-        throw new IOException("a message without the configuration that it speaks of");
+        throw new IOException("message is missing its configuration");
       }
       return configuration;
     }
 
     private int bytesMax() throws IOException {
       if (number < 0 || number > Integer.MAX_VALUE) {
-        throw new IOException("a piece of " + number + " bytes");
+        throw new IOException("invalid chunk size: " + number + " bytes");
       }
       return (int) number;
     }

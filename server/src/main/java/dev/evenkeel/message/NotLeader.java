@@ -3,12 +3,11 @@ package dev.evenkeel.message;
 import dev.evenkeel.model.Partition;
 import java.util.List;
 
-/// Nothing was done: this replica does not lead its group, or another partition keeps what is asked
-/// for. The router asks another; a caller of the API never sees it as such.
+/// The request was not executed, because the replica is not its group's leader or the data has
+/// moved to another partition. The router retries elsewhere; API clients never see this outcome.
 ///
-/// @param hint the node that leads, as far as this one knows; 0: it does not know
-/// @param children the partitions that have taken the place of the one that was asked; none where
-///   it was not split
+/// @param hint the leader as far as the replica knows, or 0 if unknown
+/// @param children the partitions that replaced the requested one; empty if it was not split
 public record NotLeader(long hint, List<Partition> children)
     implements WriteOutcome,
         ReadOutcome,
@@ -24,7 +23,7 @@ public record NotLeader(long hint, List<Partition> children)
     this(hint, List.of());
   }
 
-  /// Whether to look up anew which partition has what is asked for.
+  /// Whether the partition was split, so that the caller must look up the key's partition again.
   public boolean isDivided() {
     return !children.isEmpty();
   }

@@ -1,6 +1,6 @@
 package dev.evenkeel.message;
 
-/// What became of a request.
+/// The result of a request to a replica.
 public sealed interface Outcome
     permits WriteOutcome,
         ReadOutcome,

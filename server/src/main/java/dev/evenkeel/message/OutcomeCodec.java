@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The wire form of outcomes. Format: see the package.
+/// Encodes outcomes. The package documentation describes the format.
 public final class OutcomeCodec {
   private static final int VERSION = 0x01;
 
@@ -46,7 +46,7 @@ public final class OutcomeCodec {
 
   private static final int NONE = 0x00;
 
-  /// What an outcome takes beside its items, mostly.
+  /// The typical encoded size of an outcome, excluding its items.
   private static final int BYTES_TYPICAL = 128;
 
   private OutcomeCodec() {}
@@ -123,7 +123,7 @@ public final class OutcomeCodec {
     };
   }
 
-  /// @throws IOException when the bytes are no outcome of a known version
+  /// @throws IOException if the bytes are not a valid outcome of a known version
   public static Outcome decode(byte[] bytes) throws IOException {
     WireReader in = start(bytes);
     Outcome outcome = outcome(in.int8(), in);
@@ -162,7 +162,7 @@ public final class OutcomeCodec {
       case UNAVAILABLE -> new WriteOutcome.Unavailable(in.text());
       case UNKNOWN -> new WriteOutcome.Unknown(in.text());
       case NOT_LEADER -> notLeader(in);
-      default -> throw in.malformed("no outcome: " + kind);
+      default -> throw in.malformed("unknown outcome kind " + kind);
     };
   }
 
@@ -207,7 +207,7 @@ public final class OutcomeCodec {
     return new TogetherOutcome.Items(slot, items);
   }
 
-  /// As the outcome of a write of its own, but for what succeeded.
+  /// Writes a successful part as its effect, and any other part as the outcome of a single write.
   private static void part(WriteOutcome.Part part, WireWriter out) {
     switch (part) {
       case WriteOutcome.Part.Done(var effect) -> effect(effect, out.bool(true));
@@ -252,7 +252,7 @@ public final class OutcomeCodec {
     return new WriteOutcome.Transacted(micros, effects);
   }
 
-  /// As the outcome of a single write that means the same.
+  /// Uses the same encoding as the equivalent outcome of a single write.
   private static void reason(WriteOutcome.Reason reason, WireWriter out) {
     switch (reason) {
       case WriteOutcome.Reason.None _ -> out.int8(NONE);
@@ -273,7 +273,7 @@ public final class OutcomeCodec {
             case CONFLICT -> WriteOutcome.Reason.Conflict.INSTANCE;
             case CONDITION_FAILED -> new WriteOutcome.Reason.ConditionFailed(in.optionalItem());
             case REJECTED -> new WriteOutcome.Reason.Rejected(ErrorCodec.read(in));
-            default -> throw in.malformed("no reason: " + kind);
+            default -> throw in.malformed("unknown cancellation reason " + kind);
           });
     }
     return new WriteOutcome.Canceled(reasons);

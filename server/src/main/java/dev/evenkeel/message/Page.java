@@ -5,14 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a [PageRead] found.
+/// The result of a [PageRead].
 ///
-/// @param items those that passed the filter, in order
-/// @param evaluated how many items were evaluated
-/// @param bytes their bytes by AWS's accounting, before filter and projection
-/// @param fetchedBytes sizes of the items fetched for index entries, each rounded up to whole read
-///   blocks; 0 without a fetch
-/// @param last the item or entry evaluated last, where the page ended before the range; else null
+/// @param items the items that passed the filter, in order
+/// @param evaluated the number of items evaluated
+/// @param bytes their size according to AWS's rules, before filtering and projection
+/// @param fetchedBytes the total size of the items fetched for index entries, each rounded up to
+///     whole read blocks; 0 if none were fetched
+/// @param last the last item or entry evaluated if the page ended before the end of the range,
+///     otherwise null
 public record Page(
     List<BinaryItem> items,
     int evaluated,
@@ -21,7 +22,7 @@ public record Page(
     @Nullable BinaryItem last) {
   public static final Page NONE = new Page(List.of(), 0, 0, 0, null);
 
-  /// This page, and behind it what another partition has of it.
+  /// Returns this page followed by its continuation from another partition.
   public Page plus(Page next) {
     if (evaluated == 0) {
       return next;

@@ -1,6 +1,6 @@
 package dev.evenkeel.message;
 
-/// What became of a read of a page.
+/// The result of reading a page.
 public sealed interface PageOutcome extends Outcome
     permits PageOutcome.Read, NotLeader, Refused, Unreadable {
   record Read(Page page) implements PageOutcome {}

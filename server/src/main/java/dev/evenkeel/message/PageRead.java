@@ -9,17 +9,15 @@ import dev.evenkeel.model.KeySchema.KeyAttribute;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A page of items, or of local index entries, in key order. All data, so that it can go to another
-/// node.
+/// A request for a page of items or local index entries in key order. It is plain data, so it can
+/// be sent to another node.
 ///
-/// @param range the stored keys to read, `[from, to)`, of one kind
-/// @param descending from the end of the range
-/// @param itemsMax how many items are evaluated at most
-/// @param bytesMax the page ends with the item that brings the bytes evaluated, entries and fetched
-///   items, to this
-/// @param filter which of the evaluated items are returned, bound; or null: all
-/// @param fetch for an index entry, where its item is, to be read in place of the entry; or null:
-///   return the entry itself
+/// @param range the stored keys to read, `[from, to)`, all of one kind
+/// @param descending whether to start at the end of the range
+/// @param itemsMax the maximum number of items to evaluate
+/// @param bytesMax the page ends once the evaluated entries and fetched items reach this size
+/// @param filter the bound filter expression, or null to return all evaluated items
+/// @param fetch how to fetch the item for each index entry, or null to return the entry itself
 public record PageRead(
     StoredKeys.Range range,
     boolean descending,
@@ -28,10 +26,10 @@ public record PageRead(
     @Nullable Condition filter,
     @Nullable Fetch fetch) {
 
-  /// Leads from an index entry to its item.
+  /// Maps an index entry to the stored key of its item.
   ///
-  /// @param table the table's id
-  /// @param keys the table's keys, which every index entry holds
+  /// @param table the table's ID
+  /// @param keys the table's key schema; every index entry contains these attributes
   public record Fetch(long table, KeySchema keys) {
     public byte[] storedKey(BinaryItem entry) {
       AttributeValue partition = entry.get(keys.partition().name());
@@ -43,17 +41,17 @@ public record PageRead(
     }
   }
 
-  /// The same page, ending at that many bytes.
+  /// Returns a copy with a different byte limit.
   public PageRead endingAt(long bytes) {
     return bytes == bytesMax
         ? this
         : new PageRead(range, descending, itemsMax, bytes, filter, fetch);
   }
 
-  /// What is left to read of the page.
+  /// Returns the request for the rest of the page.
   ///
-  /// @param before what was read
-  /// @param next where to go on
+  /// @param before the part that has already been read
+  /// @param next the range in which to continue
   public PageRead behind(Page before, StoredKeys.Range next) {
     return new PageRead(
         next,
@@ -64,7 +62,7 @@ public record PageRead(
         fetch);
   }
 
-  /// Whether it takes long to filter that many bytes.
+  /// Whether filtering this many bytes is expensive.
   public boolean isCostly(long bytes) {
     return filter != null && filter.takesLong(bytes);
   }

@@ -1,9 +1,9 @@
 package dev.evenkeel.message;
 
-/// Where a key is, as a router asks it with every request.
+/// A router's lookup of the route for a key, issued for every request.
 ///
-/// @param group that has the key as far as the router knows
-/// @param key as it is stored, or the beginning of it; empty to ask for the group itself
-/// @param stamp of the route that the router knows, see [Route#stamp]; 0 for none
+/// @param group the group that the router currently maps the key to
+/// @param key the stored key or a prefix of it; empty to look up the group itself
+/// @param stamp the stamp of the router's cached route (see [Route#stamp]), or 0 if it has none
 @SuppressWarnings("ArrayRecordComponent")
 public record Question(long group, byte[] key, long stamp) {}

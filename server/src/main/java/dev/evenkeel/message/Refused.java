@@ -2,5 +2,5 @@ package dev.evenkeel.message;
 
 import dev.evenkeel.model.ApiException;
 
-/// The service takes no such read now, and the caller is told so.
+/// The read was rejected with an error that is returned to the client.
 public record Refused(ApiException error) implements ReadOutcome, PageOutcome, TogetherOutcome {}

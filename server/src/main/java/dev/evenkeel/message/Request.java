@@ -6,26 +6,28 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What one node may ask of a replica on another. See [RequestCodec] for its wire form.
+/// A request to a replica, possibly on another node. [RequestCodec] defines the wire format.
 public sealed interface Request {
-  /// Whoever asks gives up after this: by then every request has an answer, be it that nobody
-  /// knows.
+  /// How long a caller waits. Every request gets a response within this time, even if its outcome
+  /// is unknown.
   Duration DEADLINE = Duration.ofSeconds(5);
 
-  /// What one entry of several writes carries, but for the item that brings it there. An item with
-  /// all that hangs on it takes less than three times as much.
+  /// The size limit for a log entry with several writes, not counting the item that reaches the
+  /// limit. An item with all its derived data takes less than three times this size.
   long BATCH_BYTES = 1 << 20;
 
-  /// Writes that a [WriteEach] holds at most.
+  /// The maximum number of writes in a [WriteEach].
   int WRITES_MAX = 1_000;
 
-  /// The replication group that is asked.
+  /// Returns the target replication group.
   long group();
 
-  /// Whether its leader has to answer; else any storage replica may, of what it has applied.
+  /// Whether the leader must serve the request. Otherwise any storage replica may serve it from its
+  /// applied state.
   boolean consistent();
 
-  /// What changes the partition: asked of the leader, answered with a [WriteOutcome].
+  /// A request that modifies the partition. The leader handles it and responds with a
+  /// [WriteOutcome].
   sealed interface Change extends Request {
     @Override
     default boolean consistent() {
@@ -35,90 +37,92 @@ public sealed interface Request {
 
   record Write(long group, ItemWrite write) implements Change {}
 
-  /// Writes of different items, each of which succeeds or fails alone. What succeeds is one entry,
-  /// so the puts among them together should hold no more than [#BATCH_BYTES]. Answered with `Each`.
+  /// Writes to different items that succeed or fail independently. The successful writes form one
+  /// log entry, so the puts should not exceed [#BATCH_BYTES] in total. The response is `Batch`.
   ///
-  /// @param loads whether they fill a table that is being restored. Such are not held to what a
-  ///   partition takes of clients, and are refused from its first [Configure] on: so nothing that
-  ///   comes late overwrites what a client has written
+  /// @param loads whether the writes load a table that is being restored. Such writes are exempt
+  ///     from partition throughput limits. They are rejected after the partition's first
+  ///     [Configure], so that a delayed one cannot overwrite a client's write.
   record WriteEach(long group, List<ItemWrite> writes, boolean loads) implements Change {
-    /// Of a client.
+    /// Creates a batch of client writes.
     public WriteEach(long group, List<ItemWrite> writes) {
       this(group, writes, false);
     }
   }
 
-  /// Tells the partition what to do with changes from here on. A schema of a generation that the
-  /// partition has already, or of a lower one, changes nothing.
+  /// Sets the schema that applies to subsequent changes. Has no effect unless its generation is
+  /// higher than the partition's current one.
   record Configure(long group, PartitionSchema schema) implements Change {}
 
-  /// Has a partition whose table is deleted keep nothing but its change records: its stream ends,
-  /// indexes and expiry too, and its items go ([PartitionSchema#RETIRED]).
+  /// Retires a partition of a deleted table. Ends its stream, indexes and TTL and deletes its
+  /// items, keeping only the change records ([PartitionSchema#RETIRED]).
   record Retire(long group) implements Change {}
 
-  /// Lets change records go that nobody needs any more.
+  /// Deletes change records that are no longer needed.
   ///
-  /// @param upTo the newest of them
-  /// @param generation of the schema of whose followers that was found: where the partition has
-  ///   another meanwhile, a new follower may need them, and nothing changes
+  /// @param upTo the last record to delete
+  /// @param generation the schema generation used to determine the consumers; if the schema has
+  ///     changed since, a new consumer may need the records and nothing is deleted
   record Forget(long group, ChangePosition upTo, long generation) implements Change {}
 
-  /// Has a global index follow a partition of its table. Where the index is not at the batch's
-  /// beginning nothing changes, and the answer is a condition that failed with the item of its
-  /// [IndexPosition]: so a batch that comes twice, late or out of turn does no harm.
+  /// Applies a batch of base table changes to a global index. If the index is not at the batch's
+  /// start position, nothing changes and the response is a failed condition that carries the
+  /// current [IndexPosition]. Duplicate, late and out-of-order batches are therefore harmless.
   ///
-  /// @param group of the index's partition
+  /// @param group the group of the index partition
   record Follow(long group, IndexBatch batch) implements Change {}
 
-  /// Makes expiry entries for items that were there before their table's items expired.
+  /// Creates expiry entries for items that were written before TTL was enabled.
   ///
-  /// @param attribute the one meant; where the partition's is another, nothing changes
-  /// @param items stored keys of items that may lack theirs
-  /// @param next from where the filling goes on; empty when it is finished
+  /// @param attribute the TTL attribute; the request has no effect if the partition uses a
+  ///     different one
+  /// @param items the stored keys of items that may be missing their expiry entry
+  /// @param next the key at which the backfill continues; empty when it is complete
   @SuppressWarnings("ArrayRecordComponent")
   record FillExpiry(long group, String attribute, List<byte[]> items, byte[] next)
       implements Change {}
 
-  /// The first phase of a transaction of several groups: judges its actions here and, if all can be
-  /// done, locks their items until [Finish]. Answered with `Transacted` or `Canceled`.
+  /// The first phase of a multi-group transaction. Evaluates the group's actions and, if all can
+  /// succeed, locks their items until [Finish]. The response is `Transacted` or `Canceled`.
   record Prepare(long group, Transaction transaction, List<TransactionAction> actions)
       implements Change {}
 
-  /// A whole transaction of one group, as one entry. Answered with `Transacted`, `Canceled`,
+  /// Runs a single-group transaction as one log entry. The response is `Transacted`, `Canceled`,
   /// `TooLarge` or `OtherEpoch`.
   ///
-  /// @param mark what it leaves, because the ledger has to know of it; or null
+  /// @param mark the commit marker to store for the ledger, or null if none is needed
   record Transact(long group, @Nullable Mark mark, List<TransactionAction> actions)
       implements Change {}
 
-  /// The second phase: does what was prepared, or gives it up, and unlocks. Repeatable. Answered
-  /// with `Applied`.
+  /// The second phase of a multi-group transaction. Commits or aborts the prepared actions and
+  /// releases their locks. Idempotent. The response is `Applied`.
   ///
-  /// @param commitMicros what the transaction's commit time is at least, µs since 1970
+  /// @param commitMicros a lower bound for the commit time, in epoch microseconds
   record Finish(long group, TransactionId transaction, boolean commits, long commitMicros)
       implements Change {}
 
-  /// Whether a transaction of this group alone has happened. Answered with `Happened`.
+  /// Checks whether a single-group transaction has committed. The response is `CommitStatus`.
   ///
-  /// @param ends whether it must not happen from here on: then the group goes on to the next epoch
+  /// @param ends whether to prevent the transaction from committing later, by advancing the group's
+  ///     epoch
   record AskMark(long group, Mark mark, boolean ends) implements Change {}
 
-  /// Removes marks of which the ledger knows. Repeatable. Answered with `Applied`.
+  /// Removes commit markers that the ledger has recorded. Idempotent. The response is `Applied`.
   record Unmark(long group, List<TransactionId> transactions) implements Change {}
 
-  /// Has the partition end, and two others go on in its place: once nothing of a transaction is
-  /// left there and all members are level, or not at all. Answered with `Applied` when that has
-  /// happened on the node that was asked; `Rejected` where it cannot be split so; else it may be
-  /// asked again.
+  /// Splits the partition into two children. The split happens only once no transaction state
+  /// remains and all members have caught up. The response is `Applied` once the receiving node has
+  /// applied the split, or `Rejected` if the split is invalid. After any other response the request
+  /// may be retried.
   ///
-  /// @param at where the second child begins, by what comes behind the table's number and kind
-  /// @param first group of the first child; that of the second is the number behind it
+  /// @param at the first key of the second child, without the table ID and kind prefix
+  /// @param first the group ID of the first child; the second child has the next ID
   record Divide(long group, Bytes at, long first) implements Change {}
 
-  /// What is asked of several items at one moment: of the leader, answered with a
-  /// [TogetherOutcome].
+  /// A request about several items at a single point in time. The leader handles it and responds
+  /// with a [TogetherOutcome].
   sealed interface Together extends Request {
-    /// Stored keys of items.
+    /// Returns the stored keys of the items.
     List<byte[]> keys();
 
     @Override
@@ -127,18 +131,18 @@ public sealed interface Request {
     }
   }
 
-  /// The items.
+  /// Reads several items atomically.
   record ReadTogether(long group, List<byte[]> keys) implements Together {}
 
-  /// Whether none of them has changed, or is being changed.
+  /// Checks that none of the items has changed or has a change in progress.
   ///
-  /// @param since as of that slot
+  /// @param since the slot at which the items were read
   record StillTogether(long group, List<byte[]> keys, long since) implements Together {}
 
-  /// The items of a small partition that have changed, for those who follow it. Answered with
-  /// `News`.
+  /// Reads the changed items of a small partition, for callers that cache it. The response is
+  /// `Updates`.
   ///
-  /// @param since behind that slot
+  /// @param since only changes after this slot are returned
   record ReadNews(long group, long since) implements Together {
     @Override
     public List<byte[]> keys() {
@@ -146,22 +150,22 @@ public sealed interface Request {
     }
   }
 
-  /// One item.
+  /// Reads one item.
   ///
-  /// @param key its stored key
+  /// @param key the item's stored key
   @SuppressWarnings("ArrayRecordComponent")
   record Read(long group, byte[] key, boolean consistent) implements Request {}
 
-  /// A page of items.
+  /// Reads a page of items.
   record ReadPage(long group, PageRead page, boolean consistent) implements Request {}
 
-  /// The partition itself: how much it holds, and how far it is. Answered with a
-  /// [DescriptionOutcome].
+  /// Requests the partition's size and schema state. The response is a [DescriptionOutcome].
   record Describe(long group, boolean consistent) implements Request {}
 
-  /// Where a partition is to be split, so that both parts have as much. Answered with `Halved`.
+  /// Finds a key that splits the partition into two equal halves. The response is `SplitKey`.
   ///
-  /// @param byLoad of requests, as far as the replica has seen them of late; else of bytes
+  /// @param byLoad whether to balance the requests that the replica has seen recently instead of
+  ///     bytes
   record Halve(long group, boolean byLoad) implements Request {
     @Override
     public boolean consistent() {
@@ -169,9 +173,9 @@ public sealed interface Request {
     }
   }
 
-  /// Change records behind a position.
+  /// Reads the change records after a position.
   ///
-  /// @param bytesMax not exceeded but by the first record
+  /// @param bytesMax the size limit, which only the first record may exceed
   record ReadChanges(
       long group, ChangePosition after, int recordsMax, long bytesMax, boolean consistent)
       implements Request {}

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The wire form of requests. Format: see the package.
+/// Encodes requests. The package documentation describes the format.
 public final class RequestCodec {
   private static final int VERSION = 0x01;
 
@@ -50,7 +50,7 @@ public final class RequestCodec {
   private static final int EXPIRE = 0x04;
   private static final int CHECK = 0x05;
 
-  /// What a request takes beside its item, mostly.
+  /// The typical encoded size of a request, excluding its items.
   private static final int BYTES_TYPICAL = 256;
 
   private RequestCodec() {}
@@ -127,7 +127,7 @@ public final class RequestCodec {
     return out.finish();
   }
 
-  /// @throws IOException when the bytes are no request of a known version
+  /// @throws IOException if the bytes are not a valid request of a known version
   public static Request decode(byte[] bytes) throws IOException {
     WireReader in = new WireReader(bytes);
     int version = in.int8();

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes of a region. One text is its form in messages, in the catalogue and in a node's
-/// directory:
+/// The list of a region's nodes. The same text format is used in messages, in the catalogue and in
+/// a node's data directory:
 ///
 /// ```
 /// version=7
@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /// gone=2 3
 /// ```
 ///
-/// @param version a higher one is newer; 0 for what a process was told at its start
-/// @param nodes by their numbers
-/// @param leaving numbers of nodes whose replicas go to others
-/// @param gone numbers of nodes that were taken out of the region, and never get another
+/// @param version increases with every change; 0 for the roster that a process was started with
+/// @param nodes by node number
+/// @param leaving the nodes whose replicas are being moved to other nodes
+/// @param gone the nodes that were removed from the region; their numbers are never reused
 public record Roster(
     long version,
     SortedMap<Integer, Place> nodes,
@@ -40,12 +40,11 @@ public record Roster(
   private static final Pattern NODE =
       Pattern.compile("([0-9]{1,5})=([^@]+)@(?:\\[([^]]+)]|([^\\[:]+)):([0-9]{1,5})");
 
-  /// Where a node is.
+  /// A node's zone and address.
   ///
-  /// @param zone that it is in
-  /// @param host where it listens for other nodes
+  /// @param host the host on which the node listens for peers
   public record Place(String zone, String host, int port) {
-    /// Empty where it listens for nobody.
+    /// Returns `host:port`, or an empty string if the node does not listen for peers.
     public String address() {
       return host.isEmpty() ? "" : (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
@@ -62,19 +61,19 @@ public record Roster(
     gone = Collections.unmodifiableSortedSet(new TreeSet<>(gone));
   }
 
-  /// Of nodes that stay.
+  /// Creates a roster without leaving or removed nodes.
   public Roster(long version, SortedMap<Integer, Place> nodes) {
     this(version, nodes, new TreeSet<>(), new TreeSet<>());
   }
 
-  /// The next one, in which a node is in that place.
+  /// Returns the next version, with the node added or its location updated.
   public Roster with(int node, Place place) {
     SortedMap<Integer, Place> next = new TreeMap<>(nodes);
     next.put(node, place);
     return new Roster(version + 1, next, leaving, gone);
   }
 
-  /// The next one, in which a node gives its replicas away, or does so no more.
+  /// Returns the next version, with the node marked or unmarked as leaving.
   public Roster leaving(int node, boolean leaves) {
     SortedSet<Integer> next = without(leaving, node);
     if (leaves) {
@@ -83,7 +82,7 @@ public record Roster(
     return new Roster(version + 1, nodes, next, gone);
   }
 
-  /// The next one, without that node.
+  /// Returns the next version, with the node removed.
   public Roster without(int node) {
     SortedMap<Integer, Place> next = new TreeMap<>(nodes);
     next.remove(node);
@@ -102,9 +101,9 @@ public record Roster(
     return nodes.get(node);
   }
 
-  /// Lines that this version does not know are passed over.
+  /// Parses the text format, ignoring unknown lines.
   ///
-  /// @throws IllegalArgumentException when the text has no version
+  /// @throws IllegalArgumentException if the text has no version
   public static Roster parse(String text) {
     long version = -1;
     SortedMap<Integer, Place> nodes = new TreeMap<>();
@@ -125,7 +124,7 @@ public record Roster(
       }
     }
     if (version < 0) {
-      throw new IllegalArgumentException("a list of nodes without a version: " + text);
+      throw new IllegalArgumentException("node list has no version: " + text);
     }
     return new Roster(version, nodes, leaving, gone);
   }

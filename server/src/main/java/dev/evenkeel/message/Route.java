@@ -5,10 +5,10 @@ import dev.evenkeel.model.Partition;
 import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.paxos.Member;
 
-/// Who leads a partition, and who is in its group, as its leader says.
+/// A partition's leader and group members, as reported by the leader.
 ///
-/// @param leader the node's identity
-/// @param generation the leader's ballot's round; a higher one wins
+/// @param leader the leader's node ID
+/// @param generation the round of the leader's ballot; the higher one wins
 public record Route(
     Partition partition, long leader, long generation, Configuration configuration) {
   private static final long PRIME = 0x9e3779b97f4a7c15L;
@@ -17,24 +17,24 @@ public record Route(
     return partition.group();
   }
 
-  /// Whether it was true later than that one of the same group.
+  /// Whether this route supersedes another route of the same group.
   public boolean isNewerThan(Route other) {
     return generation > other.generation
         || (generation == other.generation
             && configuration.generation() > other.configuration.generation());
   }
 
-  /// What tells it from others of its group, in a number.
+  /// Returns a fingerprint that distinguishes this route from other routes of its group.
   public long stamp() {
     return stamp(group(), leader, generation, configuration.generation());
   }
 
-  /// The same, of its parts.
+  /// Computes [#stamp()] from its components.
   public static long stamp(long group, long leader, long generation, long configuration) {
     return mix(mix(mix(mix(0, group), leader), generation), configuration);
   }
 
-  /// A hash of all that it says; the same on every node and in every version.
+  /// Returns a hash of all fields that is stable across nodes and releases.
   public long hash() {
     long hash = mix(stamp(), partition.table());
     hash = mix(mix(hash, partition.from()), partition.to());

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// How the region's groups are spread over its nodes. One text is its form in messages:
+/// The distribution of the region's groups over its nodes. Messages carry it as text:
 ///
 /// ```
 /// groups=30
@@ -12,16 +12,16 @@ import java.util.TreeMap;
 /// 4=12 0
 /// ```
 ///
-/// @param groups how many there are
-/// @param nodes by their numbers
+/// @param groups the total number of groups
+/// @param nodes by node number
 public record Spread(int groups, SortedMap<Integer, Share> nodes) {
   public static final Spread NONE = new Spread(0, new TreeMap<>());
 
   private static final String GROUPS = "groups=";
 
-  /// What a node has of it.
+  /// One node's replica and leader counts.
   ///
-  /// @param leads how many groups it leads
+  /// @param leads the number of groups that the node leads
   public record Share(int replicas, int leads) {
     static final Share NOTHING = new Share(0, 0);
 
@@ -34,14 +34,14 @@ public record Spread(int groups, SortedMap<Integer, Share> nodes) {
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
   }
 
-  /// What a node has; nothing where it is not known.
+  /// Returns a node's counts, which are zero for an unknown node.
   public Share of(int node) {
     return nodes.getOrDefault(node, Share.NOTHING);
   }
 
-  /// Lines that this version does not know are passed over.
+  /// Parses the text format, ignoring unknown lines.
   ///
-  /// @throws IllegalArgumentException when it is no such text
+  /// @throws IllegalArgumentException if the text is malformed
   static Spread parse(String text) {
     int groups = 0;
     SortedMap<Integer, Share> nodes = new TreeMap<>();

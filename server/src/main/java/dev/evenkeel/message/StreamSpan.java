@@ -3,22 +3,23 @@ package dev.evenkeel.message;
 import dev.evenkeel.model.StreamSettings;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a partition's log that a stream shows: the changes behind `start` and before `end`.
+/// The part of a partition's log that belongs to a stream: the changes after `start` and before
+/// `end`.
 ///
-/// @param end null while the stream is on
+/// @param end null while the stream is enabled
 public record StreamSpan(StreamSettings settings, Bound start, @Nullable Bound end) {
-  /// Where a stream was turned on or off.
+  /// The point at which a stream was enabled or disabled.
   ///
-  /// @param slot of the entry that did it
-  /// @param micros commit time of that entry, µs since 1970
+  /// @param slot the slot of the entry that enabled or disabled it
+  /// @param micros that entry's commit time in epoch microseconds
   public record Bound(long slot, long micros) {}
 
-  /// Whether the stream shows the change at that position.
+  /// Whether the change at the position belongs to the stream.
   public boolean shows(ChangePosition position) {
     return position.slot() > start.slot && (end == null || position.slot() < end.slot);
   }
 
-  /// The same stream, turned off.
+  /// Returns a copy that ends at the given bound.
   public StreamSpan ended(Bound bound) {
     return new StreamSpan(settings, start, bound);
   }

@@ -5,7 +5,7 @@ import dev.evenkeel.model.AttributeValue.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What became of a look at several items of a partition at one moment.
+/// The result of reading several items of a partition at a single point in time.
 public sealed interface TogetherOutcome extends Outcome
     permits TogetherOutcome.Items,
         TogetherOutcome.Conflict,
@@ -13,34 +13,34 @@ public sealed interface TogetherOutcome extends Outcome
         NotLeader,
         Refused,
         Unreadable {
-  /// As they are together.
+  /// A consistent snapshot of the requested items.
   ///
-  /// @param slot no entry after this had changed any of them
-  /// @param items as asked for, null where there is none; empty when only asked whether they are
-  ///   unchanged
+  /// @param slot no entry after this slot had changed any of the items
+  /// @param items in request order, with null for missing items; empty if the request only
+  ///     validated earlier reads
   record Items(long slot, List<@Nullable BinaryItem> items) implements TogetherOutcome {}
 
-  /// What has changed in a partition.
+  /// The items that have changed in a partition.
   ///
-  /// @param slot from where to ask on
-  /// @param isWhole whether these are all changes. If not, either more follow ([#hasMore]), or the
-  ///   changes are no longer known and the whole partition has to be read
-  /// @param keys stored keys of the items
-  /// @param items as they are now, in the same order; null where there is none any more
+  /// @param slot the slot from which to request further changes
+  /// @param isWhole whether these are all the changes. If not, either more follow ([#hasMore]), or
+  ///     the changes are no longer known and the whole partition must be read
+  /// @param keys the stored keys of the items
+  /// @param items the current items in the same order, with null for deleted items
   record News(long slot, boolean isWhole, List<Bytes> keys, List<@Nullable BinaryItem> items)
       implements TogetherOutcome {
-    /// One message ends with the item that reaches this size.
+    /// A message ends with the item that reaches this size.
     public static final long PAGE_BYTES = 4 << 20;
 
-    /// Whether this is a page, and more changes follow its slot. Releases without paging see only
-    /// that it is incomplete, and read the whole partition instead.
+    /// Whether this is one page and more changes follow its slot. Releases without paging see only
+    /// an incomplete result and read the whole partition instead.
     public boolean hasMore() {
       return !isWhole && !keys.isEmpty();
     }
   }
 
-  /// A transaction is ongoing for an item, or it has changed meanwhile.
+  /// An item is part of an ongoing transaction or has changed since it was read.
   ///
-  /// @param place of the first such key among those asked for
+  /// @param place the index of the first such key in the request
   record Conflict(int place) implements TogetherOutcome {}
 }

@@ -1,6 +1,6 @@
 package dev.evenkeel.message;
 
-/// How many items or index entries there are, and their bytes by AWS's accounting.
+/// A count of items or index entries, and their size according to AWS's rules.
 public record Total(long count, long bytes) {
   public static final Total NONE = new Total(0, 0);
 

@@ -1,6 +1,6 @@
 package dev.evenkeel.message;
 
-/// A transaction, as the partitions that take part in it know it.
+/// Identifies a transaction to the participating partitions.
 ///
-/// @param ledgerKey where the ledger tells what became of it
+/// @param ledgerKey the key of the ledger record that holds the transaction's outcome
 public record Transaction(TransactionId id, String ledgerKey) {}

@@ -1,6 +1,6 @@
 package dev.evenkeel.message;
 
-/// One action of a transaction, on an item that none of its other actions is on.
+/// One action of a transaction. No two actions of a transaction target the same item.
 ///
-/// @param returnsItem whether the item is wanted when its condition does not hold
+/// @param returnsItem whether to return the item if the condition fails
 public record TransactionAction(ItemWrite write, boolean returnsItem) {}

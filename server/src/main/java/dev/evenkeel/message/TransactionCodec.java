@@ -7,13 +7,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The wire form of what transactions are made of. Format: see the package.
+/// Encodes transaction IDs, actions and commit markers. The package documentation describes the
+/// format.
 public final class TransactionCodec {
   private static final int BYTES_TYPICAL = 256;
 
   private TransactionCodec() {}
 
-  /// What the actions of a transaction are and nothing else: equal bytes ask for the same.
+  /// Returns a canonical encoding of just the writes. Transactions with equal bytes request the
+  /// same changes.
   public static byte[] canonical(List<TransactionAction> actions) {
     WireWriter out = new WireWriter(BYTES_TYPICAL * actions.size()).varint(actions.size());
     actions.forEach(action -> RequestCodec.write(action.write(), out));

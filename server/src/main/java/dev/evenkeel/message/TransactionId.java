@@ -2,12 +2,12 @@ package dev.evenkeel.message;
 
 import java.nio.ByteBuffer;
 
-/// What tells one transaction from all others, in the order of their beginnings.
+/// A unique transaction ID, ordered by start time.
 ///
-/// @param startedMillis wall time of its coordinator when it began, ms since 1970
-/// @param chance told apart by it are those of one millisecond
+/// @param startedMillis the coordinator's wall clock time at the start, in epoch milliseconds
+/// @param chance distinguishes transactions that started in the same millisecond
 public record TransactionId(long startedMillis, long chance) implements Comparable<TransactionId> {
-  /// Before all.
+  /// Sorts before all other IDs.
   public static final TransactionId NONE = new TransactionId(0, 0);
 
   public static final int BYTES = 2 * Long.BYTES;
@@ -23,20 +23,20 @@ public record TransactionId(long startedMillis, long chance) implements Comparab
     return ByteBuffer.allocate(BYTES).putLong(startedMillis).putLong(chance).array();
   }
 
-  /// @param from its bytes at the buffer's place
+  /// Reads an ID at the buffer's current position.
   public static TransactionId read(ByteBuffer from) {
     return new TransactionId(from.getLong(), from.getLong());
   }
 
-  /// 32 hexadecimal digits, in the same order.
+  /// Returns 32 hexadecimal digits that sort in the same order as the IDs.
   public String text() {
     return digits(startedMillis) + digits(chance);
   }
 
-  /// @throws NumberFormatException when it is no such text
+  /// @throws NumberFormatException if the text is not a transaction ID
   public static TransactionId parse(String text) {
     if (text.length() != 2 * HEX) {
-      throw new NumberFormatException("no transaction's id: " + text);
+      throw new NumberFormatException("invalid transaction ID: " + text);
     }
     return new TransactionId(
         Long.parseUnsignedLong(text.substring(0, HEX), HEX),

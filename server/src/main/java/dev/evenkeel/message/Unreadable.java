@@ -1,5 +1,5 @@
 package dev.evenkeel.message;
 
-/// What was asked for could not be read, for our fault.
+/// The read failed because of a server-side error.
 public record Unreadable(String reason)
     implements ReadOutcome, PageOutcome, ChangesOutcome, TogetherOutcome, DescriptionOutcome {}

@@ -1,15 +1,16 @@
 package dev.evenkeel.message;
 
-/// What a transaction has left in a partition, until somebody finishes it.
+/// State that an unfinished transaction holds in a partition.
 ///
-/// @param sinceMicros commit time of the entry that left it, µs since 1970
-/// @param kind what it is
+/// @param sinceMicros the commit time of the entry that created the state, in epoch microseconds
 public record Unsettled(Transaction transaction, long sinceMicros, Kind kind) {
-  /// What a transaction leaves.
+  /// The kind of state that the transaction holds.
   public enum Kind {
-    /// Locks on items: it is prepared here, and the ledger knows whether it happens.
+    /// Item locks. The transaction is prepared in this partition, and the ledger decides whether it
+    /// commits.
     LOCKS,
-    /// A mark: it has happened, here and nowhere else, and the ledger may not know.
+    /// A commit marker. The single-group transaction has committed, but the ledger may not have
+    /// recorded that yet.
     MARK
   }
 }

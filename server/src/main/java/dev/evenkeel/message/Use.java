@@ -1,35 +1,34 @@
 package dev.evenkeel.message;
 
-/// What one router has let a table or an index be used, since it last said so. All amounts are half
-/// units.
+/// One router's usage of a table or index since its previous report. All amounts are in half units.
 ///
 /// @param meter see [#meter]
-/// @param terms what the table or index may be used
-/// @param used what was admitted and consumed
-/// @param wanted the same with what was refused
-/// @param debt what the router has admitted beyond its tokens and not yet made good
-/// @param ageSeconds of the table, where the router has not had it in use lately; else 0. If nobody
-///   else has either, it has saved for a burst all that time
+/// @param terms the throughput limits of the table or index
+/// @param used the capacity admitted and consumed
+/// @param wanted `used` plus the rejected requests
+/// @param debt the capacity admitted beyond the router's tokens and not yet repaid
+/// @param ageSeconds the table's age if the router has not used it recently, otherwise 0. If no
+///     other router has used it either, the table has been saving burst capacity for that long
 public record Use(long meter, Terms terms, long used, long wanted, long debt, long ageSeconds) {
-  /// What a table or an index may be used in a second.
+  /// The per-second throughput limits of a table or index.
   ///
-  /// @param rate from the start
-  /// @param ceiling how far the rate may grow by itself, on demand; 0 where it is provisioned: then
-  ///   it stays, and what is left unused is saved for bursts
+  /// @param rate the initial rate
+  /// @param ceiling the rate to which an on-demand table may grow automatically; 0 for a
+  ///     provisioned table, whose rate is fixed and whose unused capacity is saved for bursts
   public record Terms(long rate, long ceiling) {
     public boolean isProvisioned() {
       return ceiling == 0;
     }
   }
 
-  /// Names what is counted: reads and writes of a table or index each by themselves.
+  /// Returns the meter number. Each table and index has one meter for reads and one for writes.
   ///
-  /// @param number of the table or the index
+  /// @param number the ID of the table or index
   public static long meter(long number, boolean writes) {
     return 2 * number + (writes ? 1 : 0);
   }
 
-  /// The number of the table or the index whose meter that is.
+  /// Returns the ID of the table or index that a meter belongs to.
   public static long number(long meter) {
     return meter / 2;
   }

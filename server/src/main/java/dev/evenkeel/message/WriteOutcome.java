@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What became of a write.
+/// The result of a write.
 public sealed interface WriteOutcome extends Outcome
     permits WriteOutcome.Applied,
         WriteOutcome.ConditionFailed,
@@ -16,13 +16,12 @@ public sealed interface WriteOutcome extends Outcome
         WriteOutcome.Unknown,
         WriteOutcome.OfSeveral,
         NotLeader {
-  /// Durable on a quorum and applied.
+  /// The write is durable on a quorum and has been applied.
   ///
-  /// @param before the item before, or null
-  /// @param after the item after, or null
-  /// @param indexHalves half write units by name of local or global index, only those that were
-  ///   written
-  /// @param collectionBytes bytes of the item collection afterwards; −1 without local indexes
+  /// @param before the old item, or null
+  /// @param after the new item, or null
+  /// @param indexHalves half write units for each local or global index that was written, by name
+  /// @param collectionBytes the size of the item collection afterwards; −1 without local indexes
   record Applied(
       @Nullable BinaryItem before,
       @Nullable BinaryItem after,
@@ -30,12 +29,13 @@ public sealed interface WriteOutcome extends Outcome
       long collectionBytes)
       implements WriteOutcome {}
 
-  /// What one of several writes does: as much of `Applied` as its capacity needs.
+  /// The effect of one write in a batch or transaction: the parts of `Applied` that are needed to
+  /// compute consumed capacity.
   ///
-  /// @param bytesBefore of the item before, 0 where there was none
-  /// @param bytesAfter of the item after, 0 where there is none
-  /// @param indexHalves half write units by name of local or global index
-  /// @param collectionBytes bytes of the item collection afterwards; −1 without local indexes
+  /// @param bytesBefore the size of the old item, or 0 if there was none
+  /// @param bytesAfter the size of the new item, or 0 if there is none
+  /// @param indexHalves half write units by local or global index name
+  /// @param collectionBytes the size of the item collection afterwards; −1 without local indexes
   record Effect(
       long bytesBefore, long bytesAfter, Map<String, Long> indexHalves, long collectionBytes) {
     public static Effect of(Applied applied) {
@@ -46,48 +46,48 @@ public sealed interface WriteOutcome extends Outcome
           applied.collectionBytes);
     }
 
-    /// What the write counts towards the size limit of a transaction.
+    /// Returns the bytes that the write counts towards a transaction's size limit.
     public long transactionBytes() {
       return Math.max(bytesBefore, bytesAfter);
     }
   }
 
-  /// The condition did not hold of this item; nothing changed.
+  /// The condition failed for this item. Nothing changed.
   record ConditionFailed(@Nullable BinaryItem item) implements WriteOutcome {}
 
-  /// The change does not fit the item; nothing changed.
+  /// The change is invalid for the item. Nothing changed.
   record Rejected(ApiException error) implements WriteOutcome {}
 
-  /// A transaction is ongoing for the item; nothing changed.
+  /// The item is locked by a transaction. Nothing changed.
   record Conflict() implements WriteOutcome {}
 
-  /// What only requests that name several items meet.
+  /// Outcomes that only batches and transactions can have.
   sealed interface OfSeveral extends WriteOutcome {}
 
-  /// What became of writes that were sent together.
+  /// The results of a batch write.
   ///
-  /// @param parts one for each, in order
+  /// @param parts one per write, in request order
   record Each(List<Part> parts) implements OfSeveral {}
 
-  /// What became of one of several writes.
+  /// The result of one write in a batch.
   sealed interface Part {
-    /// It is applied.
+    /// The write was applied.
     record Done(Effect effect) implements Part {}
 
-    /// @param outcome none of those that mean success
+    /// @param outcome the failure; never a successful outcome
     record NotDone(WriteOutcome outcome) implements Part {}
   }
 
-  /// All actions are done, or (`Prepare`) can be and wait for the end.
+  /// All actions were applied or, for `Prepare`, are locked and ready to commit.
   ///
-  /// @param commitMicros commit time of the entry, µs since 1970
+  /// @param commitMicros the entry's commit time in epoch microseconds
   record Transacted(long commitMicros, List<Effect> effects) implements OfSeveral {}
 
-  /// None of the actions is done.
+  /// The transaction was cancelled and no action was applied.
   ///
-  /// @param reasons one for each action, in order
+  /// @param reasons one per action, in request order
   record Canceled(List<Reason> reasons) implements OfSeveral {
-    /// The total size of the items that the reasons return.
+    /// Returns the total size of the items in the reasons.
     public long itemBytes() {
       long bytes = 0;
       for (Reason reason : reasons) {
@@ -97,42 +97,44 @@ public sealed interface WriteOutcome extends Outcome
     }
   }
 
-  /// Why an action of a transaction cannot be done.
+  /// Why an action of a transaction failed.
   sealed interface Reason {
-    /// It can.
+    /// The action itself would have succeeded.
     record None() implements Reason {
       public static final None INSTANCE = new None();
     }
 
-    /// Its condition does not hold.
+    /// The action's condition failed.
     ///
-    /// @param item which was asked for, or null
+    /// @param item the existing item if the action requested it, otherwise null
     record ConditionFailed(@Nullable BinaryItem item) implements Reason {}
 
-    /// The change does not fit the item.
+    /// The change is invalid for the item.
     record Rejected(ApiException error) implements Reason {}
 
-    /// Another transaction is ongoing for its item.
+    /// The item is locked by another transaction.
     record Conflict() implements Reason {
       public static final Conflict INSTANCE = new Conflict();
     }
   }
 
-  /// The actions do not fit into one entry: a transaction of this group alone has to be prepared
-  /// and finished as one of several. Nothing changed.
+  /// The actions do not fit in one log entry, so this single-group transaction must use the
+  /// two-phase protocol. Nothing changed.
   record TooLarge() implements OfSeveral {}
 
-  /// The group's transactions are in another epoch than the request's mark says. Nothing changed.
+  /// The request's commit marker is for a different transaction epoch than the group's. Nothing
+  /// changed.
   ///
-  /// @param epoch the group's
+  /// @param epoch the group's current epoch
   record OtherEpoch(long epoch) implements OfSeveral {}
 
-  /// Whether a transaction has happened.
+  /// Whether a transaction has committed.
   record Happened(boolean happened) implements OfSeveral {}
 
-  /// Nothing changed, for our fault: try again later.
+  /// A server-side problem prevented the write. Nothing changed, and the caller may retry later.
   record Unavailable(String reason) implements WriteOutcome {}
 
-  /// May have been applied, or may be after a restart: the caller must not take it for a failure.
+  /// The write may have been applied, or may still be applied after a restart. The caller must not
+  /// treat this as a failure.
   record Unknown(String reason) implements WriteOutcome {}
 }

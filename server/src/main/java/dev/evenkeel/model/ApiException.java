@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// An error that the caller of the API sees: a mistake of the caller, or a refusal of the service.
-/// The only place that knows AWS's names of errors and their status codes. Texts match AWS's to the
-/// letter where AWS has one.
+/// An error returned to an API client: either a client error or a rejection by the service.
 ///
-/// Carries no stack trace: it is an answer, not a fault.
+/// This is the only class that defines AWS's error names and status codes. Messages match AWS's
+/// exactly wherever AWS has an equivalent. The exception has no stack trace, because it is a normal
+/// response rather than a fault.
 ///
 /// Source: [Error
 /// handling](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/Programming.Errors.html)
@@ -22,10 +22,10 @@ public final class ApiException extends RuntimeException {
   private final Kind kind;
   private final transient Map<String, Object> members;
 
-  /// Nothing is put before the text.
+  /// Whether the message is final and must not be given a prefix.
   private final boolean complete;
 
-  /// The errors that this server answers: prefix of `__type` and HTTP status.
+  /// The errors that this server returns, each with its `__type` prefix and HTTP status.
   public enum Kind {
     VALIDATION("ValidationException", CORAL_VALIDATE, 400),
     SERIALIZATION("SerializationException", CORAL_SERVICE, 400),
@@ -66,11 +66,11 @@ public final class ApiException extends RuntimeException {
     REQUEST_LIMIT_EXCEEDED("RequestLimitExceeded", SERVICE, 400),
     THROTTLING("ThrottlingException", CORAL_SERVICE, 400),
 
-    // Of Application Auto Scaling, whose names have no prefix.
+    // Application Auto Scaling errors, whose names have no prefix.
     OBJECT_NOT_FOUND("ObjectNotFoundException", "", 400),
     INVALID_NEXT_TOKEN("InvalidNextTokenException", "", 400),
     TOO_MANY_TAGS("TooManyTagsException", "", 400),
-    /// The table or index that is to scale is not there.
+    /// The table or index to be scaled does not exist.
     SCALED_NOT_FOUND("ValidationException", "", 400);
 
     private final String shape;
@@ -83,17 +83,17 @@ public final class ApiException extends RuntimeException {
       this.status = status;
     }
 
-    /// The name without its prefix, as metrics and logs show it.
+    /// Returns the error name without its prefix, as used in metrics and logs.
     public String shape() {
       return shape;
     }
 
-    /// The value of `__type`.
+    /// Returns the value of `__type`.
     public String type() {
       return prefix + shape;
     }
 
-    /// The HTTP status.
+    /// Returns the HTTP status code.
     public int status() {
       return status;
     }
@@ -111,8 +111,8 @@ public final class ApiException extends RuntimeException {
     return new ApiException(kind, message, Map.of(), false);
   }
 
-  /// With further members of the error's body, by their wire names; a value is a
-  /// `codec.BinaryItem`, a `List`, a `Map` or a `String`.
+  /// Creates an error with additional body members, keyed by their wire names. Each value is a
+  /// `BinaryItem`, `List`, `Map` or `String`.
   public static ApiException with(
       Kind kind, @Nullable String message, Map<String, Object> members) {
     return new ApiException(kind, message, members, false);
@@ -122,25 +122,27 @@ public final class ApiException extends RuntimeException {
     return of(Kind.VALIDATION, message);
   }
 
-  /// A ValidationException whose text stands as it is, whatever operation answers with it.
+  /// Creates a ValidationException whose message every operation returns verbatim.
   public static ApiException complete(String message) {
     return new ApiException(Kind.VALIDATION, message, Map.of(), true);
   }
 
-  /// A ValidationException that counts what it names: `2 validation errors detected: …; …`.
+  /// Creates a ValidationException that counts and lists errors: `2 validation errors detected: …;
+  /// …`.
   public static ApiException counted(List<String> mistakes) {
     String errors = mistakes.size() == 1 ? " validation error" : " validation errors";
     return complete(mistakes.size() + errors + " detected: " + String.join("; ", mistakes));
   }
 
-  /// The same as the one error that was detected, unless its text is complete.
+  /// Prefixes a validation error with `1 validation error detected:`, unless its message is final.
   public ApiException counted() {
     return complete || kind != Kind.VALIDATION
         ? this
         : counted(List.of(Objects.requireNonNullElse(getMessage(), "")));
   }
 
-  /// A feature of the API that this server does not have yet: refused, never ignored.
+  /// Creates the error for an API feature that is not implemented yet. Such features are rejected,
+  /// never ignored.
   public static ApiException notSupported(String feature) {
     return validation(feature + " is not supported by this version of Evenkeel");
   }
@@ -153,22 +155,24 @@ public final class ApiException extends RuntimeException {
     return of(Kind.RESOURCE_NOT_FOUND, "Requested resource not found");
   }
 
-  /// An update would make an item larger than items may be.
+  /// Creates the error for an update that would exceed the item size limit.
   public static ApiException updateTooLarge() {
     return validation("Item size to update has exceeded the maximum allowed size");
   }
 
-  /// The items of a transaction together exceed [Limits#TRANSACTION_BYTES_MAX].
+  /// Creates the error for a transaction whose items exceed [Limits#TRANSACTION_BYTES_MAX] in
+  /// total.
   public static ApiException transactionTooLarge() {
     return validation("Transaction request cannot exceed 4 MB in size");
   }
 
-  /// A partition takes no more requests now. Whoever knows the table words it for the client.
+  /// Creates the error for a partition that is throttling requests. A caller that knows the table
+  /// supplies the client-facing message.
   public static ApiException busyPartition() {
     return of(Kind.THROTTLING, null);
   }
 
-  /// Whether it is a [#busyPartition].
+  /// Whether this error was created by [#busyPartition].
   public boolean isBusyPartition() {
     return kind == Kind.THROTTLING && getMessage() == null;
   }
@@ -181,12 +185,12 @@ public final class ApiException extends RuntimeException {
     return kind;
   }
 
-  /// Members of the error's body beside `__type` and `message`.
+  /// Returns the members of the error body other than `__type` and `message`.
   public Map<String, Object> members() {
     return members;
   }
 
-  /// The enum's set in the order of declaration, as the constraint's text lists it.
+  /// Returns the constraint message for an enum, listing its values in declaration order.
   public static String enumConstraint(List<String> values) {
     return "Member must satisfy enum value set: [" + String.join(", ", values) + "]";
   }

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// A value of an attribute, as a tree.
+/// A decoded attribute value.
 ///
-/// Equality is DynamoDB's: numbers by value, sets without regard to order, lists with it, maps by
-/// their entries.
+/// Equality follows DynamoDB: numbers are compared by value, sets regardless of order, lists in
+/// order, and maps by their entries.
 ///
 /// Source: [Naming rules and data
 /// types](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/HowItWorks.NamingRulesDataTypes.html)
 public sealed interface AttributeValue {
-  /// The type as the wire and `attribute_type` name it.
+  /// Returns the type, named as in the wire format and in `attribute_type`.
   Type type();
 
-  /// The ten types; `name()` is the wire's descriptor.
+  /// The ten data types. `name()` is the type descriptor in the wire format.
   enum Type {
     S,
     N,
@@ -62,7 +62,8 @@ public sealed interface AttributeValue {
     }
   }
 
-  /// Bytes with equality by content and unsigned lexicographic order. The array is never changed.
+  /// A binary value, compared by content in unsigned lexicographic order. The array is never
+  /// modified.
   record B(Bytes value) implements AttributeValue {
     public static B of(byte... bytes) {
       return new B(new Bytes(bytes));
@@ -137,7 +138,7 @@ public sealed interface AttributeValue {
     }
   }
 
-  /// Keeps the order in which the entries were given; equality does not look at it.
+  /// A map that preserves insertion order. Equality ignores the order.
   record M(SequencedMap<String, AttributeValue> values) implements AttributeValue {
     public M {
       values = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(values));
@@ -157,13 +158,13 @@ public sealed interface AttributeValue {
   final class Bytes implements Comparable<Bytes> {
     private final byte[] bytes;
 
-    /// Takes the array over; the caller must not change it afterwards.
+    /// Takes ownership of the array. The caller must not modify it afterwards.
     @SuppressWarnings("ArrayIsStoredDirectly")
     public Bytes(byte[] bytes) {
       this.bytes = bytes;
     }
 
-    /// The array itself, not a copy: read only.
+    /// Returns the backing array, which callers must not modify.
     public byte[] array() {
       return bytes;
     }

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A backup of a table.
 ///
-/// @param id unique for ever: when it was made, and chance
-/// @param table as it was then
-/// @param createdMillis wall-clock milliseconds since 1970
-/// @param moment null where its items are saved as they are when it is made
-/// @param parts what is saved, in the order of the keys
-/// @param problem why it is not saved further; empty where it is
+/// @param id a unique ID made of the creation time and a random part
+/// @param table the table definition at the time of the backup
+/// @param createdMillis the creation time in epoch milliseconds
+/// @param moment the point in time to back up, or null to back up the current items
+/// @param parts the parts saved so far, in key order
+/// @param problem why the backup is stalled; empty if it is not
 public record Backup(
     String id,
     String name,
@@ -26,78 +26,78 @@ public record Backup(
     State state,
     List<Part> parts,
     String problem) {
-  /// How long the last state of a deleted table is there.
+  /// How long the final backup of a deleted table is retained.
   private static final Duration KEPT_OF_DELETED = Duration.ofDays(35);
 
-  /// Who wanted it; `name()` is the wire's word.
+  /// What initiated the backup. `name()` is the value used in the API.
   public enum Type {
     USER,
-    /// What a table had when it was deleted that could be restored to a point in time.
+    /// Created automatically when a table with point-in-time recovery is deleted.
     SYSTEM
   }
 
-  /// A time from which the items are taken, out of the archived log: such a backup is only there
-  /// for the table that is restored from it.
+  /// A point in time whose items are rebuilt from the archived log. Such a backup exists only for
+  /// the table that is being restored from it.
   ///
-  /// @param region id of the region whose log that is
-  /// @param ledger with how many partitions its ledger of transactions began
-  /// @param micros the time, µs since 1970
+  /// @param region the ID of the region that wrote the log
+  /// @param ledger the initial partition count of that region's transaction ledger
+  /// @param micros the time in epoch microseconds
   public record Moment(String region, int ledger, long micros) {}
 
-  /// The life of a backup.
+  /// The lifecycle states of a backup.
   public enum State {
     CREATING,
     AVAILABLE,
-    /// Nobody sees it any more; its objects are being deleted.
+    /// The backup is no longer visible, and its objects are being deleted.
     DELETED
   }
 
-  /// The items of a partition, as objects in the archive.
+  /// The items of one partition, stored as objects in the archive.
   ///
-  /// @param partition as it was divided then
-  /// @param folder the name that its objects have in common
-  /// @param pieces how many objects
-  /// @param bytes of the items, uncompressed
+  /// @param partition the partition's bounds at the time of the backup
+  /// @param folder the common name prefix of the objects
+  /// @param pieces the number of objects
+  /// @param bytes the uncompressed size of the items
   public record Part(Partition partition, String folder, int pieces, long items, long bytes) {}
 
   public Backup {
     parts = parts.stream().sorted(Comparator.comparing(part -> part.partition().from())).toList();
   }
 
-  /// Backups sort by when they were made, wall-clock milliseconds since 1970.
+  /// Returns a backup ID that sorts by creation time, given in epoch milliseconds.
   ///
-  /// @param distinct tells it from others of that millisecond
+  /// @param distinct distinguishes backups created in the same millisecond
   public static String newId(long createdMillis, long distinct) {
     return String.format(Locale.ROOT, "%014d-%08x", createdMillis, (int) distinct);
   }
 
-  /// Of a table as it is now.
+  /// Creates a backup of a table's current state.
   public static Backup begun(String id, String name, Table table, long nowMillis, Type type) {
     return new Backup(id, name, table, nowMillis, type, null, State.CREATING, List.of(), "");
   }
 
-  /// Of a table as it was.
+  /// Creates a backup of a table's state at an earlier point in time.
   public static Backup asOf(Moment moment, String id, Table table, long nowMillis) {
     return new Backup(
         id, table.name(), table, nowMillis, Type.SYSTEM, moment, State.CREATING, List.of(), "");
   }
 
-  /// Whether it is what a table had when it was deleted.
+  /// Whether this is the final backup taken when the table was deleted.
   public boolean isLast() {
     return type == Type.SYSTEM && moment == null;
   }
 
-  /// When it ends, if [#isLast]; wall-clock milliseconds since 1970.
+  /// Returns the expiry time in epoch milliseconds. Meaningful only if [#isLast].
   public long expiresMillis() {
     return createdMillis + KEPT_OF_DELETED.toMillis();
   }
 
-  /// Whether that table can still be restored to the times before.
+  /// Whether the deleted table can still be restored to a point in time before its deletion.
   public boolean hasLog() {
     return isLast() && state != State.DELETED && table.settings().recovery() != null;
   }
 
-  /// As another region takes it over, which has not the table's log.
+  /// Returns the backup as imported by another region, which does not have the table's log.
   public Backup inherited() {
     Table without = table.withSettings(settings -> settings.withRecovery(null));
     return new Backup(id, name, without, createdMillis, type, moment, state, parts, problem);
@@ -119,7 +119,7 @@ public record Backup(
     return parts.stream().mapToInt(Part::pieces).sum();
   }
 
-  /// Whether what lies in the partition is saved, be it of the partition of which it came.
+  /// Whether the partition's items have been saved, either directly or as part of an ancestor.
   public boolean covers(Partition partition) {
     return parts.stream()
         .map(Part::partition)
@@ -129,8 +129,8 @@ public record Backup(
                     || (partition.to().length() > 0 && saved.to().compareTo(partition.to()) >= 0)));
   }
 
-  /// With a part more, if what it holds was not saved by somebody else meanwhile; available when
-  /// that was the last.
+  /// Adds a part, unless its range has already been saved. The backup becomes available once the
+  /// last part is added.
   public Backup plus(Part part) {
     if (state != State.CREATING || covers(part.partition())) {
       return this;
@@ -141,7 +141,7 @@ public record Backup(
     return saved.isComplete() ? saved.with(State.AVAILABLE) : saved;
   }
 
-  /// Partitions are divided and never joined, so none is saved in part.
+  /// Partitions are split but never merged, so no partition is ever partially saved.
   private boolean isComplete() {
     Bytes reached = new Bytes(new byte[0]);
     for (Part part : parts) {
@@ -161,12 +161,12 @@ public record Backup(
     return new Backup(id, name, table, createdMillis, type, moment, next, saved, "");
   }
 
-  /// Whether it is being made and cannot go on.
+  /// Whether the backup is in progress but stalled.
   public boolean waits() {
     return !problem.isEmpty();
   }
 
-  /// With a problem, if it is still being made.
+  /// Records why the backup is stalled, provided it is still in progress.
   public Backup waiting(String why) {
     return state == State.CREATING
         ? new Backup(id, name, table, createdMillis, type, moment, state, parts, why)

@@ -1,11 +1,11 @@
 package dev.evenkeel.model;
 
-/// Whether tables are held to the throughput that they are given.
+/// Whether a table's configured throughput is enforced.
 public enum CapacityMode {
-  /// They are: what is beyond is throttled.
+  /// Requests that exceed the throughput are throttled.
   ENFORCE,
-  /// What is consumed is counted, and nothing is throttled.
+  /// Consumed capacity is measured, but nothing is throttled.
   COUNT,
-  /// As it was decided when the region was founded.
+  /// Use the mode that was chosen when the cluster was bootstrapped.
   AS_FOUNDED
 }

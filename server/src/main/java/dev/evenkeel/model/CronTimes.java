@@ -9,16 +9,16 @@ import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/// The minutes that a cron expression of AWS names: six fields, with spaces between them.
+/// An AWS cron expression, which selects minutes using six space-separated fields.
 ///
-/// | field        | values          | besides `,` `-` `*` `/`                                      |
-/// |--------------|-----------------|--------------------------------------------------------------|
-/// | minutes      | 0–59            |                                                              |
-/// | hours        | 0–23            |                                                              |
-/// | day of month | 1–31            | `?` any, `L` the last, `15W` the weekday nearest to the 15th |
-/// | month        | 1–12, JAN–DEC   |                                                              |
-/// | day of week  | 1–7, SUN–SAT    | `?` any, `6L` the month's last Friday, `6#2` its second one  |
-/// | year         | 1970–2199       |                                                              |
+/// | Field        | Values        | Wildcards other than `,` `-` `*` `/`                          |
+/// |--------------|---------------|---------------------------------------------------------------|
+/// | minutes      | 0–59          |                                                               |
+/// | hours        | 0–23          |                                                               |
+/// | day of month | 1–31          | `?` any, `L` last day, `15W` weekday nearest to the 15th      |
+/// | month        | 1–12, JAN–DEC |                                                               |
+/// | day of week  | 1–7, SUN–SAT  | `?` any, `6L` last Friday of the month, `6#2` second Friday   |
+/// | year         | 1970–2199     |                                                               |
 final class CronTimes {
   private static final int FIELDS = 6;
   private static final String SEPARATOR = ",";
@@ -26,20 +26,20 @@ final class CronTimes {
       List.of("JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC");
   private static final List<String> DAYS = List.of("SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT");
 
-  /// The values of a field.
+  /// The valid values of a field.
   ///
-  /// @param names of the values from `min` on, or none
+  /// @param names the names of the values, starting at `min`; empty if they have no names
   private record Values(int min, int max, List<String> names) {
     int read(String text) {
       int name = names.indexOf(text);
       int value = name < 0 ? Integer.parseInt(text) : min + name;
       if (value < min || value > max) {
-        throw new IllegalArgumentException(text + " is not within " + min + " and " + max);
+        throw new IllegalArgumentException(text + " is not between " + min + " and " + max);
       }
       return value;
     }
 
-    /// `*`, `5`, `5-9`, `5/10`, `5-9/2`.
+    /// Parses one list element: `*`, `5`, `5-9`, `5/10` or `5-9/2`.
     IntPredicate part(String text) {
       String[] stepped = text.split("/", 2);
       String[] range = stepped[0].split("-", 2);
@@ -49,7 +49,7 @@ final class CronTimes {
           isAny || (stepped.length > 1 && range.length == 1) ? max : read(range[range.length - 1]);
       int step = stepped.length > 1 ? Integer.parseInt(stepped[1]) : 1;
       if (step < 1) {
-        throw new IllegalArgumentException("a step of " + step);
+        throw new IllegalArgumentException("invalid step " + step);
       }
       return value -> value >= from && value <= to && (value - from) % step == 0;
     }
@@ -72,14 +72,14 @@ final class CronTimes {
     this.fields = fields;
   }
 
-  /// @throws IllegalArgumentException for what is no such expression
+  /// @throws IllegalArgumentException if the text is not a valid cron expression
   static CronTimes parse(String text) {
     String[] given = text.strip().toUpperCase(Locale.ROOT).split("\\s+", -1);
     if (given.length != FIELDS) {
-      throw new IllegalArgumentException("a cron expression has " + FIELDS + " fields");
+      throw new IllegalArgumentException("a cron expression must have " + FIELDS + " fields");
     }
     if (isFixed(given[2]) && isFixed(given[4])) {
-      throw new IllegalArgumentException("the day of the month or that of the week must be ?");
+      throw new IllegalArgumentException("either day-of-month or day-of-week must be ?");
     }
     IntPredicate minutes = new Values(0, 59, List.of()).parts(given[0]);
     IntPredicate hours = new Values(0, 23, List.of()).parts(given[1]);
@@ -103,7 +103,7 @@ final class CronTimes {
     return !days.equals("?") && !days.equals("*");
   }
 
-  /// Reads one part of a field of days.
+  /// Parses one list element of a day field.
   private interface DayReader {
     Predicate<LocalDate> read(String part);
   }
@@ -136,7 +136,7 @@ final class CronTimes {
     return date -> days.test(date.getDayOfMonth());
   }
 
-  /// In the same month.
+  /// Returns the nearest weekday within the same month.
   private static LocalDate weekdayNearest(LocalDate date) {
     int day = date.getDayOfMonth();
     if (date.getDayOfWeek() == DayOfWeek.SATURDAY) {
@@ -164,7 +164,7 @@ final class CronTimes {
     return date -> days.test(number(date));
   }
 
-  /// Weeks begin with Sunday, which is 1.
+  /// Returns the day of the week, where Sunday is 1.
   private static int number(LocalDate date) {
     return date.getDayOfWeek().getValue() % DAYS.size() + 1;
   }

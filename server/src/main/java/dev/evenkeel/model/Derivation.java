@@ -5,33 +5,33 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// What a table's partitions make of each change of an item besides storing it, as the catalogue
-/// knows it: [PartitionSchema] is the part of it that the partitions know.
+/// The catalogue's record of what a table derives from item changes: global indexes, streams and
+/// TTL. [PartitionSchema] is the subset that is sent to the partitions.
 ///
-/// @param generation raised with each change of what the partitions have to do
-/// @param configured the newest generation that the partitions are known to have
-/// @param globalIndexes in the order of their creation
-/// @param streams the stream that is on, and those that can still be read
-/// @param expiry how items expire, or null
+/// @param generation incremented by each change that affects the partitions
+/// @param configured the latest generation that the partitions are known to have
+/// @param globalIndexes the global indexes in creation order
+/// @param streams the enabled stream and any disabled streams that are still readable
+/// @param expiry the TTL settings, or null
 public record Derivation(
     long generation,
     long configured,
     List<TableIndex> globalIndexes,
     TableStreams streams,
     @Nullable Expiry expiry) {
-  /// Nothing besides storing.
+  /// No indexes, streams or TTL.
   public static final Derivation NONE = new Derivation(0, 0, List.of(), TableStreams.NONE, null);
 
   public Derivation {
     globalIndexes = List.copyOf(globalIndexes);
   }
 
-  /// What the table's partitions are told. An index that is being deleted is not maintained.
+  /// Returns the schema to send to the table's partitions. It omits indexes that are being deleted.
   public PartitionSchema schema() {
     return new PartitionSchema(generation, maintained(), streams.current(), expiryAttribute());
   }
 
-  /// The indexes that follow the table.
+  /// Returns the indexes that are kept up to date with the table.
   public List<GlobalIndex> maintained() {
     return globalIndexes.isEmpty()
         ? List.of()
@@ -41,32 +41,33 @@ public record Derivation(
             .toList();
   }
 
-  /// Whether the partitions know all of it.
+  /// Whether the partitions have the latest generation.
   public boolean isConfigured() {
     return configured >= generation;
   }
 
-  /// The partitions have that generation now.
+  /// Records that the partitions have reached generation `known`.
   public Derivation configured(long known) {
     return new Derivation(generation, Math.max(configured, known), globalIndexes, streams, expiry);
   }
 
-  /// The same, to be told to the partitions even if they have nothing to do.
+  /// Increments the generation, so that the schema is sent to the partitions even if nothing
+  /// changed.
   public Derivation raised() {
     return new Derivation(generation + 1, configured, globalIndexes, streams, expiry);
   }
 
-  /// With another stream, or none; to be told to the partitions.
+  /// Replaces the streams and increments the generation.
   public Derivation withStreams(TableStreams next) {
     return new Derivation(generation + 1, configured, globalIndexes, next, expiry);
   }
 
-  /// With another attribute that says when an item expires, or none; to be told to the partitions.
+  /// Replaces or clears the TTL settings and increments the generation.
   public Derivation withExpiry(@Nullable Expiry next) {
     return new Derivation(generation + 1, configured, globalIndexes, streams, next);
   }
 
-  /// The items that were there before are looked through.
+  /// Marks TTL as enabled once the backfill of existing items has finished.
   public Derivation expiryEnabled() {
     return expiry == null
         ? this
@@ -74,30 +75,31 @@ public record Derivation(
             generation, configured, globalIndexes, streams, expiry.with(Expiry.Status.ENABLED));
   }
 
-  /// The attribute that says when an item expires; null where nothing expires any more.
+  /// Returns the TTL attribute, or null if TTL is disabled or being disabled.
   public @Nullable String expiryAttribute() {
     return expiry == null || expiry.status() == Expiry.Status.DISABLING ? null : expiry.attribute();
   }
 
-  /// With one index more; to be told to the partitions.
+  /// Adds an index and increments the generation.
   public Derivation plus(TableIndex index) {
     List<TableIndex> all = new ArrayList<>(globalIndexes);
     all.add(index);
     return new Derivation(generation + 1, configured, all, streams, expiry);
   }
 
-  /// With that index on its way out; to be told to the partitions.
+  /// Marks an index as being deleted and increments the generation.
   public Derivation deleting(String index) {
     Derivation marked = each(at -> at.name().equals(index) ? at.deleting() : at);
     return new Derivation(generation + 1, configured, marked.globalIndexes, streams, expiry);
   }
 
-  /// With each index changed in what the partitions need not know.
+  /// Applies a change to every index without incrementing the generation. The change must not
+  /// affect the partitions.
   public Derivation each(UnaryOperator<TableIndex> change) {
     return withIndexes(globalIndexes.stream().map(change).toList());
   }
 
-  /// Without an index that nothing is left of.
+  /// Removes an index whose data has been fully deleted.
   public Derivation without(long index) {
     return withIndexes(globalIndexes.stream().filter(at -> at.id() != index).toList());
   }

@@ -1,15 +1,15 @@
 package dev.evenkeel.model;
 
-/// How the items of a table expire.
+/// A table's Time to Live (TTL) settings.
 ///
-/// @param attribute holds the second, since 1970, in which an item expires
+/// @param attribute the attribute that holds an item's expiry time in epoch seconds
 public record Expiry(String attribute, Status status) {
-  /// `name()` is the wire's word; where nothing is kept, DISABLED.
+  /// `name()` is the value used in the API. A table without TTL settings is reported as DISABLED.
   public enum Status {
-    /// Items that were there before are being looked through.
+    /// Existing items are being backfilled.
     ENABLING,
     ENABLED,
-    /// Until the partitions know it.
+    /// The partitions have not yet been notified that TTL is disabled.
     DISABLING
   }
 

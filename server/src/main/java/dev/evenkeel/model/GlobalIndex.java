@@ -4,15 +4,17 @@ import dev.evenkeel.model.KeySchema.KeyAttribute;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A global secondary index: entries of a table's items under other keys, in partitions of its own.
+/// A global secondary index, which stores entries for a table's items under different keys in its
+/// own partitions.
 ///
-/// @param name unique in its table
-/// @param id of its partitions and of what they store: a number from the same row as tables' ids
-/// @param keys under what its entries are
-/// @param projection which attributes an entry holds besides the keys of table and index
-/// @param nonKeyAttributes for `INCLUDE`, the names; else empty
-/// @param partitioning which partition has which keys. In what a table's partitions know of the
-///   index it may be old: the catalogue knows better
+/// @param name unique within the table
+/// @param id identifies the index's partitions and data; allocated from the same sequence as table
+///     IDs
+/// @param keys the key schema of the entries
+/// @param projection which attributes an entry holds in addition to the table and index keys
+/// @param nonKeyAttributes the projected attribute names for `INCLUDE`; otherwise empty
+/// @param partitioning maps keys to partitions. The copy held by the table's partitions may be
+///     stale; the catalogue is authoritative.
 public record GlobalIndex(
     String name,
     long id,
@@ -24,7 +26,7 @@ public record GlobalIndex(
     nonKeyAttributes = List.copyOf(nonKeyAttributes);
   }
 
-  /// An index of one partition.
+  /// Creates an index with a single partition.
   public GlobalIndex(
       String name,
       long id,
@@ -38,26 +40,26 @@ public record GlobalIndex(
     return new GlobalIndex(other, id, keys, projection, nonKeyAttributes, partitioning);
   }
 
-  /// The same under that number, with so many partitions.
+  /// Returns a copy with the given ID and partition count.
   public GlobalIndex numbered(long number, int count) {
     return with(new Partitioning(number, count));
   }
 
-  /// The same, divided otherwise; its number is that of what is divided.
+  /// Returns a copy with a different partitioning, from which it also takes its ID.
   public GlobalIndex with(Partitioning next) {
     return new GlobalIndex(name, next.table(), keys, projection, nonKeyAttributes, next);
   }
 
-  /// @param partition the attributes that make its partition key, 1–4
-  /// @param sort the attributes that make its sort key, 0–4
-  /// @param table the primary key of its table, by which entries of the same key are told apart
+  /// @param partition the 1–4 partition key attributes
+  /// @param sort the 0–4 sort key attributes
+  /// @param table the table's primary key, which distinguishes entries with the same index key
   public record Keys(List<KeyAttribute> partition, List<KeyAttribute> sort, KeySchema table) {
     public Keys {
       partition = List.copyOf(partition);
       sort = List.copyOf(sort);
     }
 
-    /// The attributes of its key: partition key, then sort key.
+    /// Returns the index's own key attributes: the partition key, then the sort key.
     public List<KeyAttribute> own() {
       List<KeyAttribute> own = new ArrayList<>(partition);
       own.addAll(sort);

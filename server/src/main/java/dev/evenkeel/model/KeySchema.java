@@ -5,14 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The attributes that make a primary key, or the key of an index.
+/// The attributes that form a primary key or an index key.
 ///
 /// @param partition the partition key
 /// @param sort the sort key, or null
 public record KeySchema(KeyAttribute partition, @Nullable KeyAttribute sort) {
-  /// A key attribute: name and type; the type is S, N or B.
+  /// The name and type of a key attribute. The type is S, N or B.
   public record KeyAttribute(String name, AttributeValue.Type type) {
-    /// Bytes of a key's value, by which its length is limited; a number is never empty or too long.
+    /// Returns a key value's size for length checks. A number counts as 1, since it is never empty
+    /// or too long.
     public static int bytes(AttributeValue value) {
       return switch (value) {
         case AttributeValue.S(var text) -> text.getBytes(UTF_8).length;
@@ -26,7 +27,7 @@ public record KeySchema(KeyAttribute partition, @Nullable KeyAttribute sort) {
     return sort != null;
   }
 
-  /// Number of attributes: 1 or 2.
+  /// Returns the number of attributes: 1 or 2.
   public int size() {
     return sort == null ? 1 : 2;
   }
@@ -35,7 +36,7 @@ public record KeySchema(KeyAttribute partition, @Nullable KeyAttribute sort) {
     return partition.name().equals(name) || (sort != null && sort.name().equals(name));
   }
 
-  /// Partition key first.
+  /// Returns the key attributes, partition key first.
   public List<KeyAttribute> attributes() {
     return sort == null ? List.of(partition) : List.of(partition, sort);
   }

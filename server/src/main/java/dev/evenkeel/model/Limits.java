@@ -1,6 +1,6 @@
 package dev.evenkeel.model;
 
-/// Every bound of the API, with the unit in its name.
+/// The API's limits. Each name includes its unit.
 ///
 /// Source:
 /// [Quotas](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/ServiceQuotas.html)
@@ -11,8 +11,7 @@ public final class Limits {
   public static final int ATTRIBUTE_NAME_BYTES_MAX = 65_535;
   public static final int KEY_NAME_BYTES_MAX = 255;
 
-  /// The deepest level at which a value may be; the values of an item's own attributes are at the
-  /// first.
+  /// Maximum nesting depth of a value. Top-level attribute values are at level 1.
   public static final int NESTING_LEVELS_MAX = 32;
 
   public static final int EXPRESSION_BYTES_MAX = 4096;
@@ -21,7 +20,7 @@ public final class Limits {
   public static final int PLACEHOLDER_BYTES_MAX = 255;
   public static final int SUBSTITUTION_BYTES_MAX = 2 * 1024 * 1024;
 
-  /// What one Query or Scan reads before filter and projection.
+  /// Maximum data that one Query or Scan reads, before filtering and projection.
   public static final int PAGE_BYTES_MAX = 1024 * 1024;
 
   public static final int SCAN_SEGMENTS_MAX = 1_000_000;
@@ -37,8 +36,8 @@ public final class Limits {
   public static final int BODY_BYTES_MAX = 16 * 1024 * 1024;
   public static final int TABLES_MAX = 2_500;
 
-  /// Units a second that AWS lets a table have, for reads and for writes. What is provisioned here
-  /// is not held to it.
+  /// AWS's per-table quota of read or write capacity units. Evenkeel does not enforce it on
+  /// provisioned capacity.
   public static final long TABLE_UNITS_MAX = 40_000;
 
   public static final int TABLE_NAME_CHARS_MIN = 3;
@@ -52,7 +51,7 @@ public final class Limits {
   public static final int LOCAL_INDEXES_MAX = 5;
   public static final int GLOBAL_INDEXES_MAX = 20;
 
-  /// Attributes that make the partition key of a global index, or its sort key.
+  /// Maximum number of attributes in a global index's partition key, and likewise in its sort key.
   public static final int GLOBAL_INDEX_KEY_ATTRIBUTES_MAX = 4;
 
   public static final int PROJECTED_ATTRIBUTES_PER_INDEX_MAX = 20;
@@ -61,7 +60,8 @@ public final class Limits {
   public static final int TAG_KEY_CHARS_MAX = 128;
   public static final int TAG_VALUE_CHARS_MAX = 256;
 
-  /// One partition key's items and local index entries, on a table with local secondary indexes.
+  /// Maximum total size of one partition key's items and index entries, in a table with local
+  /// secondary indexes.
   public static final long ITEM_COLLECTION_BYTES_MAX = 10L * 1024 * 1024 * 1024;
 
   public static final int READ_UNIT_BYTES = 4096;

@@ -2,16 +2,16 @@ package dev.evenkeel.model;
 
 import java.util.List;
 
-/// A local secondary index: the table's partition key with another sort key.
+/// A local secondary index, which combines the table's partition key with a different sort key.
 ///
-/// @param name unique in its table
-/// @param number its place in the stored keys, 1–5; never changes
-/// @param keys partition key of the table, own sort key
-/// @param projection which attributes an entry holds besides the keys
-/// @param nonKeyAttributes for [Projection#INCLUDE], the names; else empty
+/// @param name unique within the table
+/// @param number identifies the index in stored keys (1–5); never changes
+/// @param keys the table's partition key and the index's sort key
+/// @param projection which attributes an entry holds in addition to the keys
+/// @param nonKeyAttributes the projected attribute names for [Projection#INCLUDE]; otherwise empty
 public record LocalIndex(
     String name, int number, KeySchema keys, Projection projection, List<String> nonKeyAttributes) {
-  /// What an index entry holds besides the keys of table and index.
+  /// Which attributes an index entry holds in addition to the table and index keys.
   public enum Projection {
     ALL,
     KEYS_ONLY,

@@ -3,8 +3,8 @@ package dev.evenkeel.model;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/// DynamoDB's number type: up to 38 significant digits, 0 or a magnitude from 1E-130 to
-/// 9.9999999999999999999999999999999999999E+125, exact.
+/// DynamoDB's number type: an exact decimal with up to 38 significant digits, either zero or with a
+/// magnitude from 1E-130 to 9.9999999999999999999999999999999999999E+125.
 ///
 /// Source:
 /// [Numbers](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/HowItWorks.NamingRulesDataTypes.html#HowItWorks.DataTypes.Number)
@@ -13,7 +13,7 @@ public final class Numbers {
   public static final int EXPONENT_MIN = -130;
   public static final int EXPONENT_MAX = 125;
 
-  /// Longest text that is looked at; a longer one is refused unread, so that it cannot cost time.
+  /// Longer input is rejected without being parsed, which bounds the parsing time.
   private static final int TEXT_CHARS_MAX = 1024;
 
   private static final String NOT_A_NUMBER =
@@ -24,10 +24,10 @@ public final class Numbers {
 
   private Numbers() {}
 
-  /// Reads a number as the wire gives it: optional sign, digits with an optional point, optional
-  /// exponent; no white space.
+  /// Parses a number in the wire format: an optional sign, digits with an optional decimal point,
+  /// and an optional exponent. Whitespace is not allowed.
   ///
-  /// @throws ApiException a ValidationException, when the text is no number or out of range
+  /// @throws ApiException a ValidationException if the text is not a number or is out of range
   public static BigDecimal parse(String text) {
     if (text.length() > TEXT_CHARS_MAX || !isDecimal(text)) {
       throw ApiException.validation(NOT_A_NUMBER + abbreviated(text));
@@ -36,22 +36,22 @@ public final class Numbers {
     try {
       value = new BigDecimal(text);
     } catch (NumberFormatException _) {
-      // The exponent does not fit an int.
+      // The exponent does not fit in an int.
       throw ApiException.validation(NOT_A_NUMBER + abbreviated(text));
     }
     return value.signum() == 0 ? zero(value) : checked(value);
   }
 
-  /// A zero that is given has an exponent too, within the range of all.
+  /// The exponent must be in range even if the value is zero.
   private static BigDecimal zero(BigDecimal given) {
     refuse(problemOfExponent(given));
     return BigDecimal.ZERO;
   }
 
-  /// The canonical form of a number that is the result of arithmetic, which has to be exact.
+  /// Returns the canonical form of an arithmetic result, which is never rounded.
   ///
-  /// @throws ApiException a ValidationException, when it is out of range, or would need more digits
-  ///   than numbers have: AWS calls both an overflow
+  /// @throws ApiException a ValidationException if the result is out of range or has too many
+  ///     digits. AWS reports both as an overflow.
   public static BigDecimal result(BigDecimal value) {
     BigDecimal canonical = canonical(value);
     if (canonical.precision() > DIGITS_MAX) {
@@ -60,28 +60,28 @@ public final class Numbers {
     return checked(canonical);
   }
 
-  /// The canonical form of a number, within range.
+  /// Returns the canonical form of a number after checking its range.
   ///
-  /// @throws ApiException a ValidationException, when it is out of range
+  /// @throws ApiException a ValidationException if the number is out of range
   public static BigDecimal checked(BigDecimal value) {
     BigDecimal canonical = canonical(value);
     refuse(problem(canonical));
     return canonical;
   }
 
-  /// Without trailing zeros of the unscaled value; zero is `BigDecimal.ZERO`. Two numbers are equal
-  /// exactly when their canonical forms are `equals`.
+  /// Strips trailing zeros from the unscaled value and maps zero to `BigDecimal.ZERO`. Two numbers
+  /// are equal if and only if their canonical forms are `equals`.
   public static BigDecimal canonical(BigDecimal value) {
     return value.signum() == 0 ? BigDecimal.ZERO : value.stripTrailingZeros();
   }
 
-  /// The text that answers carry and items store: plain decimal notation, no exponent.
+  /// Formats a number for responses and storage, in plain decimal notation without an exponent.
   public static String text(BigDecimal canonical) {
     return canonical.toPlainString();
   }
 
-  /// The size of a number by AWS's accounting, in bytes: one, and one for each two significant
-  /// digits before the point and after it, and one when negative.
+  /// Returns a number's size as DynamoDB calculates it: one byte, plus one per pair of significant
+  /// digits on each side of the decimal point, plus one if the number is negative.
   public static int size(BigDecimal canonical) {
     if (canonical.signum() == 0) {
       return 1;

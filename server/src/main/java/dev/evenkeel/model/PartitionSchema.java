@@ -3,23 +3,23 @@ package dev.evenkeel.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the replicas of a partition do with each change of an item besides storing it. The
-/// partition itself holds it, changed by an entry of its log: a request's sender may not know yet
-/// of an index or a stream that exists, the leader always does.
+/// The indexes, stream and TTL settings that a partition's replicas maintain on each item change.
+/// The partition stores the schema and changes it through its log, so the leader always knows about
+/// a new index or stream even if the sender of a request does not.
 ///
-/// @param generation raised with each change; a partition takes none that is lower
-/// @param globalIndexes all that are maintained, those that are still being filled too
-/// @param stream the stream that is on, or null
-/// @param expiryAttribute name of the attribute that says when an item expires, or null
+/// @param generation incremented on each change; a partition ignores lower generations
+/// @param globalIndexes all maintained indexes, including those still being backfilled
+/// @param stream the enabled stream, or null
+/// @param expiryAttribute the name of the TTL attribute, or null
 public record PartitionSchema(
     long generation,
     List<GlobalIndex> globalIndexes,
     @Nullable StreamSettings stream,
     @Nullable String expiryAttribute) {
-  /// Nothing besides storing.
+  /// No indexes, stream or TTL.
   public static final PartitionSchema NONE = new PartitionSchema(0, List.of(), null, null);
 
-  /// Of a deleted table, whose former streams are all that is left. None comes after it.
+  /// The final schema of a deleted table, of which only the ended streams remain.
   public static final PartitionSchema RETIRED =
       new PartitionSchema(Long.MAX_VALUE, List.of(), null, null);
 
@@ -27,13 +27,13 @@ public record PartitionSchema(
     globalIndexes = List.copyOf(globalIndexes);
   }
 
-  /// Whether items are neither read nor written any more. A router may know the table still, while
-  /// another has its name.
+  /// Whether the partition no longer serves item reads or writes. A router may still have the
+  /// deleted table cached after a new table has taken its name.
   public boolean isRetired() {
     return generation == RETIRED.generation;
   }
 
-  /// Whether each change of an item leaves a record of it.
+  /// Whether each item change produces a change record.
   public boolean recordsChanges() {
     return stream != null || !globalIndexes.isEmpty();
   }

@@ -16,41 +16,41 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// How a table, or a global index, is divided into partitions: evenly by the hash of the partition
-/// key at first, and then as its partitions were split. Immutable.
+/// Describes how a table or global index is divided into partitions: evenly by partition key hash
+/// at first, and then by subsequent splits. Immutable.
 ///
-/// A table that begins with one partition gives that its own number as the group's; where it begins
-/// with several, they have the numbers behind it.
+/// If a table starts with one partition, its group ID equals the table ID. If it starts with
+/// several, they take the IDs that follow the table ID.
 public final class Partitioning {
-  /// With how many partitions a table or an index may begin.
+  /// Maximum initial partition count of a table or index.
   public static final int COUNT_MAX = 1_000;
 
-  /// How often the partitions of one may be split.
+  /// Maximum number of splits per table or index.
   public static final int SPLITS_MAX = 4_000;
 
   private final long table;
   private final int begun;
   private final List<Split> splits;
 
-  /// In the order of the keys.
+  /// The active partitions in key order.
   private final List<Partition> partitions;
 
-  /// With which bytes each begins, as a number: most keys are told apart by that.
+  /// The first eight bytes of each partition's lower bound, which settle most comparisons.
   private final long[] starts;
 
-  /// Those that ended and are kept.
+  /// Split parents that are still retained.
   private final List<Partition> kept;
 
-  /// @param table number of the table or the index
-  /// @param begun with how many partitions
+  /// @param table the ID of the table or index
+  /// @param begun the initial partition count
   public Partitioning(long table, int begun) {
     this(table, begun, List.of());
   }
 
-  /// @param splits the oldest first; planned ones too
+  /// @param splits all splits, including planned ones, oldest first
   public Partitioning(long table, int begun, List<Split> splits) {
     if (begun < 1 || begun > COUNT_MAX) {
-      throw new IllegalArgumentException("a table of " + begun + " partitions");
+      throw new IllegalArgumentException("invalid partition count: " + begun);
     }
     this.table = table;
     this.begun = begun;
@@ -62,7 +62,8 @@ public final class Partitioning {
     this.kept = List.copyOf(ended);
   }
 
-  /// The first bytes, in the order of numbers.
+  /// Packs the eight bytes at `at` into a long whose signed order matches their unsigned byte
+  /// order.
   private static long start(byte[] key, int at) {
     long start = 0;
     for (int i = at; i < at + Long.BYTES; i++) {
@@ -80,7 +81,7 @@ public final class Partitioning {
             .toList();
   }
 
-  /// @param kept takes those that ended and are kept
+  /// @param kept receives the split parents that are still retained
   private static List<Partition> divided(
       List<Partition> begun, List<Split> splits, List<Partition> kept) {
     Map<Long, Partition> present = new HashMap<>();
@@ -89,7 +90,7 @@ public final class Partitioning {
       if (split.state() != Split.State.PLANNED) {
         Partition parent = present.remove(split.parent());
         if (parent == null) {
-          throw new IllegalArgumentException("a split of no partition: " + split);
+          throw new IllegalArgumentException("split of an unknown partition: " + split);
         }
         parent.split(split.at(), split.first()).forEach(child -> present.put(child.group(), child));
         if (split.state() == Split.State.DONE) {
@@ -100,22 +101,23 @@ public final class Partitioning {
     return present.values().stream().sorted(Comparator.comparing(Partition::from)).toList();
   }
 
-  /// How many numbers in a row a table takes that begins so divided, its own among them.
+  /// Returns how many consecutive IDs a table with `count` initial partitions needs, including its
+  /// own.
   public static int numbers(int count) {
     return count == 1 ? 1 : 1 + count;
   }
 
-  /// The number under which the items are stored.
+  /// Returns the table or index ID under which the items are stored.
   public long table() {
     return table;
   }
 
-  /// With how many partitions it began.
+  /// Returns the initial partition count.
   public int begun() {
     return begun;
   }
 
-  /// All that its partitions went through and will, the oldest first.
+  /// Returns all completed and planned splits, oldest first.
   public List<Split> splits() {
     return splits;
   }
@@ -124,24 +126,24 @@ public final class Partitioning {
     return partitions.size();
   }
 
-  /// All partitions, in the order of the keys.
+  /// Returns the active partitions in key order.
   public List<Partition> all() {
     return partitions;
   }
 
-  /// @param place from 0 on, in the order of the keys
+  /// @param place the zero-based index in key order
   public Partition partition(int place) {
     return partitions.get(place);
   }
 
-  /// The group of one of the partitions.
+  /// Returns the group ID of the partition at the given index.
   public long group(int place) {
     return partitions.get(place).group();
   }
 
-  /// The place of the partition in which a key lies.
+  /// Returns the index of the partition that contains a key.
   ///
-  /// @param at where what comes behind the table's number and kind begins in it
+  /// @param at the offset in `key` just after the table ID and kind
   public int place(byte[] key, int at) {
     if (partitions.size() == 1) {
       return 0;
@@ -160,50 +162,50 @@ public final class Partitioning {
     return low;
   }
 
-  /// Whether a key lies in that partition, or behind it.
+  /// Whether a key is at or after the start of the given partition.
   private boolean reaches(int place, byte[] key, int at) {
     byte[] from = partitions.get(place).from().array();
     return Arrays.compareUnsigned(key, at, key.length, from, 0, from.length) >= 0;
   }
 
-  /// The groups of all partitions, in the order of the keys.
+  /// Returns the group IDs of the active partitions in key order.
   public List<Long> groups() {
     return partitions.stream().map(Partition::group).toList();
   }
 
-  /// Whether that is the group of one of its partitions.
+  /// Whether the group belongs to an active partition.
   public boolean has(long group) {
     return find(group) != null;
   }
 
-  /// Whether that is the group of one of its partitions, or may be by now: a split that is under
-  /// way may have made it.
+  /// Whether the group belongs to an active partition, or to the child of a planned split that may
+  /// already have completed.
   public boolean mayHave(long group) {
     Split origin = origin(group);
     return has(group) || (origin != null && origin.state() == Split.State.PLANNED);
   }
 
-  /// Splits that are to be done.
+  /// Returns the splits that have not been completed yet.
   public List<Split> planned() {
     return splits.stream().filter(split -> split.state() == Split.State.PLANNED).toList();
   }
 
-  /// Its partition of that group, or null.
+  /// Returns the active partition with the given group ID, or null.
   public @Nullable Partition find(long group) {
     return partitions.stream().filter(each -> each.group() == group).findFirst().orElse(null);
   }
 
-  /// Partitions that ended and are kept, since somebody may still need their changes.
+  /// Returns the split parents that are retained because their change records may still be needed.
   public List<Partition> kept() {
     return kept;
   }
 
-  /// The split of which that group is a child, or null where it was there from the beginning.
+  /// Returns the split that created the group, or null if it is an initial partition.
   public @Nullable Split origin(long group) {
     return split(split -> split.isChild(group));
   }
 
-  /// The split that ends that group, or is to; null for none.
+  /// Returns the completed or planned split of the group, or null if there is none.
   public @Nullable Split end(long group) {
     return split(split -> split.parent() == group);
   }
@@ -212,8 +214,8 @@ public final class Partitioning {
     return splits.stream().filter(wanted).findFirst().orElse(null);
   }
 
-  /// The groups of all partitions that it has, had, or may have by now, and whose parent is not
-  /// gone since long.
+  /// Returns the group IDs of the active partitions, the retained split parents and the children of
+  /// planned splits.
   public List<Long> allGroups() {
     List<Long> all = new ArrayList<>(groups());
     kept.forEach(each -> all.add(each.group()));
@@ -221,22 +223,23 @@ public final class Partitioning {
     return all;
   }
 
-  /// All numbers that belong to it: its own, and those of all groups that it has, had, or will
-  /// have.
+  /// Returns every ID allocated to the table or index: its own, and those of all past, present and
+  /// planned groups.
   public List<Long> numbers() {
     Stream<Long> first = LongStream.range(table, table + numbers(begun)).boxed();
     return Stream.concat(first, splits.stream().flatMap(split -> split.children().stream()))
         .toList();
   }
 
-  /// With a split more.
+  /// Returns a copy with the split added.
   public Partitioning plus(Split split) {
     List<Split> next = new ArrayList<>(splits);
     next.add(split);
     return new Partitioning(table, begun, next);
   }
 
-  /// With the split of that first child changed, or taken out where it becomes null.
+  /// Returns a copy with `change` applied to the split whose first child is `first`. A null result
+  /// removes the split.
   public Partitioning change(long first, Function<Split, @Nullable Split> change) {
     List<Split> next = new ArrayList<>(splits.size());
     for (Split split : splits) {
@@ -248,7 +251,7 @@ public final class Partitioning {
     return new Partitioning(table, begun, next);
   }
 
-  /// The first and the last partition reach to the ends.
+  /// The first and last bounds are empty, which means unbounded.
   private static Bytes bound(int ordinal, int count) {
     boolean isEnd = ordinal == 0 || ordinal == count;
     long step = Long.divideUnsigned(-1L, count);

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The reads or the writes a second that are provisioned for a table, or for one of its global
-/// indexes: what auto scaling changes.
+/// The provisioned read or write capacity of a table or global index, which is the value that auto
+/// scaling adjusts.
 ///
-/// @param index null for the table itself
+/// @param index the global index, or null for the table itself
 public record ProvisionedUnits(Table table, @Nullable TableIndex index, boolean writes) {
-  /// All that a table has, its own reads and writes first.
+  /// Returns the read and write capacities of a table, followed by those of its global indexes.
   public static List<ProvisionedUnits> of(Table table) {
     List<ProvisionedUnits> all = new ArrayList<>();
     all.add(new ProvisionedUnits(table, null, false));
@@ -21,24 +21,25 @@ public record ProvisionedUnits(Table table, @Nullable TableIndex index, boolean 
     return all;
   }
 
-  /// Of the table or the index.
+  /// Returns the ID of the table or index.
   public long number() {
     return index == null ? table.id() : index.id();
   }
 
-  /// What is in force; 0 on demand.
+  /// Returns the current capacity units, or 0 in on-demand mode.
   public long units() {
     return writes ? capacity().writeUnits() : capacity().readUnits();
   }
 
-  /// Whether they can be changed now: they are provisioned, and nothing else is being changed.
+  /// Whether the capacity can be changed now: it is provisioned, and no other change is in
+  /// progress.
   public boolean areChangeable() {
     return !capacity().onDemand()
         && table.status() == Table.Status.ACTIVE
         && (index == null || index.status() == TableIndex.Status.ACTIVE);
   }
 
-  /// Whether AWS would let them be decreased at this time.
+  /// Whether AWS's quota would allow a decrease at this time.
   public boolean mayDecrease(long nowMillis) {
     TableSettings.History history = index == null ? table.settings().history() : index.history();
     return history.mayDecrease(nowMillis);
@@ -48,9 +49,9 @@ public record ProvisionedUnits(Table table, @Nullable TableIndex index, boolean 
     return index == null ? table.settings().capacity() : index.capacity();
   }
 
-  /// The table with other units to come, as UpdateTable leaves it.
+  /// Returns the table with a pending change to `units`, as UpdateTable would leave it.
   ///
-  /// @param now the same table, perhaps with other changes to come
+  /// @param now the current state of the table, which may already have other pending changes
   public Table changed(Table now, long units) {
     Table next =
         index == null

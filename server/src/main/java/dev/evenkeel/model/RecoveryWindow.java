@@ -3,21 +3,23 @@ package dev.evenkeel.model;
 import java.util.Comparator;
 import java.util.List;
 
-/// The times of which the archive has a table, µs since 1970.
+/// The times to which a table can be restored from the archive, in epoch microseconds.
 ///
-/// @param latest up to when it has all partitions; 0 where it lacks one altogether
-/// @param gaps what it lacks before that, by their beginnings
+/// @param latest the time up to which all partitions are archived; 0 if a partition is missing
+///     entirely
+/// @param gaps the intervals before `latest` that are missing from the archive, sorted by start
+///     time
 public record RecoveryWindow(long latest, List<Span> gaps) {
   public static final RecoveryWindow NONE = new RecoveryWindow(0, List.of());
 
-  /// The times between two, without these.
+  /// An open interval, which excludes both endpoints.
   public record Span(long from, long to) {}
 
   public RecoveryWindow {
     gaps = gaps.stream().sorted(Comparator.comparingLong(Span::from)).toList();
   }
 
-  /// The first time from that one on which lies in no gap.
+  /// Returns the earliest time at or after `micros` that is not in a gap.
   public long from(long micros) {
     long found = micros;
     for (Span gap : gaps) {
@@ -26,7 +28,7 @@ public record RecoveryWindow(long latest, List<Span> gaps) {
     return found;
   }
 
-  /// The last time up to that one which lies in no gap.
+  /// Returns the latest time at or before `micros` that is not in a gap.
   public long upTo(long micros) {
     long found = micros;
     for (Span gap : gaps.reversed()) {

@@ -1,7 +1,7 @@
 package dev.evenkeel.model;
 
-/// Who may do what with a table, as its owner wrote it. It is kept and shown, not enforced.
+/// A table's resource-based policy. It is stored and returned, but not enforced.
 ///
-/// @param document JSON, as the API shows it
-/// @param revision which of the table's policies it is: later ones have higher numbers
+/// @param document the JSON policy document, as the API returns it
+/// @param revision increases with each new policy for the table
 public record ResourcePolicy(String document, long revision) {}

@@ -1,16 +1,17 @@
 package dev.evenkeel.model;
 
-/// Where a table comes from that is being restored: it is CREATING until it has everything.
+/// The source and progress of a table restore. The table stays CREATING until the restore
+/// completes.
 ///
-/// @param backup id of the backup whose items it gets
-/// @param backupArn the same, as the API names it; empty where its source is restored to a time
-/// @param sourceArn the table of which the backup was made
-/// @param asked when it was asked for, or the time to which its source is restored; wall-clock
-///   milliseconds since 1970
-/// @param phase what comes next
-/// @param done pieces of the backup that are in the table
-/// @param total of so many
-/// @param problem what keeps it from going on, for people; empty for nothing
+/// @param backup the ID of the backup being restored
+/// @param backupArn the backup's ARN; empty for a point-in-time restore
+/// @param sourceArn the ARN of the table that was backed up
+/// @param asked the time of the request, or the target time of a point-in-time restore, in epoch
+///     milliseconds
+/// @param phase the current phase
+/// @param done the number of backup chunks loaded so far
+/// @param total the total number of backup chunks
+/// @param problem a human-readable reason why the restore is stalled; empty if it is not
 public record Restoration(
     String backup,
     String backupArn,
@@ -20,20 +21,20 @@ public record Restoration(
     int done,
     int total,
     String problem) {
-  /// What has to be done, in this order.
+  /// The phases of a restore, in order.
   public enum Phase {
-    /// Its items are written.
+    /// Items are being written.
     LOADING,
-    /// Its partitions are told of its global indexes.
+    /// The global indexes are being configured on the table's partitions.
     LOADED,
-    /// These are filled.
+    /// The global indexes are being backfilled.
     INDEXING
   }
 
-  /// Nothing is done yet.
+  /// Returns the state of a restore that has not made any progress yet.
   ///
-  /// @param arn of the backup, where the caller knows it
-  /// @param millis as its summary shows it
+  /// @param arn the backup's ARN, if the caller knows it
+  /// @param millis the time shown in the restore summary
   public static Restoration begun(Backup backup, String arn, String sourceArn, long millis) {
     return new Restoration(
         backup.id(), arn, sourceArn, millis, Phase.LOADING, 0, backup.pieces(), "");

@@ -8,16 +8,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a client has asked of the auto scaling of [ProvisionedUnits].
+/// A client's auto scaling configuration for one [ProvisionedUnits] value.
 ///
-/// @param least units a second that are always provisioned
-/// @param most units a second that are never exceeded
-/// @param createdMillis wall-clock milliseconds since 1970
-/// @param role ARN of the role that the client named, or null; nothing looks at it
-/// @param suspended what is not done for now
-/// @param tags by key
-/// @param policy how the units follow what is consumed; null where they only keep to the bounds
-/// @param actions what changes the bounds, by name
+/// @param least the minimum capacity units
+/// @param most the maximum capacity units
+/// @param createdMillis the creation time in epoch milliseconds
+/// @param role the role ARN given by the client, or null; stored but not used
+/// @param suspended which scaling activities are suspended
+/// @param tags the tags by key
+/// @param policy the target tracking policy; if null, capacity is only kept within the bounds
+/// @param actions the scheduled actions that change the bounds, sorted by name
 public record ScalableTarget(
     long least,
     long most,
@@ -27,19 +27,19 @@ public record ScalableTarget(
     SortedMap<String, String> tags,
     @Nullable TargetTracking policy,
     List<ScheduledAction> actions) {
-  /// @param in whether units are not decreased
-  /// @param out whether units are not increased
-  /// @param scheduled whether scheduled actions rest
+  /// @param in whether scaling in is suspended
+  /// @param out whether scaling out is suspended
+  /// @param scheduled whether scheduled actions are suspended
   public record Suspended(boolean in, boolean out, boolean scheduled) {
     public static final Suspended NOTHING = new Suspended(false, false, false);
   }
 
-  /// Keeps what is consumed at a share of what is provisioned.
+  /// A policy that keeps consumed capacity at a target percentage of provisioned capacity.
   ///
-  /// @param percent the share
-  /// @param outCooldownSeconds from one increase to the next at least; null where none was given
-  /// @param inCooldownSeconds from one decrease to the next at least; null where none was given
-  /// @param onlyOut whether nothing is ever decreased
+  /// @param percent the target utilization
+  /// @param outCooldownSeconds the minimum time between increases; null if not specified
+  /// @param inCooldownSeconds the minimum time between decreases; null if not specified
+  /// @param onlyOut whether scaling in is disabled
   public record TargetTracking(
       String name,
       long createdMillis,
@@ -47,7 +47,7 @@ public record ScalableTarget(
       @Nullable Long outCooldownSeconds,
       @Nullable Long inCooldownSeconds,
       boolean onlyOut) {
-    /// The same policy, which was there before under other settings.
+    /// Returns a copy with the given creation time, for a policy that replaces an existing one.
     public TargetTracking createdAt(long millis) {
       return new TargetTracking(
           name, millis, percent, outCooldownSeconds, inCooldownSeconds, onlyOut);
@@ -59,7 +59,7 @@ public record ScalableTarget(
     actions = actions.stream().sorted(Comparator.comparing(ScheduledAction::name)).toList();
   }
 
-  /// The nearest that is within the bounds.
+  /// Clamps `units` to the target's bounds.
   public long within(long units) {
     return Math.clamp(units, least, most);
   }
@@ -76,7 +76,7 @@ public record ScalableTarget(
     return actions.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
   }
 
-  /// With an action in the place of the one of its name.
+  /// Returns a copy with the action added, replacing any action with the same name.
   public ScalableTarget with(ScheduledAction next) {
     List<ScheduledAction> all = new ArrayList<>(without(next.name()).actions);
     all.add(next);
@@ -91,8 +91,8 @@ public record ScalableTarget(
     return new ScalableTarget(least, most, createdMillis, role, suspended, tags, policy, next);
   }
 
-  /// After all scheduled actions that are due, each once, in the order of their times. Where one
-  /// sets a bound beyond the other, that gives way.
+  /// Applies each due scheduled action once, in time order. If an action moves one bound past the
+  /// other, the other bound moves with it.
   public ScalableTarget afterActions(long nowMillis) {
     record Due(long millis, ScheduledAction action) {}
     List<Due> due =

@@ -4,20 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How [ProvisionedUnits] scale by themselves.
+/// The auto scaling state of one [ProvisionedUnits] value.
 ///
-/// @param target null where they do not, any more
-/// @param activities what was done, the newest first
+/// @param target the scalable target, or null if none is registered
+/// @param activities past scaling activities, newest first
 public record Scaling(@Nullable ScalableTarget target, List<Activity> activities) {
-  /// Nobody has asked for anything.
+  /// Auto scaling has never been configured.
   public static final Scaling NONE = new Scaling(null, List.of());
 
-  /// More than a day of decreases, and as many increases as a person reads.
+  /// Enough for more than a day of decreases, and for as many increases as anyone would read.
   private static final int ACTIVITIES_MAX = 100;
 
-  /// A change of units. Times are wall-clock milliseconds since 1970.
+  /// A change in provisioned capacity. Times are in epoch milliseconds.
   ///
-  /// @param cause for people
+  /// @param cause a human-readable explanation
   public record Activity(long from, long to, String cause, long startMillis, long endMillis) {
     public boolean isIncrease() {
       return to > from;
@@ -32,7 +32,7 @@ public record Scaling(@Nullable ScalableTarget target, List<Activity> activities
     return new Scaling(next, activities);
   }
 
-  /// With one more activity; the oldest beyond the bound is forgotten.
+  /// Returns a copy with the activity added, dropping the oldest one if the history is full.
   public Scaling plus(Activity newest) {
     List<Activity> next = new ArrayList<>();
     next.add(newest);
@@ -40,7 +40,7 @@ public record Scaling(@Nullable ScalableTarget target, List<Activity> activities
     return new Scaling(target, next);
   }
 
-  /// When units were increased last, or decreased; 0 for never.
+  /// Returns the time of the last increase or decrease, or 0 if there was none.
   public long lastMillis(boolean isIncrease) {
     return activities.stream()
         .filter(each -> each.isIncrease() == isIncrease)

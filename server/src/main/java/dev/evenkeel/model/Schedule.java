@@ -7,22 +7,22 @@ import java.time.temporal.ChronoUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// When something is to be done again and again, as AWS writes it: `at(2026-12-24T18:00:00)`,
-/// `rate(5 minutes)`, `cron(0 8 ? * MON-FRI *)`. Times between two minutes count as the later one.
+/// A schedule in AWS's syntax: `at(2026-12-24T18:00:00)`, `rate(5 minutes)` or `cron(0 8 ? *
+/// MON-FRI *)`. Times are rounded up to a whole minute.
 @FunctionalInterface
 public interface Schedule {
   Pattern AT = Pattern.compile("at\\((.*)\\)");
   Pattern CRON = Pattern.compile("cron\\((.*)\\)");
   Pattern RATE = Pattern.compile("rate\\(([1-9][0-9]{0,8}) (minute|hour|day)s?\\)");
 
-  /// Whether it names that minute.
+  /// Whether the schedule fires in the given minute.
   ///
-  /// @param begun since when it counts
+  /// @param begun the time from which a rate is counted
   boolean includes(Instant minute, Instant begun);
 
-  /// @param zone of times that are named
-  /// @throws IllegalArgumentException for what is no schedule
-  /// @throws java.time.DateTimeException for what is no time
+  /// @param zone the time zone for times in the schedule
+  /// @throws IllegalArgumentException if the text is not a valid schedule
+  /// @throws java.time.DateTimeException if the text contains an invalid time
   static Schedule parse(String text, ZoneId zone) {
     Matcher at = AT.matcher(text);
     if (at.matches()) {
@@ -38,7 +38,7 @@ public interface Schedule {
     }
     Matcher rate = RATE.matcher(text);
     if (!rate.matches()) {
-      throw new IllegalArgumentException(text + " is no schedule");
+      throw new IllegalArgumentException(text + " is not a valid schedule");
     }
     long minutes =
         Long.parseLong(rate.group(1))

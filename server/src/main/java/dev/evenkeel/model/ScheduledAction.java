@@ -7,16 +7,15 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Sets the bounds of a [ScalableTarget] at certain times. Times are wall-clock milliseconds since
-/// 1970.
+/// Changes the bounds of a [ScalableTarget] on a schedule. Times are in epoch milliseconds.
 ///
 /// @param schedule see [Schedule]
-/// @param zone of the schedule; null for UTC
-/// @param startMillis before which nothing is done, or null
-/// @param endMillis after which nothing is done, or null
-/// @param least units a second from then on; null where they stay
-/// @param most units a second from then on; null where they stay
-/// @param doneMillis until when it was seen to
+/// @param zone the schedule's time zone; null for UTC
+/// @param startMillis the time before which the action does not run, or null
+/// @param endMillis the time after which the action does not run, or null
+/// @param least the new minimum capacity; null leaves it unchanged
+/// @param most the new maximum capacity; null leaves it unchanged
+/// @param doneMillis the time up to which the schedule has been processed
 public record ScheduledAction(
     String name,
     long createdMillis,
@@ -27,10 +26,10 @@ public record ScheduledAction(
     @Nullable Long least,
     @Nullable Long most,
     long doneMillis) {
-  /// What fell into a longer time in which the region was down is not made good.
+  /// Runs that were missed while the cluster was down are caught up only within this window.
   private static final Duration MADE_GOOD = Duration.ofHours(1);
 
-  /// When it was due last and not done yet: the beginning of that minute, or −1.
+  /// Returns the start of the latest minute in which the action was due and has not yet run, or −1.
   public long dueMillis(long nowMillis) {
     Schedule times = times();
     Instant begun = Instant.ofEpochMilli(startMillis == null ? createdMillis : startMillis);
@@ -49,8 +48,8 @@ public record ScheduledAction(
         && (endMillis == null || millis <= endMillis);
   }
 
-  /// @throws IllegalArgumentException for what is no schedule
-  /// @throws java.time.DateTimeException for what is no time or no zone
+  /// @throws IllegalArgumentException if the schedule is invalid
+  /// @throws java.time.DateTimeException if a time or the time zone is invalid
   public Schedule times() {
     return Schedule.parse(schedule, zone == null ? ZoneOffset.UTC : ZoneId.of(zone));
   }

@@ -3,28 +3,28 @@ package dev.evenkeel.model;
 import dev.evenkeel.model.AttributeValue.Bytes;
 import java.util.List;
 
-/// A partition in whose place two others are, or will be.
+/// A planned or completed split of one partition into two.
 ///
-/// @param parent group of the partition that ends
-/// @param at where the second child begins, by what comes behind the table's number and kind
-/// @param first group of the first child; that of the second is the number behind it
-/// @param millis when it was asked for, and then when it was done, wall-clock milliseconds since
-///   1970
+/// @param parent the group ID of the partition being split
+/// @param at the second child's lower bound, as a stored key without its table ID and kind
+/// @param first the first child's group ID; the second child has the next ID
+/// @param millis the time the split was requested or, once done, completed, in epoch milliseconds
 public record Split(long parent, Bytes at, long first, long millis, State state) {
-  /// Numbers that the children take.
+  /// The number of group IDs that a split allocates.
   public static final int CHILDREN = 2;
 
-  /// How far it is; `name()` is what the catalogue keeps.
+  /// The progress of a split. The catalogue stores `name()`.
   public enum State {
-    /// It is to be done, or is being done.
+    /// The split is pending or in progress.
     PLANNED,
-    /// The children serve; the parent is kept for those who still need its changes.
+    /// The children are serving. The parent is retained for readers that still need its change
+    /// records.
     DONE,
-    /// The parent is gone, too.
+    /// The parent has been deleted.
     SETTLED
   }
 
-  /// The children serve since then.
+  /// Returns a copy marked as completed at the given time.
   public Split doneAt(long when) {
     return new Split(parent, at, first, when, State.DONE);
   }
@@ -33,12 +33,12 @@ public record Split(long parent, Bytes at, long first, long millis, State state)
     return new Split(parent, at, first, millis, next);
   }
 
-  /// The groups of the children, in the order of the keys.
+  /// Returns the children's group IDs in key order.
   public List<Long> children() {
     return List.of(first, first + 1);
   }
 
-  /// Whether that is the group of one of the children.
+  /// Whether the group is one of the children.
   public boolean isChild(long group) {
     return group == first || group == first + 1;
   }

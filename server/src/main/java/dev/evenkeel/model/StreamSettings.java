@@ -1,11 +1,12 @@
 package dev.evenkeel.model;
 
-/// A table's stream.
+/// The settings of a table's stream.
 ///
-/// @param label unique in the table: the stream's birth, as the API writes it
-/// @param view what a record shows
+/// @param label the stream's creation time in the API's format; unique within the table
+/// @param view which item images the records contain
 public record StreamSettings(String label, View view) {
-  /// What a stream's record shows of the item besides its keys; `name()` is the wire's word.
+  /// Which item images a stream record contains in addition to the keys. `name()` is the value used
+  /// in the API.
   public enum View {
     KEYS_ONLY,
     NEW_IMAGE,

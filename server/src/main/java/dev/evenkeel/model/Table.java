@@ -10,25 +10,24 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// All that is known of a table: the catalogue's entry, of which requests and descriptions are
-/// served.
+/// A table's catalogue entry, which is used to serve requests and describe the table.
 ///
 /// ```
-///           partition made            capacity changed
-/// CREATING ───────────────▶ ACTIVE ◀──────────────────▶ UPDATING
-///                             │
-///                             ▼  asked to delete
-///                          DELETING ──▶ gone
+///          partition created          capacity changed
+/// CREATING ─────────────────▶ ACTIVE ◀──────────────────▶ UPDATING
+///                               │
+///                               ▼  deletion requested
+///                            DELETING ──▶ deleted
 /// ```
 ///
-/// @param identity what never changes
-/// @param definitions the attributes of all keys, in the order in which the caller defined them
-/// @param settings what UpdateTable changes
-/// @param derivation global indexes, stream, expiry
-/// @param tags by key
-/// @param policy its resource policy, or null
-/// @param status where it is in its life
-/// @param restoration where its items come from while it is being restored, else null
+/// @param identity the properties that never change
+/// @param definitions the attributes of all keys, in the order the client defined them
+/// @param settings the properties that UpdateTable changes
+/// @param derivation the global indexes, streams and TTL settings
+/// @param tags the tags by key
+/// @param policy the resource policy, or null
+/// @param status the lifecycle state
+/// @param restoration the state of the restore in progress, or null
 public record Table(
     Identity identity,
     List<KeySchema.KeyAttribute> definitions,
@@ -38,7 +37,7 @@ public record Table(
     @Nullable ResourcePolicy policy,
     Status status,
     @Nullable Restoration restoration) {
-  /// The life of a table; `name()` is the wire's word.
+  /// The lifecycle states of a table. `name()` is the value used in the API.
   public enum Status {
     CREATING,
     ACTIVE,
@@ -46,15 +45,15 @@ public record Table(
     DELETING
   }
 
-  /// What a table is born with.
+  /// The properties that are fixed when a table is created.
   ///
-  /// @param schema its number, name, keys and local indexes
-  /// @param uuid the TableId of the API
-  /// @param arn the name that is unique over regions and accounts
-  /// @param createdMillis wall-clock milliseconds since 1970
+  /// @param schema the ID, name, keys and local indexes
+  /// @param uuid the TableId in the API
+  /// @param arn the ARN, which is unique across regions and accounts
+  /// @param createdMillis the creation time in epoch milliseconds
   public record Identity(TableSchema schema, String uuid, String arn, long createdMillis) {}
 
-  /// One that begins empty, or is there.
+  /// Creates a table that is not being restored.
   public Table(
       Identity identity,
       List<KeySchema.KeyAttribute> definitions,
@@ -75,7 +74,7 @@ public record Table(
     return identity.schema();
   }
 
-  /// Unique for ever, also after the table is gone.
+  /// Returns the table ID, which is never reused, even after the table is deleted.
   public long id() {
     return identity.schema().id();
   }
@@ -88,7 +87,7 @@ public record Table(
     return identity.arn();
   }
 
-  /// The ARN of an index of this table.
+  /// Returns the ARN of one of this table's indexes.
   public String indexArn(String index) {
     return arn() + "/index/" + index;
   }
@@ -98,9 +97,9 @@ public record Table(
     return status == Status.ACTIVE || status == Status.UPDATING;
   }
 
-  /// With the table, or one of its global indexes, divided otherwise.
+  /// Returns a copy in which the partitioning of the table or of one global index is changed.
   ///
-  /// @param number of the one that is changed
+  /// @param number the ID of the table or index to change
   public Table divided(long number, UnaryOperator<Partitioning> change) {
     if (number != id()) {
       return withDerivation(derivation ->
@@ -111,7 +110,7 @@ public record Table(
     return new Table(next, definitions, settings, derivation, tags, policy, status, restoration);
   }
 
-  /// How the table and its global indexes are divided.
+  /// Returns the partitionings of the table and its global indexes.
   public List<Partitioning> partitionings() {
     List<Partitioning> all = new ArrayList<>();
     all.add(schema().partitioning());
@@ -151,7 +150,7 @@ public record Table(
     return new Table(identity, next, settings, derivation, tags, policy, status, restoration);
   }
 
-  /// Without definitions of attributes that are part of no key any more.
+  /// Returns a copy without the definitions of attributes that are no longer part of any key.
   public Table withOnlyUsedDefinitions() {
     Set<String> used = new HashSet<>();
     schema().keys().attributes().forEach(key -> used.add(key.name()));
@@ -166,7 +165,7 @@ public record Table(
     return new Table(identity, definitions, settings, derivation, tags, policy, status, next);
   }
 
-  /// What its partitions are told of indexes, stream and expiry.
+  /// Returns the index, stream and TTL settings to send to the table's partitions.
   public PartitionSchema partitionSchema() {
     return derivation.schema();
   }
@@ -180,7 +179,7 @@ public record Table(
     return new Table(identity, definitions, settings, derivation, tags, next, status, restoration);
   }
 
-  /// Whether it is being restored and lacks items: its groups may have no leaders yet.
+  /// Whether a restore is still loading items. If so, the table's groups may not have leaders yet.
   public boolean isLoading() {
     return restoration != null && restoration.phase() == Restoration.Phase.LOADING;
   }

@@ -1,32 +1,32 @@
 package dev.evenkeel.model;
 
-/// How much a table may be used.
+/// The throughput settings of a table or index.
 ///
-/// @param mode how it is bounded
-/// @param readUnits provisioned units a second; 0 on demand
-/// @param writeUnits provisioned units a second; 0 on demand
-/// @param maximum bound on use on demand
-/// @param warm what the table takes at once
+/// @param mode the billing mode
+/// @param readUnits the provisioned read capacity units; 0 in on-demand mode
+/// @param writeUnits the provisioned write capacity units; 0 in on-demand mode
+/// @param maximum the throughput limit in on-demand mode
+/// @param warm the throughput that is available instantly
 public record TableCapacity(
     BillingMode mode, long readUnits, long writeUnits, OnDemandMaximum maximum, Warm warm) {
-  /// `name()` is the wire's word.
+  /// `name()` is the value used in the API.
   public enum BillingMode {
     PROVISIONED,
     PAY_PER_REQUEST
   }
 
-  /// Request units a second on demand; [#UNBOUNDED] where the caller set none.
+  /// Maximum request units per second in on-demand mode; [#UNBOUNDED] if the client set no limit.
   public record OnDemandMaximum(long readUnits, long writeUnits) {
     public static final long UNBOUNDED = -1;
     public static final OnDemandMaximum NONE = new OnDemandMaximum(UNBOUNDED, UNBOUNDED);
   }
 
-  /// Warm throughput: units a second that need no time to be reached. Never decreases.
+  /// Warm throughput: the units per second that are available instantly. It never decreases.
   public record Warm(long readUnits, long writeUnits) {
-    /// A new table on demand.
+    /// The warm throughput of a new on-demand table.
     public static final Warm ON_DEMAND = new Warm(12_000, 4_000);
 
-    /// The greater of both, separately for reads and writes.
+    /// Returns the maximum of the two, separately for reads and writes.
     public Warm atLeast(Warm other) {
       return new Warm(Math.max(readUnits, other.readUnits), Math.max(writeUnits, other.writeUnits));
     }
@@ -41,12 +41,13 @@ public record TableCapacity(
     return new TableCapacity(BillingMode.PAY_PER_REQUEST, 0, 0, maximum, warm);
   }
 
-  /// The same with at least as much warm throughput.
+  /// Returns a copy whose warm throughput is at least `more`.
   public TableCapacity warmed(Warm more) {
     return new TableCapacity(mode, readUnits, writeUnits, maximum, warm.atLeast(more));
   }
 
-  /// The same with other units a second of writes or of reads; it has been provisioned before.
+  /// Returns a copy with different read or write capacity units. The mode must already be
+  /// provisioned.
   TableCapacity provisioned(long units, boolean writes) {
     long reads = writes ? readUnits : units;
     long written = writes ? units : writeUnits;
@@ -57,7 +58,7 @@ public record TableCapacity(
     return mode == BillingMode.PAY_PER_REQUEST;
   }
 
-  /// Whether both are provisioned, and this has more reads or more writes.
+  /// Whether both are provisioned and this one has more read or write capacity.
   public boolean exceeds(TableCapacity other) {
     return !onDemand()
         && !other.onDemand()

@@ -3,21 +3,21 @@ package dev.evenkeel.model;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A global secondary index as the catalogue knows it.
+/// A global secondary index's catalogue entry.
 ///
 /// ```
-///           partition made            filled           asked to delete
-/// CREATING ───────────────▶ CREATING, ──────▶ ACTIVE ─────────────────▶ DELETING ──▶ gone
-///                           backfilling          ▲ ▼ capacity changed
-///                                             UPDATING
+///          partition created              backfilled         deletion requested
+/// CREATING ─────────────────▶ CREATING,   ──────────▶ ACTIVE ──────────────────▶ DELETING ──▶ deleted
+///                             backfilling              ▲ ▼ capacity changed
+///                                                    UPDATING
 /// ```
 ///
-/// @param definition what its entries are
-/// @param status where it is in its life
-/// @param backfilling whether the entries of items that were there before it are still to come
-/// @param capacity in force
-/// @param pending what `capacity` becomes when the index leaves UPDATING, or null
-/// @param history when capacity changed
+/// @param definition the index's keys and projection
+/// @param status the lifecycle state
+/// @param backfilling whether existing items still have to be indexed
+/// @param capacity the current capacity
+/// @param pending the capacity that takes effect when the index leaves UPDATING, or null
+/// @param history the times of past capacity changes
 public record TableIndex(
     GlobalIndex definition,
     Status status,
@@ -25,7 +25,7 @@ public record TableIndex(
     TableCapacity capacity,
     @Nullable TableCapacity pending,
     TableSettings.History history) {
-  /// The life of an index; `name()` is the wire's word.
+  /// The lifecycle states of an index. `name()` is the value used in the API.
   public enum Status {
     CREATING,
     UPDATING,
@@ -33,7 +33,7 @@ public record TableIndex(
     ACTIVE
   }
 
-  /// An index that is asked for.
+  /// Returns a newly requested index.
   public static TableIndex creating(GlobalIndex definition, TableCapacity capacity) {
     return new TableIndex(
         definition, Status.CREATING, false, capacity, null, TableSettings.History.NONE);
@@ -43,17 +43,17 @@ public record TableIndex(
     return definition.name();
   }
 
-  /// Of its partition, and of what that stores.
+  /// Returns the ID of the index's partition and data.
   public long id() {
     return definition.id();
   }
 
-  /// Whether it can be read.
+  /// Whether the index can be read.
   public boolean serves() {
     return status == Status.ACTIVE || status == Status.UPDATING;
   }
 
-  /// The same, divided otherwise.
+  /// Returns a copy with a different partitioning.
   public TableIndex divided(UnaryOperator<Partitioning> change) {
     return new TableIndex(
         definition.with(change.apply(definition.partitioning())),
@@ -64,12 +64,12 @@ public record TableIndex(
         history);
   }
 
-  /// Every item of the table has its entry.
+  /// Marks the backfill as complete and the index as active.
   public TableIndex filled() {
     return new TableIndex(definition, Status.ACTIVE, false, capacity, pending, history);
   }
 
-  /// Its partition is there; the entries of older items are to come.
+  /// Marks the index as backfilling, once its partition exists.
   public TableIndex toBeFilled() {
     return new TableIndex(definition, Status.CREATING, true, capacity, pending, history);
   }
@@ -78,19 +78,19 @@ public record TableIndex(
     return new TableIndex(definition, Status.DELETING, false, capacity, null, history);
   }
 
-  /// With a change of capacity to come; one that is being filled stays CREATING.
+  /// Records a pending capacity change. An index that is being backfilled stays CREATING.
   public TableIndex pending(TableCapacity next) {
     Status during = status == Status.ACTIVE ? Status.UPDATING : status;
     return new TableIndex(definition, during, backfilling, capacity, next, history);
   }
 
-  /// With at least as much warm throughput.
+  /// Returns a copy whose warm throughput is at least `more`.
   public TableIndex warmed(TableCapacity.Warm more) {
     @Nullable TableCapacity next = pending == null ? null : pending.warmed(more);
     return new TableIndex(definition, status, backfilling, capacity.warmed(more), next, history);
   }
 
-  /// With the pending capacity, if there is one, in force from `nowMillis` on.
+  /// Applies the pending capacity, if any, effective at `nowMillis`.
   public TableIndex applied(long nowMillis) {
     Status after = status == Status.UPDATING ? Status.ACTIVE : status;
     return pending == null

@@ -3,14 +3,14 @@ package dev.evenkeel.model;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// What a storage replica must know of a table to keep its items and local index entries.
+/// The table properties that a storage replica needs to store items and local index entries.
 ///
-/// @param id unique for ever, also after the table is gone; never 0
-/// @param name as the caller knows it
+/// @param id the table ID; never 0 and never reused
+/// @param name the table name
 /// @param keys the primary key
-/// @param localIndexes by number
-/// @param partitioning which partition has which keys, which is for those who send requests: a
-///   replica does not know
+/// @param localIndexes the local indexes, ordered by number
+/// @param partitioning maps keys to partitions; used only to route requests and not known to
+///     replicas
 public record TableSchema(
     long id,
     String name,
@@ -29,27 +29,27 @@ public record TableSchema(
     localIndexes = List.copyOf(localIndexes);
   }
 
-  /// A table of one partition.
+  /// Creates the schema of a table with a single partition.
   public TableSchema(long id, String name, KeySchema keys, List<LocalIndex> localIndexes) {
     this(id, name, keys, localIndexes, new Partitioning(id, 1));
   }
 
-  /// The same, which begins with so many partitions.
+  /// Returns a copy with `count` initial partitions.
   public TableSchema divided(int count) {
     return with(new Partitioning(id, count));
   }
 
-  /// The same table, divided otherwise.
+  /// Returns a copy with a different partitioning.
   public TableSchema with(Partitioning next) {
     return new TableSchema(id, name, keys, localIndexes, next);
   }
 
-  /// Whether a table may be called so.
+  /// Whether the string is a valid table name.
   public static boolean isName(String name) {
     return NAME.matcher(name).matches();
   }
 
-  /// The keys of its indexes.
+  /// Returns the key schemas of the local indexes.
   public List<KeySchema> indexKeys() {
     return localIndexes.stream().map(LocalIndex::keys).toList();
   }

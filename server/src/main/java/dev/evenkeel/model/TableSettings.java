@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What UpdateTable changes of a table.
+/// The table properties that UpdateTable changes.
 ///
-/// @param capacity in force
-/// @param pending what `capacity` becomes when the table leaves UPDATING, or null
-/// @param history when capacity changed
-/// @param tableClass the caller's choice, or null where none was made
-/// @param deletionProtected whether DeleteTable is refused
-/// @param keyed whether the caller asked for encryption with a key of the key service
-/// @param recovery since when the table can be restored to a point in time, or null
-/// @param insights by the number of the table or of its global index; those that are on
+/// @param capacity the current capacity
+/// @param pending the capacity that takes effect when the table leaves UPDATING, or null
+/// @param history the times of past capacity changes
+/// @param tableClass the table class, or null if the client never chose one
+/// @param deletionProtected whether DeleteTable is rejected
+/// @param keyed whether the client requested encryption with a KMS key
+/// @param recovery the point-in-time recovery settings, or null if it is disabled
+/// @param insights the enabled Contributor Insights settings, by table or global index ID
 public record TableSettings(
     TableCapacity capacity,
     @Nullable TableCapacity pending,
@@ -28,65 +28,67 @@ public record TableSettings(
   private static final long DAY_MILLIS = 86_400_000L;
   private static final long HOUR_MILLIS = 3_600_000L;
 
-  /// Decreases that AWS allows at any time of a UTC day; then one an hour.
+  /// The number of decreases that AWS allows at any time in a UTC day. After that, it allows one
+  /// per hour.
   private static final int DECREASES_FREE = 4;
 
-  /// How far back a table can be restored.
+  /// Point-in-time recovery settings.
   ///
-  /// @param sinceMillis when that was turned on, wall-clock milliseconds since 1970
+  /// @param sinceMillis when recovery was enabled, in epoch milliseconds
   public record Recovery(int days, long sinceMillis) {
-    /// Where nothing else is asked for.
+    /// The default recovery period.
     public static final int DAYS = 35;
 
-    /// The earliest time to which the table can be restored.
+    /// Returns the earliest time to which the table can be restored.
     public long earliestMillis(long nowMillis) {
       return Math.max(sinceMillis, nowMillis - days * DAY_MILLIS);
     }
   }
 
-  /// That somebody wants to know which keys are used and throttled most.
+  /// Contributor Insights settings, which report the most accessed and most throttled keys.
   ///
-  /// @param throttledOnly whether only the latter
-  /// @param changedMillis when that was asked for, wall-clock milliseconds since 1970
+  /// @param throttledOnly whether only throttled keys are reported
+  /// @param changedMillis when the settings last changed, in epoch milliseconds
   public record Insights(boolean throttledOnly, long changedMillis) {}
 
   public TableSettings {
     insights = Collections.unmodifiableSortedMap(new TreeMap<>(insights));
   }
 
-  /// Classes of storage cost; they change nothing else. `name()` is the wire's word.
+  /// Table classes affect only storage pricing. `name()` is the value used in the API.
   public enum TableClass {
     STANDARD,
     STANDARD_INFREQUENT_ACCESS
   }
 
-  /// A class, and when it was chosen in place of another (0: with the table).
+  /// A table class and the time it was last changed, or 0 if it was set at table creation.
   public record ChosenClass(TableClass tableClass, long changedMillis) {}
 
-  /// When capacity changed: wall-clock milliseconds since 1970, 0 for never.
+  /// The times of past capacity changes in epoch milliseconds; 0 means never.
   ///
-  /// @param decreases decreases on the UTC day of `lastDecreaseMillis`
+  /// @param decreases the number of decreases on the UTC day of `lastDecreaseMillis`
   public record History(
       long lastIncreaseMillis, long lastDecreaseMillis, int decreases, long lastOnDemandMillis) {
     public static final History NONE = new History(0, 0, 0, 0);
 
-    /// Decreases on the UTC day of `nowMillis`.
+    /// Returns the number of decreases on the UTC day of `nowMillis`.
     public int decreasesOn(long nowMillis) {
       return sameDay(lastDecreaseMillis, nowMillis) ? decreases : 0;
     }
 
-    /// Whether AWS would allow one more at this time.
+    /// Whether AWS would allow another decrease at this time.
     public boolean mayDecrease(long nowMillis) {
       return decreasesOn(nowMillis) < DECREASES_FREE || nowMillis >= nextDecreaseMillis();
     }
 
-    /// When the free ones are used up: an hour after the last, or with the next day.
+    /// Returns when the next decrease is allowed once the daily allowance is used up: an hour after
+    /// the last one, or at the start of the next UTC day if that is sooner.
     public long nextDecreaseMillis() {
       return Math.min(
           lastDecreaseMillis + HOUR_MILLIS, (lastDecreaseMillis / DAY_MILLIS + 1) * DAY_MILLIS);
     }
 
-    /// With a change from one capacity to another.
+    /// Records a change from one capacity to another.
     History changed(TableCapacity from, TableCapacity to, long nowMillis) {
       boolean toOnDemand = to.onDemand() && !from.onDemand();
       boolean up = to.exceeds(from);
@@ -103,15 +105,17 @@ public record TableSettings(
     }
   }
 
-  /// Those of a table that is made at that time: what is on demand is so since then.
+  /// Returns the settings of a table created at `nowMillis`. For an on-demand table, that time
+  /// counts as the last switch to on-demand mode.
   public TableSettings createdAt(long nowMillis) {
     History since = new History(0, 0, 0, capacity.onDemand() ? nowMillis : 0);
     return new TableSettings(
         capacity, pending, since, tableClass, deletionProtected, keyed, recovery, insights);
   }
 
-  /// With another capacity: at once where only maxima change, which nobody has to be told of, else
-  /// when the table leaves UPDATING.
+  /// Changes the capacity. A change to only the on-demand maximums takes effect immediately,
+  /// because nothing has to be notified. Any other change takes effect when the table leaves
+  /// UPDATING.
   public TableSettings changing(TableCapacity next) {
     boolean atOnce =
         next.equals(
@@ -132,7 +136,7 @@ public record TableSettings(
         capacity, next, history, tableClass, deletionProtected, keyed, recovery, insights);
   }
 
-  /// With at least as much warm throughput.
+  /// Returns a copy whose warm throughput is at least `more`.
   public TableSettings warmed(TableCapacity.Warm more) {
     @Nullable TableCapacity next = pending == null ? null : pending.warmed(more);
     return new TableSettings(
@@ -151,7 +155,7 @@ public record TableSettings(
         capacity, pending, history, tableClass, next, keyed, recovery, insights);
   }
 
-  /// A table that never had a class has the standard one, and goes on showing none.
+  /// A table that never had a class counts as STANDARD, so setting STANDARD leaves its class unset.
   public TableSettings withTableClass(TableClass next, long nowMillis) {
     TableClass before = tableClass == null ? TableClass.STANDARD : tableClass.tableClass();
     return next == before ? this : with(new ChosenClass(next, nowMillis));
@@ -162,14 +166,14 @@ public record TableSettings(
         capacity, pending, history, next, deletionProtected, keyed, recovery, insights);
   }
 
-  /// @param next null turns it off
+  /// @param next null disables point-in-time recovery
   public TableSettings withRecovery(@Nullable Recovery next) {
     return new TableSettings(
         capacity, pending, history, tableClass, deletionProtected, keyed, next, insights);
   }
 
-  /// @param number of the table, or of its global index
-  /// @param next null turns them off
+  /// @param number the ID of the table or global index
+  /// @param next null disables Contributor Insights
   public TableSettings withInsights(long number, @Nullable Insights next) {
     Map<Long, Insights> changed = new HashMap<>(insights);
     changed.remove(number);
@@ -185,7 +189,7 @@ public record TableSettings(
         capacity, pending, history, tableClass, deletionProtected, next, recovery, insights);
   }
 
-  /// With the pending capacity, if there is one, in force from `nowMillis` on.
+  /// Applies the pending capacity, if any, effective at `nowMillis`.
   public TableSettings applied(long nowMillis) {
     if (pending == null) {
       return this;

@@ -9,32 +9,32 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The streams of a table: the one that is on, and those that ended but can still be read.
+/// A table's streams: the enabled one, and disabled ones that are still readable.
 ///
-/// @param current the stream that is on, or null
-/// @param ended the oldest first
+/// @param current the enabled stream, or null
+/// @param ended the disabled streams, oldest first
 public record TableStreams(@Nullable StreamSettings current, List<Ended> ended) {
   public static final TableStreams NONE = new TableStreams(null, List.of());
 
-  /// How long a record can be read.
+  /// How long a stream record remains readable.
   public static final Duration RETENTION = Duration.ofHours(24);
 
   private static final DateTimeFormatter LABEL =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
 
-  /// A stream that was turned off.
+  /// A stream that has been disabled.
   ///
-  /// @param endedMillis when, wall-clock milliseconds since 1970
+  /// @param endedMillis when it was disabled, in epoch milliseconds
   public record Ended(StreamSettings settings, long endedMillis) {}
 
   public TableStreams {
     ended = List.copyOf(ended);
   }
 
-  /// With a new stream in place of the one that is on, or with none.
+  /// Ends the current stream, if any, and optionally starts a new one.
   ///
-  /// @param view what its records show; null: no stream
-  /// @param nowMillis wall-clock milliseconds since 1970
+  /// @param view the view type of the new stream, or null for no stream
+  /// @param nowMillis the current time in epoch milliseconds
   public TableStreams with(StreamSettings.@Nullable View view, long nowMillis) {
     List<Ended> kept = new ArrayList<>(readable(nowMillis));
     if (current != null) {
@@ -49,7 +49,7 @@ public record TableStreams(@Nullable StreamSettings current, List<Ended> ended) 
         kept);
   }
 
-  /// All that can be read at that time, the oldest first.
+  /// Returns the streams that are readable at the given time, oldest first.
   public List<StreamSettings> all(long nowMillis) {
     List<StreamSettings> all = new ArrayList<>();
     readable(nowMillis).forEach(former -> all.add(former.settings));
@@ -59,12 +59,12 @@ public record TableStreams(@Nullable StreamSettings current, List<Ended> ended) 
     return all;
   }
 
-  /// The newest stream, also when it has ended; null where there was none.
+  /// Returns the newest stream even if it has ended, or null if there never was one.
   public @Nullable StreamSettings latest() {
     return current != null || ended.isEmpty() ? current : ended.getLast().settings;
   }
 
-  /// When the stream of that label was turned on, wall-clock milliseconds since 1970.
+  /// Returns the creation time encoded in a stream label, in epoch milliseconds.
   public static long birthMillis(String label) {
     return LocalDateTime.parse(label).toInstant(ZoneOffset.UTC).toEpochMilli();
   }

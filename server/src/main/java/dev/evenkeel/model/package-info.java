@@ -1,14 +1,15 @@
-/// The vocabulary: tables, keys, attribute values, numbers, sizes, and the errors a caller can see.
-/// All types are immutable. Nothing here knows how bytes are laid out (`codec`), how JSON looks
-/// (`api`), or where anything is stored.
+/// The domain model: tables, keys, attribute values, numbers, sizes and client-visible errors.
 ///
-/// - [AttributeValue] is the tree form of a value, used where code must look inside. The compact
-///   form that travels and is stored is `codec.BinaryItem`.
-/// - [Numbers] holds the rules of DynamoDB's number type: 38 significant digits, magnitude between
-///   1E-130 and 9.99…9E+125, exact; never a double.
-/// - [ApiException] is the caller's mistake or the service's refusal, and the only place that knows
-///   AWS's names of errors and their status codes.
-/// - [Limits] names every bound that the API has, with its source.
+/// All types are immutable. They are independent of the binary encoding, the JSON format and
+/// storage.
+///
+/// - [AttributeValue] is the decoded form of a value, for code that needs to inspect it. The
+///   compact form that is sent and stored is `BinaryItem`.
+/// - [Numbers] implements DynamoDB's number type: exact decimals, never doubles, with 38
+///   significant digits and a magnitude between 1E-130 and 9.99…9E+125.
+/// - [ApiException] represents a client error or a rejection by the service. It is the only class
+///   that defines AWS's error names and status codes.
+/// - [Limits] lists every API limit with its source.
 @NullMarked
 package dev.evenkeel.model;
 

@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Global admission control as this process reaches it.
+/// Connects this process to the global admission control servers.
 ///
-/// @param nodes the storage nodes of this process
+/// @param nodes the storage nodes in this process
 record AdmissionServers(List<StorageNode> nodes) implements UseReports.Servers {
-  /// An answer that comes later finds the next report on its way.
+  /// After this long, the next usage report is already in flight.
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(1);
 
   @Override

@@ -41,9 +41,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What a process does for the archive, and with it.
+/// Configures the archive and starts its background tasks in this process.
 final class ArchiveRole {
-  /// Of its disk, what the archive takes beside the data if nothing else is said.
+  /// By default, an archive in the data directory may use the disk's size divided by this number.
   private static final int DISK_SHARE = 5;
 
   private final Environment environment;
@@ -53,8 +53,10 @@ final class ArchiveRole {
   private final Partitioning ledger;
   private final Windows windows;
 
-  /// @param id the region's own
-  /// @param ledger how the transactions' ledger is divided
+  /// Creates the wiring for one region.
+  ///
+  /// @param id the region's ID
+  /// @param ledger the partitioning of the transaction ledger
   ArchiveRole(
       Environment environment, RegionView region, Options options, String id, Partitioning ledger) {
     this.environment = environment;
@@ -65,7 +67,7 @@ final class ArchiveRole {
     this.windows = new Windows(environment.tasks(), archive, options.log, ledger);
   }
 
-  /// Of a process with these settings.
+  /// Returns the storage options that the given settings imply.
   static StorageOptions storage(Settings settings) {
     StorageOptions options = StorageOptions.DEFAULT.withCopiedPerSecond(settings.copiedPerSecond());
     return settings.archive() instanceof ArchivePlace.Nowhere
@@ -79,8 +81,9 @@ final class ArchiveRole {
         Math.toIntExact(Math.min(segments, Integer.MAX_VALUE)), limits.refusesWrites());
   }
 
-  /// @param parts closes it
-  /// @return null where there is none
+  /// Opens the configured object store, or returns null if there is no archive.
+  ///
+  /// @param parts takes ownership of the store if it needs closing
   static @Nullable ObjectStore open(Settings settings, Parts parts) {
     return switch (settings.archive()) {
       case ArchivePlace.Nowhere() -> null;
@@ -91,7 +94,7 @@ final class ArchiveRole {
     };
   }
 
-  /// What an archive in a folder may take; 0 for anything.
+  /// Returns the size limit of a directory-based archive, or 0 for no limit.
   private static long bytesMax(Settings settings) {
     long told = settings.archiveLimits().bytesMax();
     if (told > 0 || settings.isArchiveTold()) {
@@ -100,8 +103,8 @@ final class ArchiveRole {
     return settings.dataDirectory().toAbsolutePath().toFile().getTotalSpace() / DISK_SHARE;
   }
 
-  /// An archive beside the data cannot bring a region back whose disk is lost: there only what
-  /// tables ask for is kept.
+  /// Returns the archive options. An archive in the data directory cannot survive the loss of that
+  /// disk, so by default it covers only tables with point-in-time recovery.
   static Options options(Settings settings, ObjectStore objects) throws IOException {
     ArchiveOptions log =
         settings.isArchiveTold() ? ArchiveOptions.DEFAULT : ArchiveOptions.DEFAULT.ofTables();
@@ -113,7 +116,9 @@ final class ArchiveRole {
             : new ScratchFolder(settings.dataDirectory().toAbsolutePath()));
   }
 
-  /// @param stores for tables that are put together as they were
+  /// The archive's object store and settings.
+  ///
+  /// @param stores opens scratch stores for rebuilding tables
   record Options(ObjectStore objects, ArchiveOptions log, Scratch.Opener stores) {}
 
   /// See [Windows#awaitEnd].
@@ -121,7 +126,7 @@ final class ArchiveRole {
     return windows.awaitEnd(table, neededMicros);
   }
 
-  /// What operations on backups need of it.
+  /// Returns the view of the archive that backup operations need.
   BackupOperations.Archive forBackups(Autoadmin autoadmin) {
     return new BackupOperations.Archive(
         autoadmin.backups(), archive.region(), ledger, region.peers().time(), windows::of);
@@ -137,11 +142,13 @@ final class ArchiveRole {
         archive.region());
   }
 
-  /// @param parts at work
-  /// @param status any thread, quick
+  /// The running archive tasks.
+  ///
+  /// @param parts the tasks, which the caller must close
+  /// @param status reports the archive's state; thread-safe and non-blocking
   record Running(List<AutoCloseable> parts, Supplier<Archiving> status) {}
 
-  /// Starts the loops of a process that keeps replicas.
+  /// Starts the archive tasks. Called only in processes that store replicas.
   Running start(Telemetry telemetry, Autoadmin autoadmin, RequestRouter router) {
     ArchiveParts parts =
         new ArchiveParts(

@@ -12,12 +12,12 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What a process says of the region's archive: its own part, and what other nodes say of theirs.
+/// Summarizes the archive's status from this process's own state and its peers' reports.
 ///
-/// @param nodes the storage nodes of this process
-/// @param own null where it archives nothing
+/// @param nodes the storage nodes in this process
+/// @param own this process's report; null if it does not archive
 record ArchiveStatus(List<StorageNode> nodes, @Nullable Supplier<Archiving> own) {
-  /// As an object of JSON; empty where nobody archives.
+  /// Returns the status as a JSON object, which is empty if no node archives.
   String json() {
     SortedMap<Long, Archiving> all = nodes.getFirst().peers().archiving();
     if (own != null) {
@@ -35,7 +35,7 @@ record ArchiveStatus(List<StorageNode> nodes, @Nullable Supplier<Archiving> own)
         RegionStatus.text(problem(all)));
   }
 
-  /// The latest of all rehearsals; empty for none.
+  /// Returns the time of the latest archive verification on any node, or an empty string.
   private static String rehearsed(Collection<Archiving> all) {
     return all.stream()
         .filter(each -> each.compared() > 0)
@@ -45,7 +45,7 @@ record ArchiveStatus(List<StorageNode> nodes, @Nullable Supplier<Archiving> own)
         .orElse("");
   }
 
-  /// The first of any node; empty for none.
+  /// Returns the first problem reported by any node, or an empty string.
   private static String problem(SortedMap<Long, Archiving> all) {
     for (Map.Entry<Long, Archiving> each : all.entrySet()) {
       String problem = each.getValue().problem();

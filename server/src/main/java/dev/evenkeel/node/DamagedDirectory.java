@@ -19,27 +19,28 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// What happens to a node whose log or store is damaged. It must not vote with a hole (R5): it
-/// stops, and at its next start what it has is set aside, and it comes back under a new identity,
-/// to be healed by its peers.
+/// Quarantines a node's corrupt log or store. A node must not vote with missing data (R5), so it
+/// stops. On the next start its files are moved aside, and it rejoins under a new identity to be
+/// healed by its peers.
 ///
 /// ```
-/// <directory>/ damaged      why; from when it is found until all is set aside
-///              damaged-1/   what was set aside, as it was: log/ store/ node
+/// <directory>/ damaged      the reason; exists from detection until the files are moved aside
+///              damaged-1/   the quarantined files, unchanged: log/ store/ node
 /// ```
 ///
-/// A node without peers that could heal it is left as it is.
+/// A node without enough peers to heal it is left untouched.
 final class DamagedDirectory {
   private static final System.Logger LOGGER = System.getLogger(DamagedDirectory.class.getName());
   private static final String MARK = "damaged";
   private static final String MARK_NEW = "damaged.new";
   private static final String ASIDE = "damaged-";
 
-  /// The identity goes last: while it is there, what is not is missed.
+  /// The files to move, in order. The identity file goes last, because while it exists the node
+  /// detects that the others are missing.
   private static final List<String> CONTENTS =
       List.of(LogOptions.DEFAULT.folder(), StoreFolder.NAME, NodeFile.NAME);
 
-  /// Fewer nodes cannot do without one.
+  /// The minimum number of nodes that can tolerate losing one.
   private static final int NODES_MIN = 3;
 
   private final Path directory;
@@ -47,9 +48,11 @@ final class DamagedDirectory {
   private final Consumer<String> stop;
   private final ReentrantLock marking = new ReentrantLock();
 
-  /// @param directory of one node
-  /// @param nodes of the region
-  /// @param stop told why the node must not go on
+  /// Creates the quarantine for one node.
+  ///
+  /// @param directory the node's directory
+  /// @param nodes the number of nodes in the region
+  /// @param stop called with the reason when the node must stop
   DamagedDirectory(Path directory, int nodes, Consumer<String> stop) {
     this.directory = directory;
     this.hasPeers = nodes >= NODES_MIN;
@@ -60,10 +63,10 @@ final class DamagedDirectory {
     return directory;
   }
 
-  /// Opens the store that is here. Should it be found damaged later, the node stops.
+  /// Opens the node's store. If corruption is detected later, the node stops.
   ///
-  /// @param stopped told when the store takes no writes any more, from any thread, perhaps more
-  ///   than once
+  /// @param stopped called when the store stops accepting writes, on any thread and possibly more
+  ///     than once
   ItemStore open(
       RocksSettings settings, StoreMemory memory, Consumer<StoppedStoreException> stopped)
       throws IOException {
@@ -79,7 +82,7 @@ final class DamagedDirectory {
         });
   }
 
-  /// Looks after a node that is open: should its log be found damaged, it stops.
+  /// Arranges for an open node to stop if its log turns out to be corrupt.
   StorageNode watch(StorageNode node) throws IOException {
     if (wasSetAside()) {
       node.foundsNothing();
@@ -90,20 +93,20 @@ final class DamagedDirectory {
     return node;
   }
 
-  /// The node must not go on, and says why in any case.
+  /// Stops the node. The reason is reported even if the marker file cannot be written.
   void stop(IOException damage) {
     String why;
     try {
       why = String.valueOf(found(damage).getMessage());
     } catch (IOException e) {
-      why = damage.getMessage() + "; and this cannot be written down: " + e.getMessage();
+      why = damage.getMessage() + "; the damage marker could not be written: " + e.getMessage();
     }
     stop.accept(why);
   }
 
-  /// Writes down that what is here is damaged.
+  /// Marks the directory as damaged.
   ///
-  /// @return for the operator
+  /// @return the exception to show to the operator
   IOException found(IOException damage) throws IOException {
     if (!hasPeers) {
       return damage;
@@ -116,8 +119,7 @@ final class DamagedDirectory {
     }
     return new IOException(
         damage.getMessage()
-            + "; at the next start the node is rebuilt from its peers, and what it has now is kept"
-            + " in "
+            + "; on the next start the node will be rebuilt from its peers and its current data" + " moved to "
             + aside(),
         damage);
   }
@@ -141,7 +143,7 @@ final class DamagedDirectory {
     return Files.exists(directory.resolve(MARK));
   }
 
-  /// Sets aside what is marked; goes on wherever an earlier try ended.
+  /// Moves the files aside if the directory is marked as damaged. Resumes an interrupted attempt.
   void setAside() throws IOException {
     if (!isMarked()) {
       return;
@@ -160,15 +162,17 @@ final class DamagedDirectory {
     DurableFolders.sync(directory);
     LOGGER.log(
         System.Logger.Level.WARNING,
-        "what was damaged is kept in " + aside + "; the node is rebuilt from its peers");
+        "moved the damaged data to " + aside + "; rebuilding the node from its peers");
   }
 
-  /// Whether anything was ever set aside here: such a node had a part in a region, and founds none.
+  /// Whether this directory was ever quarantined. Such a node has belonged to a region and must not
+  /// bootstrap a new one.
   private boolean wasSetAside() throws IOException {
     return number() > 0;
   }
 
-  /// Where it goes: also the rest, after a try that did not come to its end.
+  /// Returns the quarantine directory to use, which is the latest one if an earlier attempt was
+  /// interrupted.
   private Path aside() throws IOException {
     int number = number();
     Path newest = directory.resolve(ASIDE + number);
@@ -176,7 +180,7 @@ final class DamagedDirectory {
     return isUnfinished ? newest : directory.resolve(ASIDE + (number + 1));
   }
 
-  /// How often something was set aside.
+  /// Returns the number of existing quarantine directories.
   private int number() throws IOException {
     if (!Files.exists(directory)) {
       return 0;

@@ -21,14 +21,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A directory that this process alone may write to, until it is closed.
+/// A data directory that this process holds exclusively until it is closed.
 final class DataDirectory implements AutoCloseable {
-  /// Name of the file that makes a directory ours.
+  /// Name of the file that identifies an Evenkeel data directory.
   static final String MARKER = "evenkeel.format";
 
   static final String LOCK = "lock";
 
-  /// Name of the folder with the access keys, which may be there before the first start.
+  /// Name of the access key directory, which may exist before the first start.
   static final String KEYS = "keys";
 
   private static final String MARKER_NEW = MARKER + ".new";
@@ -36,8 +36,8 @@ final class DataDirectory implements AutoCloseable {
   private static final String FORMAT = "evenkeel data directory, format ";
   private static final int VERSION = 1;
 
-  /// What an unused directory may hold: access keys, the traces of a start that went no further
-  /// than its lock, and what file systems and desktops put into an empty one.
+  /// Entries allowed in an uninitialized directory: access keys, leftovers of a start that got no
+  /// further than locking, and files that file systems and desktops create.
   private static final Set<String> UNUSED =
       Set.of(LOCK, MARKER_NEW, KEYS, "lost+found", ".DS_Store");
 
@@ -49,9 +49,10 @@ final class DataDirectory implements AutoCloseable {
     this.lockFile = lockFile;
   }
 
-  /// Takes possession of a directory, creating it where it is missing.
+  /// Locks a data directory, creating it if necessary.
   ///
-  /// @throws Refusal when it is foreign, in use, of another format, or cannot be written to
+  /// @throws Refusal if it is not an Evenkeel directory, is in use, has another format or is not
+  ///     writable
   static DataDirectory open(Path given) throws Refusal {
     Path path = requireOurs(given);
     try {
@@ -68,10 +69,10 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /// Creates the directory where it is missing, durably, and takes no possession of it.
+  /// Durably creates the directory if necessary, without locking it.
   ///
-  /// @return the same as an absolute path
-  /// @throws Refusal when it is foreign or cannot be created
+  /// @return the absolute path
+  /// @throws Refusal if it is not an Evenkeel directory or cannot be created
   static Path requireOurs(Path given) throws Refusal {
     Path path = given.toAbsolutePath().normalize();
     try {
@@ -104,7 +105,7 @@ final class DataDirectory implements AutoCloseable {
     if (!names.isEmpty()) {
       throw Refusal.because(
           path
-              + " is not empty and not a data directory of Evenkeel (no file "
+              + " is not empty and is not an Evenkeel data directory (no file "
               + MARKER
               + "); choose another with --data-dir");
     }
@@ -131,7 +132,7 @@ final class DataDirectory implements AutoCloseable {
     try {
       return file.tryLock();
     } catch (OverlappingFileLockException e) {
-      // This process holds it already.
+      // This process already holds the lock.
       return null;
     }
   }
@@ -148,14 +149,14 @@ final class DataDirectory implements AutoCloseable {
     if (!Files.exists(marker)) {
       writeMarker(path, marker);
     }
-    // Also one that a process made which died just then.
+    // Sync even an existing marker, because its writer may have crashed before syncing.
     DurableFolders.sync(path);
     String text = Files.readString(marker, StandardCharsets.UTF_8).strip();
     if (!text.equals(FORMAT + VERSION)) {
       throw Refusal.because(
           "data directory "
               + path
-              + " says '"
+              + " is marked as '"
               + text
               + "'; this version of Evenkeel reads format "
               + VERSION

@@ -26,9 +26,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Everything between the operations and the disk, wired: log and store, replicas, router,
-/// catalogue, autoadmin, operations. The same in production and in simulation; only the environment
-/// and the store differ.
+/// The assembled database: log, store, replicas, router, catalogue, autoadmin and API operations.
+/// Production and simulation use the same wiring and differ only in the environment and the store.
 public final class Database implements AutoCloseable {
   private final List<AutoCloseable> parts;
   private final List<StorageNode> nodes;
@@ -39,14 +38,16 @@ public final class Database implements AutoCloseable {
   private final ArchiveStatus archive;
   private final Readiness readiness;
 
-  /// @param region as ARNs name it
-  /// @param endpoint what clients meet, asked for with each use
-  /// @param indexWait how long a read of a global index waits at most for what was committed before
-  ///   it; zero where other processes have a part in the region
-  /// @param partitions that new tables and indexes have at least
-  /// @param partitionBytesMax what a partition may hold until it is split; 0 for any size
-  /// @param capacity whether tables are held to their throughput
-  /// @param archive where log and backups are; null where there is none
+  /// Settings for a database.
+  ///
+  /// @param region the region name used in ARNs
+  /// @param endpoint describes the client endpoint; queried on each use
+  /// @param indexWait the maximum time a global index read waits for earlier commits; zero in a
+  ///     multi-node cluster
+  /// @param partitions the minimum partition count of new tables and indexes
+  /// @param partitionBytesMax the size above which a partition is split; 0 for no limit
+  /// @param capacity whether table throughput limits are enforced
+  /// @param archive the archive for logs and backups; null if there is none
   public record Options(
       String region,
       TableOperations.Endpoint endpoint,
@@ -58,7 +59,7 @@ public final class Database implements AutoCloseable {
       long partitionBytesMax,
       CapacityMode capacity,
       ArchiveRole.@Nullable Options archive) {
-    /// Without an archive; throughput is counted.
+    /// Creates options with no archive and with throughput counted but not enforced.
     public Options(
         String region,
         TableOperations.Endpoint endpoint,
@@ -81,8 +82,8 @@ public final class Database implements AutoCloseable {
           null);
     }
 
-    /// With an endpoint at that address that asks for no access keys, reads of global indexes that
-    /// wait for nothing, and tables of one partition of any size.
+    /// Creates options for an unauthenticated endpoint at the given address. Global index reads do
+    /// not wait, and tables have one partition of unlimited size.
     public Options(
         String region,
         Supplier<String> address,
@@ -114,7 +115,7 @@ public final class Database implements AutoCloseable {
           archive);
     }
 
-    /// With tables that are held to their throughput, or are not.
+    /// Returns a copy with the given throughput enforcement mode.
     public Options withCapacity(CapacityMode mode) {
       return new Options(
           region,
@@ -129,7 +130,7 @@ public final class Database implements AutoCloseable {
           archive);
     }
 
-    /// With an archive there.
+    /// Returns a copy that archives to the given object store.
     public Options withArchive(
         ObjectStore objects, ArchiveOptions archived, Scratch.Opener stores) {
       return new Options(
@@ -165,11 +166,11 @@ public final class Database implements AutoCloseable {
     this.propagator = propagator;
   }
 
-  /// A region of one zone, on one disk: recovers what an earlier life left and begins to serve.
-  /// Blocks.
+  /// Opens a single-zone region on one disk, recovering the state of any previous run. Blocks.
   ///
-  /// @param store open; closed with the database
-  /// @throws IOException when the log or the store cannot be read, or hold what no crash explains
+  /// @param store an open store, which is closed with the database
+  /// @throws IOException if the log or store is unreadable, or corrupt in a way that a crash cannot
+  ///     explain
   public static Database open(Environment environment, ItemStore store, Options options)
       throws IOException {
     NodeFile file = NodeFile.open(environment, options.region, 1, true);
@@ -192,10 +193,10 @@ public final class Database implements AutoCloseable {
     return over(environment, List.of(node), new Zones(Map.of(1, "a")), options);
   }
 
-  /// A region, or what one process has of it, over storage nodes that are open. Blocks until the
-  /// system partition answers.
+  /// Opens this process's part of a region on top of open storage nodes. Blocks until the system
+  /// partition responds.
   ///
-  /// @param nodes the storage nodes in this process, the nearest first; closed with the database
+  /// @param nodes the storage nodes in this process, nearest first; closed with the database
   public static Database over(
       Environment environment, List<StorageNode> nodes, Zones zones, Options options)
       throws IOException {
@@ -215,12 +216,12 @@ public final class Database implements AutoCloseable {
     return dispatcher;
   }
 
-  /// Deletes at once what has expired of a table; blocks. See [TableSweep#run].
+  /// Deletes a table's expired items immediately. Blocks. See [TableSweep#run].
   public long sweep(String table) {
     return sweep.run(table);
   }
 
-  /// The first storage node of this process.
+  /// Returns the first storage node in this process.
   public StorageNode storage() {
     return nodes.getFirst();
   }
@@ -237,23 +238,23 @@ public final class Database implements AutoCloseable {
     return archive;
   }
 
-  /// The nodes of the region and its jobs.
+  /// Returns the operator's view of the region's nodes and jobs.
   RegionFleet fleet() {
     return fleet;
   }
 
-  /// The source of the region's health verdict.
+  /// Returns the source of the region's health verdict.
   public VerdictService verdicts() {
     return fleet.verdicts();
   }
 
-  /// Global indexes that follow tables' partitions led here.
+  /// Returns the progress of the global indexes that follow locally led partitions.
   public List<Propagator.Following> indexes() {
     return propagator.following();
   }
 
-  /// Before a planned stop: hands over to other processes what is led here, and goes on to answer
-  /// requests. A region within one process has nobody to hand over to. Blocks.
+  /// Transfers leadership to other processes before a planned stop, while continuing to serve
+  /// requests. Does nothing in a single-process region. Blocks.
   public void handOver() throws InterruptedException {
     if (nodes.size() == 1) {
       nodes.getFirst().handOver();
@@ -270,7 +271,7 @@ public final class Database implements AutoCloseable {
     } catch (IOException e) {
       throw e;
     } catch (Exception e) {
-      throw new IllegalStateException("a part cannot be closed", e);
+      throw new IllegalStateException("cannot close a component", e);
     }
     closeAll(nodes);
   }

@@ -22,12 +22,12 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Computes the region's [HealthVerdict] from one [Survey]. Pure.
+/// Computes the region's [HealthVerdict] from one [Survey]. Performs no I/O.
 ///
 /// A replica counts only if it is a storage member of its group, holds the whole partition, has
-/// caught up with its leader, and is on a node that can take writes. A group survives a loss if the
-/// counted replicas that remain form a quorum and reach each other. A split parent never changes,
-/// so it survives as long as one copy remains.
+/// caught up with its leader, and is on a node that accepts writes. A group survives a failure if
+/// its remaining counted replicas form a quorum and can reach each other. A split parent never
+/// changes, so it survives as long as one copy remains.
 final class HealthAssessment {
   private final Survey survey;
   private final Zones zones;
@@ -35,22 +35,28 @@ final class HealthAssessment {
 
   private final SortedSet<Long> unavailable = new TreeSet<>();
 
-  /// Available groups by their replicas. Most groups share them, so each is evaluated once.
+  /// The available groups, keyed by replica set. Most groups share a replica set, so each set is
+  /// evaluated only once.
   private final Map<Redundancy, SortedSet<Long>> available = new LinkedHashMap<>();
 
-  /// Groups by the number of a node whose replica is being rebuilt or lags.
+  /// The groups with a lagging or rebuilding replica, keyed by that replica's node number.
   private final SortedMap<Integer, SortedSet<Long>> incomplete = new TreeMap<>();
 
   private boolean isTransient;
 
-  /// @param voters the nodes that keep the group available now, complete or not
+  /// The replica set of a group.
+  ///
+  /// @param voters the nodes that currently keep the group available, whether or not their replicas
+  ///     are complete
   /// @param counted the nodes whose replicas count
-  /// @param quorum how many of them the group needs
+  /// @param quorum the number of replicas that the group needs
   private record Redundancy(List<Long> voters, List<Long> counted, int quorum) {}
 
-  /// @param targetSlots by group, the slot that a replica must have applied to count. Groups that
-  ///   are missing get their leader's applied slot, so that a later survey can show that the
-  ///   followers have reached it
+  /// Evaluates a survey.
+  ///
+  /// @param targetSlots the slot that a replica of each group must have applied to count. Missing
+  ///     groups are added with their leader's applied slot, so that a later survey can show that
+  ///     the followers have reached it
   HealthAssessment(Survey survey, Zones zones, Map<Long, Long> targetSlots) {
     this.survey = survey;
     this.zones = zones;
@@ -67,7 +73,8 @@ final class HealthAssessment {
     }
   }
 
-  /// Whether a finding may disappear within moments: an election, or a follower that lags.
+  /// Whether a finding may resolve itself within moments, such as an election or a lagging
+  /// follower.
   boolean isTransient() {
     return isTransient;
   }
@@ -77,7 +84,7 @@ final class HealthAssessment {
     return copies.isEmpty() ? null : new Redundancy(copies, copies, 1);
   }
 
-  /// @return null if the group cannot take writes
+  /// Returns the group's replica set, or null if the group cannot accept writes.
   private @Nullable Redundancy ofGroup(Survey.Group group) {
     @Nullable Configuration configuration = group.configuration();
     List<Long> leaders = group.nodesWith(Inventory.State.LEADER);
@@ -161,7 +168,7 @@ final class HealthAssessment {
     return new HealthVerdict(state, domain, problems, indispensable);
   }
 
-  /// The groups that depend on the given nodes.
+  /// Returns the groups that would become unavailable if the given nodes were lost.
   private SortedSet<Long> stoppedWithout(LongPredicate lost) {
     SortedSet<Long> stopped = new TreeSet<>();
     available.forEach((redundancy, groups) -> {
@@ -174,7 +181,7 @@ final class HealthAssessment {
     return stopped;
   }
 
-  /// How many of the nodes exchange heartbeats with `from`, which is one of them.
+  /// Returns how many of the given nodes, including `from` itself, exchange heartbeats with `from`.
   private long reach(long from, List<Long> nodes) {
     return nodes.stream()
         .filter(to -> inventory(from).peers().contains(to) && inventory(to).peers().contains(from))

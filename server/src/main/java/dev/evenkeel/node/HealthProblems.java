@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.SortedSet;
 
-/// The messages of a [HealthAssessment].
+/// Builds the problem messages of a [HealthAssessment].
 final class HealthProblems {
   private static final int GROUPS_NAMED = 10;
 
@@ -24,7 +24,8 @@ final class HealthProblems {
         "every group is available again");
   }
 
-  /// @param domain such as `zone a` or `node 1`
+  /// Reports groups that would not survive the loss of a failure domain, such as `zone a` or `node
+  /// 1`.
   static Problem atRisk(String domain, SortedSet<Long> groups) {
     return new Problem(
         "loss of " + domain,
@@ -50,7 +51,8 @@ final class HealthProblems {
     return "too few complete replicas would remain for " + text(groups);
   }
 
-  /// Names the system groups by what they hold, and the others by number, as in `GET /status`.
+  /// Formats a set of groups. System groups are named by their purpose and other groups by number,
+  /// as in `GET /status`.
   static String text(SortedSet<Long> groups) {
     SequencedSet<String> names = new LinkedHashSet<>();
     if (groups.contains(SystemPartition.ID)) {

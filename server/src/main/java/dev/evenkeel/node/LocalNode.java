@@ -20,12 +20,12 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One storage node of a region that lives in one process. Each time it is opened it has an
-/// environment of its own, whose threads end with that life.
+/// One storage node of a single-process region. Each time it is opened it gets a new environment,
+/// whose threads end when it is closed.
 final class LocalNode implements AutoCloseable {
-  /// What is kept in memory may take that part of the heap, of all nodes together. Past it writes
-  /// are refused, as on a full disk; the rest is for requests and for what the collector has not
-  /// found yet.
+  /// The fraction of the heap that all in-memory nodes together may fill with data. Beyond it,
+  /// writes are rejected as if the disk were full. The remainder is left for requests and
+  /// uncollected garbage.
   private static final double KEPT_OF_HEAP = 0.6;
 
   private final Shared shared;
@@ -33,11 +33,11 @@ final class LocalNode implements AutoCloseable {
   private final DamagedDirectory directory;
   private @Nullable RealEnvironment environment;
 
-  /// What the nodes of the process have in common.
+  /// Dependencies shared by all nodes in the process.
   ///
-  /// @param region its name
-  /// @param memory of their stores; null where the items are in memory, too
-  /// @param fatal told of the first bug
+  /// @param region the region name
+  /// @param memory the memory budget of the stores; null if the items are kept on the heap
+  /// @param fatal called with the first unexpected exception
   record Shared(
       String region,
       Zones zones,
@@ -47,7 +47,7 @@ final class LocalNode implements AutoCloseable {
       Telemetry telemetry,
       Consumer<Throwable> fatal) {}
 
-  /// Of a node in memory: the items of this life.
+  /// The current item store of an in-memory node.
   private @Nullable MemoryItemStore items;
 
   LocalNode(Shared shared, int number, DamagedDirectory directory) {
@@ -60,16 +60,17 @@ final class LocalNode implements AutoCloseable {
     return directory;
   }
 
-  /// Opens it as the process starts: no node of the region has another life.
+  /// Opens the node at process start, when no other node of the region can be running.
   ///
-  /// @param stopped told when the store takes no writes any more, from any thread, perhaps more
-  ///   than once
+  /// @param stopped called when the store stops accepting writes, on any thread and possibly more
+  ///     than once
   StorageNode open(Consumer<StoppedStoreException> stopped) throws IOException {
     RealEnvironment now = begin();
     return open(now, NodeFile.open(now, shared.region, number, true), stopped);
   }
 
-  /// Opens it anew while others have gone on: what it granted them may still stand.
+  /// Reopens the node while its peers kept running, so leases that it granted earlier may still be
+  /// valid.
   StorageNode reopen(Consumer<StoppedStoreException> stopped) throws IOException {
     RealEnvironment now = begin();
     NodeFile file = NodeFile.open(now, shared.region, number, true).amongOthers();
@@ -98,7 +99,7 @@ final class LocalNode implements AutoCloseable {
     StoreMemory memory = shared.memory;
     ItemStore store =
         memory == null
-            ? Objects.requireNonNull(items, "a life in memory begins with its store")
+            ? Objects.requireNonNull(items, "the in-memory store is not initialized")
             : StoreFolder.open(file, directory, memory, stopped);
     Telemetry telemetry = shared.telemetry.ofNode(number);
     StorageNode node =
@@ -116,7 +117,7 @@ final class LocalNode implements AutoCloseable {
     return memory == null ? node : directory.watch(node);
   }
 
-  /// Ends the threads of the present life; the storage node is closed by then.
+  /// Stops the threads of the current environment. The storage node must already be closed.
   @Override
   public void close() {
     if (environment != null) {

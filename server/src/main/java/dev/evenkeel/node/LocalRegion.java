@@ -21,8 +21,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The storage nodes of a region that lives in one process: one in each zone, each with its own
-/// directory, log and store.
+/// The storage nodes of a single-process region: one per zone, each with its own directory, log and
+/// store.
 ///
 /// ```
 /// one zone      <data directory>/ node  log/  store/
@@ -37,13 +37,14 @@ final class LocalRegion implements Region {
   private final Ends ends;
   private final Parts parts;
 
-  /// In the order of their numbers, from 1 on. A node that is opened anew takes the place of what
-  /// it was before.
+  /// Ordered by node number, starting at 1. A reopened node replaces its predecessor in the list.
   private final List<StorageNode> nodes = new CopyOnWriteArrayList<>();
 
   private final List<Reopening> reopenings = new ArrayList<>();
 
-  /// @param parts takes the environments, which outlive the nodes
+  /// Creates the topology without opening any node.
+  ///
+  /// @param parts takes ownership of the environments, which outlive the nodes
   LocalRegion(Settings settings, Path directory, Telemetry telemetry, Ends ends, Parts parts) {
     this.settings = settings;
     this.directory = directory;
@@ -52,7 +53,7 @@ final class LocalRegion implements Region {
     this.parts = parts;
   }
 
-  /// Which node is in which zone: node 1 in zone a, and so on.
+  /// Returns the zone assignment: node 1 in zone a, node 2 in zone b, and so on.
   @Override
   public Zones zones() {
     SortedMap<Integer, String> zones = new TreeMap<>();
@@ -62,7 +63,7 @@ final class LocalRegion implements Region {
     return new Zones(zones);
   }
 
-  /// Opens every node, also behind one that is damaged: all that are damaged are found at once.
+  /// Opens all nodes. Continues past a damaged node, so that all damage is detected in one start.
   @Override
   public Opened open() throws IOException, Refusal {
     refuseOtherShape();
@@ -117,7 +118,7 @@ final class LocalRegion implements Region {
     reopenings.forEach(Reopening::close);
   }
 
-  /// The directory of a node is what its messages speak of.
+  /// Prefixes an error with the node's directory if there are several zones.
   private IOException saying(Path home, IOException e) {
     return settings.zones() == 1 ? e : new IOException(home + ": " + e.getMessage(), e);
   }
@@ -132,7 +133,8 @@ final class LocalRegion implements Region {
         .toList();
   }
 
-  /// A node is given up only where the others have all that was acknowledged.
+  /// Quarantines damaged nodes, but only if the remaining nodes are sure to have every acknowledged
+  /// write.
   private void setDamagedAside(List<DamagedDirectory> directories) throws IOException, Refusal {
     if (settings.inMemory()) {
       return;
@@ -141,15 +143,7 @@ final class LocalRegion implements Region {
         directories.stream().filter(DamagedDirectory::isMarked).toList();
     if (2 * damaged.size() >= settings.zones() && !damaged.isEmpty()) {
       throw Refusal.because(
-          "log or store of "
-              + damaged.size()
-              + " of "
-              + settings.zones()
-              + " zones in "
-              + directory
-              + " are damaged, too many to be rebuilt from the others; restore the data directory"
-              + " from a backup, or what is damaged in all zones but one and remove the files "
-              + "'damaged' there");
+          "the log or store is damaged in " + damaged.size() + " of " + settings.zones() + " zones in " + directory + ", too many to rebuild from the others; restore the data directory" + " from a backup, or restore the damaged files in all zones but one and remove" + " those zones' 'damaged' markers");
     }
     for (DamagedDirectory each : damaged) {
       each.setAside();

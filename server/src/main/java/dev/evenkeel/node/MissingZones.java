@@ -10,24 +10,26 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Zones of a region in one process whose part of the data directory was taken away, or lies on a
-/// disk that is not mounted. One of three begins anew and is rebuilt from the others. Where only
-/// one is left it cannot know whether it has all that was acknowledged, and would wait for ever.
+/// Detects zones of a single-process region whose directory was removed or is on an unmounted disk.
+/// One missing zone out of three starts empty and is rebuilt from the others. If only one zone is
+/// left, startup fails: that zone may lack acknowledged writes and would wait forever.
 final class MissingZones {
   private static final System.Logger LOGGER = System.getLogger(MissingZones.class.getName());
 
   private final Path directory;
   private final List<Path> homes;
 
-  /// @param homes of the zones' nodes, in the order in which they are opened
+  /// Creates the check.
+  ///
+  /// @param homes the zones' node directories, in the order in which they are opened
   MissingZones(Path directory, List<Path> homes) {
     this.directory = directory;
     this.homes = homes;
   }
 
-  /// Looks before a node is opened, which makes what it lacks.
+  /// Checks a node's directory. Call this before opening the node, which creates any missing files.
   ///
-  /// @param opened those before it
+  /// @param opened the nodes opened so far
   void look(Path home, List<StorageNode> opened) throws Refusal {
     if (isThere(home) || !isRegion(opened)) {
       return;
@@ -36,7 +38,7 @@ final class MissingZones {
     if (2 * missing.size() < homes.size()) {
       LOGGER.log(
           System.Logger.Level.WARNING,
-          home + " holds nothing of its zone: it begins anew and is rebuilt from the others");
+          home + " has no data: starting the zone empty and rebuilding it from the others");
       return;
     }
     String names =
@@ -46,14 +48,11 @@ final class MissingZones {
     throw Refusal.because(
         "data directory "
             + directory
-            + " lacks "
-            + names
-            + ", more than can be rebuilt from what is left; put back what was taken away (is a"
-            + " disk not mounted?), or restore a backup of the whole directory");
+            + " is missing " + names + ", too many zones to rebuild; put the missing directories back (is a" + " disk not mounted?), or restore a backup of the whole directory");
   }
 
-  /// Whether there was one, and not only a first start that ended early: nodes are begun in their
-  /// order, and hold replicas when all have been.
+  /// Whether a region existed here, as opposed to an interrupted first start. Nodes are initialized
+  /// in order and hold replicas only after all have been initialized.
   private boolean isRegion(List<StorageNode> opened) {
     return opened.isEmpty()
         ? homes.stream().anyMatch(MissingZones::isThere)

@@ -17,13 +17,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The other nodes of the region: finds them, keeps a connection to each, and ends this one where
-/// the region does not want it.
+/// Discovers the region's other nodes and keeps a connection to each. Stops this node if the
+/// region's node list rejects it.
 final class Neighbours implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Neighbours.class.getName());
   private static final Duration LOOK = Duration.ofSeconds(3);
 
-  /// Between two attempts to find a node of the region.
+  /// Delay between attempts to contact a node of the region.
   private static final Duration KNOCK = Duration.ofMillis(500);
 
   private final RegionMember member;
@@ -33,13 +33,15 @@ final class Neighbours implements AutoCloseable {
   private final Consumer<String> stop;
   private final Routine noting;
 
-  /// Nodes to which a connection is kept.
+  /// The nodes to which a connection is maintained.
   private final Set<Integer> wanted = ConcurrentHashMap.newKeySet();
 
   private volatile boolean ready;
 
-  /// @param file keeps what is heard of them
-  /// @param stop told why this node must not run
+  /// Creates the discovery service.
+  ///
+  /// @param file persists the latest known node list
+  /// @param stop called with the reason if this node must not run
   Neighbours(
       RegionMember member,
       Zones zones,
@@ -55,7 +57,8 @@ final class Neighbours implements AutoCloseable {
     this.noting = Routine.onCall(environment.tasks(), "nodes-file", () -> file.write(zones.said()));
   }
 
-  /// Begins to keep connections, and returns when the region is found, where it has to be.
+  /// Starts connecting to peers. If this node is joining a cluster, blocks until it has found the
+  /// cluster.
   void start() throws IOException {
     noting.start();
     zones.onChange(this::heard);
@@ -71,13 +74,13 @@ final class Neighbours implements AutoCloseable {
     noting.close();
   }
 
-  /// The region has answered.
+  /// Signals that the region has responded, which ends the startup progress messages.
   void ready() {
     ready = true;
   }
 
-  /// The region has other nodes than before, or some of them listen somewhere else. On any thread,
-  /// that of the network among them, so the file is written elsewhere.
+  /// Handles a change of the region's nodes or their addresses. May run on the network thread, so
+  /// the file is written by a separate task.
   private void heard() {
     Roster said = zones.said();
     @Nullable String objection = objection(said);
@@ -90,29 +93,22 @@ final class Neighbours implements AutoCloseable {
     messenger.connected().forEach(peer -> messenger.send(peer, new NodeMessage.Nodes(said)));
   }
 
-  /// Why this node must not run, as the region says; null where it may.
+  /// Returns why the region's node list forbids this node to run, or null if it may run.
   private @Nullable String objection(Roster said) {
     int number = member.number();
     if (said.gone().contains(number)) {
       return "node "
           + number
-          + " was taken out of the region: give it another number and an empty directory";
+          + " was removed from the cluster: restart it with a new number and an empty directory";
     }
     Roster.@Nullable Place known = member.joins().isEmpty() ? null : said.place(number);
     String zone = member.self().zone();
     return known == null || known.zone().equals(zone)
         ? null
-        : "node "
-            + number
-            + " is in zone "
-            + known.zone()
-            + " as the region knows it, and now says "
-            + zone
-            + ": its replicas stand in for that zone. Correct --zone, or let it join under another"
-            + " number with an empty directory";
+        : "node " + number + " is registered in zone " + known.zone() + " but was started in zone " + zone + ": its replicas count for the registered zone. Correct --zone, or join with a new" + " number and an empty directory";
   }
 
-  /// Keeps a connection to every other node that is known, and to no other.
+  /// Connects to every other known node and disconnects from removed nodes.
   private void connect() {
     Set<Integer> others = new TreeSet<>(zones.places().keySet());
     others.remove(member.number());
@@ -128,8 +124,8 @@ final class Neighbours implements AutoCloseable {
     }
   }
 
-  /// Asks at one address after the other, until a node of the region says who belongs to it. Who
-  /// has heard that in an earlier life asks nobody. Blocks.
+  /// Contacts the join addresses in turn until a node returns the region's node list. Returns
+  /// immediately if the list is known from a previous run. Blocks.
   private void join() throws IOException {
     try {
       for (int door = 0; wanted.isEmpty(); door++) {
@@ -140,11 +136,11 @@ final class Neighbours implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("told to stop before it has found the region", e);
+      throw new IOException("stopped before joining the cluster", e);
     }
   }
 
-  /// Until the region answers, whenever that has changed.
+  /// Logs what startup is waiting for whenever that changes, until the region responds.
   private void sayWhatIsMissing(String said) {
     if (ready) {
       return;

@@ -42,35 +42,35 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A running node: the parts, opened from the bottom up.
+/// A running node. Opens its components from the bottom up.
 final class Node implements Launcher.Running {
   private static final System.Logger LOGGER = System.getLogger(Node.class.getName());
   private static final Duration KEYS_LOOKED_AT_EVERY = Duration.ofSeconds(2);
 
-  /// How long a node that joins waits for the region's keys.
+  /// Number of polls for which a joining node waits for the cluster's access keys.
   private static final int KEYS_LOOKS_MAX = 100;
 
   private static final int KEYS_LOOKS_PER_REQUEST = 20;
   private static final Duration KEYS_LOOK = Duration.ofMillis(50);
-  private static final String STOPPED_EARLY = "the node was stopped before it was open";
+  private static final String STOPPED_EARLY = "the node was stopped during startup";
 
-  /// With the time for handing leadership over, leaves time, of the five seconds that a stop may
-  /// take, to make the store durable.
+  /// How long in-flight requests may drain. Together with the leadership transfer, this leaves
+  /// enough of the five-second shutdown budget to flush the store.
   private static final Duration DRAIN = Duration.ofSeconds(2);
 
   private final Settings settings;
   private final Parts parts = new Parts();
   private final Telemetry telemetry = new Telemetry();
 
-  /// Completes when the node stops: empty after [#close], else with what made it stop.
+  /// Completes when the node stops: empty after [#close], otherwise with the reason.
   private final CompletableFuture<Optional<String>> stopped = new CompletableFuture<>();
 
-  /// The thread that opens the node, and waits for its region; null when it is through. Whoever
-  /// takes it out decides whether the node opens or stops.
+  /// The thread that is opening the node, or null once it has finished. The thread that clears this
+  /// reference decides whether the node opens or stops.
   private final AtomicReference<@Nullable Thread> opener =
       new AtomicReference<>(Thread.currentThread());
 
-  /// Counted down when a node that did not open has closed all its parts.
+  /// Counted down when a node that failed to open has closed all its components.
   private final CountDownLatch abandoned = new CountDownLatch(1);
 
   private volatile @Nullable RegionFleet fleet;
@@ -82,11 +82,11 @@ final class Node implements Launcher.Running {
     this.settings = settings;
   }
 
-  /// Opens every part; returns when requests are answered.
+  /// Opens all components and returns once the node serves requests.
   ///
-  /// @param stoppable told what stops the node, before anything is opened
-  /// @throws Refusal when one cannot be opened, or the node is told to stop meanwhile; what was
-  ///   opened is closed again
+  /// @param stoppable receives the action that stops the node, before anything is opened
+  /// @throws Refusal if a component cannot be opened or the node is stopped meanwhile; everything
+  ///     already opened is closed
   static Node open(Settings settings, InetAddress address, Consumer<Runnable> stoppable)
       throws Refusal {
     Node node = new Node(settings);
@@ -110,7 +110,7 @@ final class Node implements Launcher.Running {
 
   private void abandon() {
     opener.set(null);
-    // A node that is told to stop while it opens is interrupted.
+    // Clear the interrupt caused by a stop request during startup.
     Thread.interrupted();
     parts.close();
     abandoned.countDown();
@@ -127,8 +127,8 @@ final class Node implements Launcher.Running {
         !bind.getAddress().isLoopbackAddress()
             && !AccessKeys.areIn(directory.resolve(DataDirectory.KEYS));
     if (lacksKeys) {
-      // A founding node that replaces a lost one gets its keys from the cluster, like one that
-      // joins.
+      // An initial member that replaces a lost node gets its keys from the cluster, as a joining
+      // node does.
       requireKeys(member != null && member.isShared());
       LOGGER.log(
           System.Logger.Level.INFO,
@@ -136,14 +136,14 @@ final class Node implements Launcher.Running {
     }
     @Nullable ServerTls files = settings.tls();
     tls = files == null ? null : EndpointTls.open(files.certificate(), files.key());
-    // A member of a cluster may wait long for a quorum, and must pass liveness probes meanwhile. A
+    // A cluster member may wait a long time for a quorum and must pass liveness probes meanwhile. A
     // single process opens its port last, because scripts wait for the port.
     @Nullable HttpEndpoint early =
         member == null
             ? null
             : parts.add(
                 HttpEndpoint.openStarting(httpOptions(bind), telemetry, RealEnvironment.CLOCK));
-    // Below all who use it, and so the last to be closed.
+    // Opened before all its users, so that it is closed after them.
     @Nullable ObjectStore archive = ArchiveRole.open(settings, parts);
     Region region = region(directory);
     Region.Opened opened = region.open();
@@ -215,7 +215,7 @@ final class Node implements Launcher.Running {
     if (archive != null && settings.archive() instanceof ArchivePlace.Bucket) {
       environment.tasks().fork("archive-check", () -> check(archive));
     }
-    // On top, so that it comes first: whoever asks this node is answered until others lead.
+    // Added last so that it runs first on shutdown, while the node still serves requests.
     AutoCloseable handOver = database::handOver;
     parts.add(handOver);
   }
@@ -236,16 +236,16 @@ final class Node implements Launcher.Running {
             parts);
   }
 
-  /// This node must not run: the reason is the operator's to read.
+  /// Stops the node with a reason that is shown to the operator.
   private void mustStop(String why) {
     if (stopped.complete(Optional.of(why))) {
       interruptOpener();
     }
   }
 
-  /// Ends the opening of a node that is not open yet.
+  /// Interrupts startup if it is still in progress.
   ///
-  /// @return whether there was one
+  /// @return whether startup was in progress
   private boolean interruptOpener() {
     Thread opening = opener.getAndSet(null);
     if (opening != null) {
@@ -264,18 +264,20 @@ final class Node implements Launcher.Running {
     try {
       region.keysChanged();
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "access keys are not told: " + e.getMessage());
+      LOGGER.log(System.Logger.Level.WARNING, "cannot send access keys to peers: " + e.getMessage());
     }
   }
 
-  /// Whether the region that this node joins has any keys: its other nodes tell them at once.
+  /// Waits briefly for the cluster's access keys, which peers send on connection, and returns
+  /// whether any arrived.
   private static boolean areHeard(Region region, AccessKeys keys, RealEnvironment environment)
       throws IOException {
     try {
       for (int looks = 0; looks < KEYS_LOOKS_MAX && keys.isEmpty(); looks++) {
         environment.tasks().pause(KEYS_LOOK);
         if (looks % KEYS_LOOKS_PER_REQUEST == 0) {
-          // A peer responds to an incomplete key list with its own. The request may have been lost.
+          // A peer responds to an incomplete key list with its own. Repeat the request in case it
+          // was lost.
           region.keysChanged();
         }
       }
@@ -286,12 +288,12 @@ final class Node implements Launcher.Running {
     }
   }
 
-  /// For an address that other machines reach. Where they can be known before anything else is
-  /// opened, all that is said is why.
+  /// Fails startup of a node that listens beyond loopback without access keys. Called before
+  /// anything else is opened if possible, so that this error is the only output.
   private void requireKeys(boolean areThere) throws Refusal {
     if (!areThere) {
       throw Refusal.because(
-          "without access keys anybody could use a node that listens on "
+          "without access keys, anyone could use a node that listens on "
               + settings.bind()
               + "; add a key first (evenkeel keys add) or listen on 127.0.0.1");
     }
@@ -312,12 +314,13 @@ final class Node implements Launcher.Running {
         archive == null ? null : ArchiveRole.options(settings, archive));
   }
 
-  /// A node serves without its archive, too; the operator is told at once, not by the first backup.
+  /// Checks that the archive is reachable. The node can serve without it, but the operator should
+  /// find out now and not at the first backup.
   private static void check(ObjectStore archive) {
     try {
       archive.list("backups/", "");
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "backups have to wait: " + e.getMessage());
+      LOGGER.log(System.Logger.Level.WARNING, "the archive is unavailable, so backups will be delayed: " + e.getMessage());
     }
   }
 
@@ -337,7 +340,7 @@ final class Node implements Launcher.Running {
     return host + ":" + address.getPort();
   }
 
-  /// What `GET /health` and `GET /status` show, and `POST /ttl/sweep` does.
+  /// Backs the `GET /health`, `GET /status` and `POST /ttl/sweep` endpoints.
   private final class State implements NodeState {
     private final RegionStatus region;
     private final RegionWatch watch;
@@ -375,18 +378,18 @@ final class Node implements Launcher.Running {
 
     @Override
     public long sweep(String table) {
-      // The page asks for no signature, and what it does costs something.
+      // This endpoint is unauthenticated and a sweep is expensive.
       if (accessKeys() > 0) {
         throw ApiException.of(
-            ApiException.Kind.ACCESS_DENIED, "a node with access keys sweeps by itself only");
+            ApiException.Kind.ACCESS_DENIED, "manual TTL sweeps are disabled on a node with access keys");
       }
       return database.sweep(table);
     }
   }
 
-  /// Whether requests are served is one thing, how the region is another: a node that is left alone
-  /// still answers eventual reads. One that only routes and reaches few leaders had better be
-  /// passed over.
+  /// Returns this node's health, which is separate from the region's. An isolated node still serves
+  /// eventually consistent reads. A router-only node that reaches few leaders reports itself as
+  /// unhealthy.
   private Health health(RegionHealth.Report region) {
     return stopped.isDone() ? stopping() : new Health(region.serves(), region.details());
   }
@@ -395,9 +398,10 @@ final class Node implements Launcher.Running {
     return new Health(false, Map.of("reason", stopped.join().orElse("stopping")));
   }
 
-  /// A bug: what it left in memory is not to be trusted, so nothing is closed in order.
+  /// Stops the node after an unexpected exception. In-memory state cannot be trusted, so there is
+  /// no graceful shutdown.
   private void fatal(Throwable bug) {
-    LOGGER.log(System.Logger.Level.ERROR, "this is a bug; the node stops", bug);
+    LOGGER.log(System.Logger.Level.ERROR, "internal error (this is a bug); stopping the node", bug);
     mustStop(bug.toString());
   }
 
@@ -441,7 +445,7 @@ final class Node implements Launcher.Running {
     try {
       return stopped.get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("nothing completes this future with a failure", e);
+      throw new IllegalStateException("this future should never complete exceptionally", e);
     }
   }
 

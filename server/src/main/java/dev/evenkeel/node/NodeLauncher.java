@@ -19,12 +19,13 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 
-/// Starts nodes: for the command line, and for tests that want one in their own process.
+/// Starts nodes for the CLI and for tests that run a node in their own process.
 public final class NodeLauncher implements Launcher {
   @Override
   public Running start(Settings settings, Consumer<Runnable> stoppable) throws Refusal {
     Logs.toStandardError(new JsonLines(), Level.INFO);
-    // Else Netty would load SLF4J, which is there for the archive's library, at every start.
+    // Without this, Netty would load SLF4J on every start. SLF4J is present only for the archive's
+    // library.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
     return Node.open(settings, resolve(settings.bind()), stoppable);
   }

@@ -7,10 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// How many files and connections this process may have open at a time. The JVM has raised the soft
-/// limit to the hard one by the time that this is asked.
+/// Limits HTTP connections according to the process's file descriptor limit. By the time this runs,
+/// the JVM has raised the soft limit to the hard limit.
 ///
-/// Half of them are left to log and store, which must not fail for connections that are taken.
+/// Half of the descriptors are reserved for the log and the store, so that client connections
+/// cannot make them fail.
 final class OpenFiles {
   private static final System.Logger LOGGER = System.getLogger(OpenFiles.class.getName());
   private static final Path LIMITS = Path.of("/proc/self/limits");
@@ -19,7 +20,8 @@ final class OpenFiles {
 
   private OpenFiles() {}
 
-  /// As many connections as fit; says so where these are fewer than were allowed.
+  /// Caps the connection limit to fit the available descriptors, and logs a warning if that lowers
+  /// it.
   static HttpLimits fitting(HttpLimits limits) {
     return fitting(limits, limit());
   }
@@ -32,19 +34,13 @@ final class OpenFiles {
     }
     LOGGER.log(
         System.Logger.Level.WARNING,
-        "this process may have "
-            + files
-            + " files open: it takes "
-            + fit
-            + " connections instead of "
-            + wanted
-            + ", and leaves the rest to log and store; raise the hard limit to "
+        "the open file limit is " + files + ": accepting " + fit + " connections instead of " + wanted + " to leave descriptors for the log and store; raise the hard limit to "
             + (long) wanted * CONNECTIONS_SHARE
-            + " (ulimit -Hn, LimitNOFILE of systemd)");
+            + " (ulimit -Hn, or LimitNOFILE in systemd)");
     return limits.withConnectionsMax((int) fit);
   }
 
-  /// The greatest number there is where the system does not tell.
+  /// Returns the file descriptor limit, or `Long.MAX_VALUE` if the system does not report one.
   private static long limit() {
     try {
       return Files.exists(LIMITS)
@@ -56,7 +52,7 @@ final class OpenFiles {
     }
   }
 
-  /// @param lines name, soft limit, hard limit and unit, in columns
+  /// Parses the soft limit from lines with the columns name, soft limit, hard limit and unit.
   static long limit(List<String> lines) {
     return lines.stream()
         .filter(line -> line.startsWith(NAME))

@@ -3,20 +3,20 @@ package dev.evenkeel.node;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// The open parts of a node, the newest on top.
+/// Tracks a node's open components and closes them in reverse order.
 final class Parts implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Parts.class.getName());
 
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-  /// Remembers to close it before all that came earlier.
+  /// Registers a component, which will be closed before all earlier ones.
   <P extends AutoCloseable> P add(P part) {
     open.push(part);
     return part;
   }
 
-  /// Closes all, the newest first. A part that fails to close is logged and keeps no other from
-  /// being closed.
+  /// Closes all components, newest first. A failure is logged and does not prevent the others from
+  /// closing.
   @Override
   public void close() {
     for (AutoCloseable part = open.poll(); part != null; part = open.poll()) {

@@ -19,20 +19,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Checks whether writes through this process can succeed.
+/// Checks whether writes through this process can succeed. Thread-safe.
 ///
-/// A check sends an empty batch of writes to a sample of partitions. The batch takes the path of a
-/// client's write and is accepted only by a leader with a lease and with room on a quorum of disks,
-/// but it adds nothing to the log. The process is ready if most partitions accept it. Requiring all
-/// of them would let one unavailable partition take every process out of the load balancer. Any
-/// thread.
+/// A check sends an empty write batch to a sample of partitions. The batch follows the path of a
+/// client write but adds nothing to the log. It is accepted only by a leader that has a lease and
+/// free space on a quorum of disks. The process is ready if most partitions accept it. Requiring
+/// all of them would let one unavailable partition take every process out of the load balancer.
 public final class Readiness {
   private static final int SAMPLE_MAX = 9;
 
   /// Below one second, the default timeout of a Kubernetes probe.
   private static final Duration TIMEOUT = Duration.ofMillis(800);
 
-  /// Requests within this time share one check, since anybody may send them.
+  /// Requests within this period share one check, because the endpoint is unauthenticated.
   private static final long SHARED_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Environment environment;
@@ -63,7 +62,8 @@ public final class Readiness {
     check(done);
   }
 
-  /// Evenly spaced among all partitions, and the same each time, so that the result is stable.
+  /// Returns an evenly spaced sample of all partitions. It is deterministic, so that the result is
+  /// stable.
   private List<Long> sample() {
     List<Long> all =
         Stream.concat(
@@ -97,7 +97,8 @@ public final class Readiness {
       }
     }
 
-    /// A partition that throttles is writable: it has rejected only this request.
+    /// Records one response. A throttling partition counts as writable, because it rejected only
+    /// this request.
     private void record(WriteOutcome outcome, int sampled) {
       if (outcome instanceof WriteOutcome.Unavailable(var reason)) {
         problem = reason;

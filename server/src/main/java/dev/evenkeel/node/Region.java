@@ -10,37 +10,35 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What this process has of a region.
+/// The part of a region that runs in this process.
 interface Region extends AutoCloseable {
-  /// Which node is in which zone.
+  /// Returns the assignment of nodes to zones.
   Zones zones();
 
-  /// Opens the storage nodes of this process; those that were opened before one that fails are
-  /// closed again.
+  /// Opens this process's storage nodes. If one fails, those already opened are closed.
   Opened open() throws IOException, Refusal;
 
-  /// What ends the nodes of this process early.
+  /// Callbacks that stop this process's nodes early.
   ///
-  /// @param fatal told of the first bug
-  /// @param stop told, once, why they must not run: the region does not want the node, or what it
-  ///   holds is damaged
+  /// @param fatal called with the first unexpected exception
+  /// @param stop called once with the reason if the region rejects the node or its data is damaged
   record Ends(Consumer<Throwable> fatal, Consumer<String> stop) {}
 
-  /// The access keys of this process are the region's: what any of its nodes knows, all do. Blocks.
+  /// Starts synchronizing the access keys with the region's other nodes. Blocks.
   default void share(AccessKeys keys, Tasks tasks) throws IOException {}
 
-  /// They were changed here: the others are told. Blocks.
+  /// Notifies the other nodes that the access keys changed locally. Blocks.
   default void keysChanged() throws IOException {}
 
-  /// The system partition has answered.
+  /// Signals that the system partition has responded.
   default void ready() {}
 
-  /// From now on no storage node takes the place of another; before they are closed.
+  /// Stops reopening storage nodes. Call this before closing them.
   @Override
   default void close() {}
 
-  /// The storage nodes, and an environment for what works with them.
+  /// The open storage nodes and an environment for the components that use them.
   ///
-  /// @param nodes a live view: a node that had to be opened anew is another one
+  /// @param nodes a live view, in which a reopened node replaces its predecessor
   record Opened(RealEnvironment environment, List<StorageNode> nodes) {}
 }

@@ -44,11 +44,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes of the region and what becomes of them, as this process hears of it.
+/// Implements the operator's views and actions on the region's nodes and jobs, based on this
+/// process's view of the region.
 final class RegionFleet implements Fleet {
   private static final Duration LOOK = Duration.ofMillis(50);
   private static final int LOOKS_MAX = 100;
-  private static final String ASKED = "asked for";
+  private static final String ASKED = "requested by operator";
 
   private final Environment environment;
   private final RegionView region;
@@ -60,7 +61,9 @@ final class RegionFleet implements Fleet {
   private final VerdictService verdicts;
   private final @Nullable RegionRestoration restoration;
 
-  /// @param restoration null where there is no archive
+  /// Creates the fleet.
+  ///
+  /// @param restoration null if there is no archive
   RegionFleet(
       Environment environment,
       RegionView region,
@@ -95,12 +98,12 @@ final class RegionFleet implements Fleet {
         : verdict.indispensable().get(node);
   }
 
-  /// Whether this process keeps no replicas.
+  /// Whether this process is a router that stores no replicas.
   boolean onlyRoutes() {
     return region.zones().of(region.here().getFirst().self()).isEmpty();
   }
 
-  /// How many groups each node leads that this process does not hear, by the node's number.
+  /// Returns the number of groups led by each node that this process cannot reach, by node number.
   SortedMap<Integer, Integer> unreached() {
     StorageNode here = region.here().getFirst();
     Set<Integer> heard = new HashSet<>();
@@ -117,7 +120,7 @@ final class RegionFleet implements Fleet {
     return unreached;
   }
 
-  /// How many groups the region has.
+  /// Returns the number of groups in the region.
   int groups() {
     return region.here().getFirst().whereabouts().spread().groups();
   }
@@ -161,7 +164,7 @@ final class RegionFleet implements Fleet {
     return standing.disks().full() ? "full" : standing.disks().slow() ? "slow" : "here";
   }
 
-  /// With the splits that are under way, which the catalogue keeps with their tables, and backups.
+  /// Returns all jobs, including running backups, restores and splits.
   @Override
   public List<Fleet.Work> jobs() {
     List<Fleet.Work> all = shown(jobs.all());
@@ -187,7 +190,7 @@ final class RegionFleet implements Fleet {
         backup.waits() ? backup.problem() : backup.name());
   }
 
-  /// The same but for backups, for those who may not wait, as of some seconds ago.
+  /// Returns the jobs other than backups without blocking. The result may be a few seconds old.
   List<Fleet.Work> latestJobs() {
     return shown(jobs.latest());
   }
@@ -226,7 +229,7 @@ final class RegionFleet implements Fleet {
                   0,
                   0,
                   split.millis(),
-                  "becomes two partitions"));
+                  "splitting into two partitions"));
         }
       }
     }
@@ -259,7 +262,7 @@ final class RegionFleet implements Fleet {
   public Plan restore(String id, @Nullable Long atMillis, boolean isDry) {
     if (restoration == null) {
       throw ApiException.validation(
-          "This region has no archive: start its nodes with the --archive of the lost one");
+          "This region has no archive: start its nodes with the lost region's --archive");
     }
     try {
       return new Plan(0, restoration.restore(id, atMillis, isDry));
@@ -277,10 +280,9 @@ final class RegionFleet implements Fleet {
         count(left, "replica")
             + " of node "
             + node
-            + (left == 1 ? " goes" : " go")
-            + " to other nodes"
+            + (left == 1 ? " moves" : " move") + " to other nodes"
             + (counting.stuck() > 0
-                ? "; " + counting.stuck() + " of them when a node is there that can take them"
+                ? "; " + counting.stuck() + " of them must wait until a suitable node is available"
                 : "");
     if (isDry) {
       return new Plan(0, sentence);
@@ -318,13 +320,9 @@ final class RegionFleet implements Fleet {
     if (!counting.isEmpty() && !isLost) {
       throw ApiException.validation(
           count(counting.size(), "group")
-              + (counting.size() == 1 ? " counts" : " count")
-              + " on node "
-              + node
-              + ": wait until other nodes have taken its place, or add one. If its disk is lost for"
-              + " good, say so with --lost");
+              + (counting.size() == 1 ? " depends" : " depend") + " on node " + node + ": wait until other nodes have replaced it, or add a node. If its disk is" + " permanently lost, pass --lost");
     }
-    // A group of which no replica is found may have its only one on this node.
+    // A group with no known replica may have its only replica on this node.
     SortedSet<Long> stopped =
         survey.groups().stream()
             .filter(group -> group.isInUse() && survey.lacksQuorum(group))
@@ -335,7 +333,7 @@ final class RegionFleet implements Fleet {
     if (!stopped.isEmpty()) {
       throw ApiException.validation(
           HealthProblems.text(stopped)
-              + " would have lost most members: bring nodes back first, with their directories");
+              + " would lose quorum: first bring nodes back with their data directories");
     }
     if (!isDry) {
       enrolment.change(roster -> roster.without(node));
@@ -344,7 +342,7 @@ final class RegionFleet implements Fleet {
         0,
         "node "
             + node
-            + " is no part of the region any more"
+            + " is removed from the cluster"
             + (counting.isEmpty()
                 ? ""
                 : "; " + count(counting.size(), "group") + " had a replica there"));
@@ -365,7 +363,7 @@ final class RegionFleet implements Fleet {
       throw ApiException.validation("Partition " + partition + " cannot move there: " + objection);
     }
     String sentence =
-        "the replica of partition " + partition + " on node " + from + " goes to node " + to;
+        "the replica of partition " + partition + " on node " + from + " moves to node " + to;
     if (isDry) {
       return new Plan(0, sentence);
     }
@@ -382,14 +380,14 @@ final class RegionFleet implements Fleet {
       routes.forgetAll();
     }
     return new Plan(
-        0, "this node forgets where " + count(known, "partition") + (known == 1 ? " is" : " are"));
+        0, "this node clears the cached routes of " + count(known, "partition"));
   }
 
   private Route route(long partition) {
     @Nullable Route route = region.routes().get(partition);
     if (route == null) {
       throw ApiException.validation(
-          "There is no partition " + partition + " that has a leader now");
+          "Partition " + partition + " does not exist or has no leader");
     }
     return route;
   }
@@ -412,7 +410,7 @@ final class RegionFleet implements Fleet {
     }
     if (route.leader() != member) {
       throw ApiException.validation(
-          "Node " + to + " does not take over: it is away, lags behind, or is slow");
+          "Node " + to + " did not become leader: it is unreachable, lagging or slow");
     }
     return done;
   }
@@ -422,7 +420,7 @@ final class RegionFleet implements Fleet {
       environment.tasks().pause(LOOK);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw ApiException.internal("the node is about to stop");
+      throw ApiException.internal("the node is shutting down");
     }
   }
 }

@@ -25,23 +25,23 @@ import org.jspecify.annotations.Nullable;
 /// The health report of this process: the region's verdict, followed by the problems that only this
 /// process can see, such as its own broken connections.
 final class RegionHealth {
-  /// Clocks may differ by so much.
+  /// The clock offset above which a problem is reported.
   private static final Duration CLOCKS_APART = Duration.ofSeconds(10);
 
   private final Zones zones;
   private final List<StorageNode> nodes;
   private final RegionFleet fleet;
 
-  /// How the region was at a moment.
+  /// The region's health at one point in time.
   ///
-  /// @param problems all that is wrong, the worst first
-  /// @param serves whether clients had better come here than not
+  /// @param problems all current problems, most severe first
+  /// @param serves whether clients should send requests to this process
   record Report(State state, List<Problem> problems, boolean serves) {
     Report(State state, List<Problem> problems) {
       this(state, problems, true);
     }
 
-    /// For `GET /health`.
+    /// Returns the details shown by `GET /health`.
     Map<String, String> details() {
       Map<String, String> details = new LinkedHashMap<>();
       details.put("region", state.toString());
@@ -53,7 +53,6 @@ final class RegionHealth {
     }
   }
 
-  /// @param nodes the storage nodes in this process
   RegionHealth(Zones zones, List<StorageNode> nodes, RegionFleet fleet) {
     this.fleet = fleet;
     this.zones = zones;
@@ -62,11 +61,11 @@ final class RegionHealth {
 
   Report report(HealthVerdict verdict) {
     List<Problem> problems = new ArrayList<>(verdict.problems());
-    // Unreachable nodes are the usual cause of the rest, so they come before what is only at risk.
+    // Unreachable nodes usually cause the other problems, so list them before the at-risk warnings.
     int place = verdict.state() == State.AT_RISK ? 0 : Math.min(1, problems.size());
     problems.addAll(place, problemsOfNodes());
     if (verdict.state() == State.UNKNOWN) {
-      // Without a verdict, report at least the groups of which this process reaches no quorum.
+      // Without a verdict, at least report the groups for which this process cannot reach a quorum.
       SortedSet<Long> stopped = new TreeSet<>();
       nodes.forEach(node -> stopped.addAll(node.outlook(zones).stopped()));
       if (!stopped.isEmpty()) {
@@ -77,7 +76,8 @@ final class RegionHealth {
     return new Report(verdict.state(), problems, serves);
   }
 
-  /// @param problems gets one more if this router does not reach every leader
+  /// Whether this router reaches the leaders of most groups. Adds to `problems` if any leader is
+  /// unreachable.
   private boolean reachesMostLeaders(List<Problem> problems) {
     SortedMap<Integer, Integer> unreached = fleet.unreached();
     int groups = unreached.values().stream().mapToInt(Integer::intValue).sum();
@@ -86,14 +86,14 @@ final class RegionHealth {
           new Problem(
               "routes",
               "lead nowhere",
-              "this router does not reach the leaders of "
+              "this router cannot reach the leaders of "
                   + groups
                   + (groups == 1 ? " group" : " groups")
                   + " on node "
                   + unreached.keySet().stream()
                       .map(String::valueOf)
                       .collect(Collectors.joining(", "))
-                  + ": look at the network between it and the nodes that are away",
+                  + ": check the network between it and the unreachable nodes",
               "this router reaches the leaders of all groups"));
     }
     return groups == 0 || 2 * groups < fleet.groups();
@@ -109,7 +109,7 @@ final class RegionHealth {
     return problems;
   }
 
-  /// What is wrong with a node that is there.
+  /// Adds the disk and clock problems of a connected node.
   private void ailing(long identity, Peers.Standing standing, List<Problem> problems) {
     int number = NodeIdentity.node(identity);
     String node = "node " + number + " (zone " + standing.about().zone() + ")";
@@ -118,8 +118,8 @@ final class RegionHealth {
           new Problem(
               "disk of node " + number,
               "full",
-              node + " has no room on its disk, and takes no writes: free space there",
-              "node " + number + " has room on its disk again"));
+              node + " has a full disk and rejects writes: free up disk space",
+              "node " + number + " has free disk space again"));
     } else if (standing.disks().stalled()) {
       problems.add(
           new Problem(
@@ -133,8 +133,8 @@ final class RegionHealth {
               "disk of node " + number,
               "slow",
               node
-                  + " takes long to write its log, so others lead where they can: look at its disk",
-              "node " + number + " writes its log in time again"));
+                  + " has slow log writes, so other nodes lead where possible: check its disk",
+              "node " + number + " no longer has slow log writes"));
     }
     Duration ahead = nodes.getFirst().peers().clockAhead(identity);
     if (ahead.abs().compareTo(CLOCKS_APART) > 0) {
@@ -148,12 +148,13 @@ final class RegionHealth {
                   + ahead.abs().toSeconds()
                   + " s "
                   + (ahead.isNegative() ? "behind" : "ahead of")
-                  + " the others': set it",
-              "the clock of node " + number + " is right again"));
+                  + " the other nodes: synchronize it",
+              "the clock of node " + number + " is synchronized again"));
     }
   }
 
-  /// Where some nodes archive and others do not, what the others lead cannot be restored.
+  /// Reports nodes without an archive when other nodes have one, because the groups they lead
+  /// cannot be restored.
   private List<Problem> withoutArchive(SortedMap<Long, Peers.Standing> steady) {
     List<Problem> problems = new ArrayList<>();
     if (steady.values().stream().anyMatch(each -> each.about().archiving() != null)) {
@@ -168,7 +169,7 @@ final class RegionHealth {
                   "archive of " + node,
                   "missing",
                   node
-                      + " has no archive, so what it leads can be neither backed up nor restored:"
+                      + " has no archive, so the groups it leads cannot be backed up or restored:"
                       + " give all nodes the same --archive",
                   node + " has an archive like the others"));
         }
@@ -177,7 +178,7 @@ final class RegionHealth {
     return problems;
   }
 
-  /// Where this process was told another zone of a node than the region has it.
+  /// Reports nodes whose zone in this process's configuration differs from their registered zone.
   private List<Problem> otherwiseTold() {
     List<Problem> problems = new ArrayList<>();
     SortedMap<Integer, Roster.Place> said = zones.said().nodes();
@@ -193,12 +194,8 @@ final class RegionHealth {
                     "disputed",
                     "node "
                         + number
-                        + " is in zone "
-                        + known.zone()
-                        + " as it says itself, and in zone "
-                        + told.zone()
-                        + " by the list that this node was told: correct --nodes",
-                    "all agree on the zone of node " + number));
+                        + " reports zone " + known.zone() + " but is configured here with zone " + told.zone() + ": correct --nodes",
+                    "all nodes agree on the zone of node " + number));
           }
         });
     return problems;
@@ -211,7 +208,7 @@ final class RegionHealth {
         absence.why().kind().toString(),
         String.format(
             Locale.ROOT,
-            "%s (zone %s) is away since %s, %s: %s",
+            "%s (zone %s) has been unreachable since %s, %s: %s",
             node,
             zones.zones().getOrDefault(absence.node(), "unknown"),
             absence.since(),

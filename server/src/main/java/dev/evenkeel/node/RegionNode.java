@@ -35,8 +35,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// One node of a region whose other nodes are other processes. One that only routes has no log and
-/// no store on its disk: it is another node at each start.
+/// One node of a multi-node cluster. A router-only node keeps no log or store on disk and gets a
+/// new identity on each start.
 ///
 /// ```
 /// <data directory>/ nodes  keys/  node  log/  store/
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class RegionNode implements Region {
   private static final System.Logger LOGGER = System.getLogger(RegionNode.class.getName());
 
-  /// The log of a node that only routes has room for no more than that: it has no entries.
+  /// Capacity of a router-only node's in-memory log, which holds no entries.
   private static final long ROUTER_BYTES = 64L << 20;
 
   private static final Duration REMINDED_EVERY = Duration.ofSeconds(10);
@@ -56,13 +56,15 @@ final class RegionNode implements Region {
   private final RosterFile rosterFile;
   private final Zones zones;
 
-  /// Set when it opens, as is the next.
+  /// This field and the next are set when the node opens.
   private @Nullable Neighbours neighbours;
 
   private @Nullable StorageNode storage;
 
-  /// @param region its name
-  /// @param directory of this node alone
+  /// The settings of the node.
+  ///
+  /// @param region the region name
+  /// @param directory this node's own data directory
   record Setup(
       String region,
       RegionMember member,
@@ -70,9 +72,10 @@ final class RegionNode implements Region {
       Telemetry telemetry,
       StorageOptions storage) {}
 
-  /// @param parts takes the environment, which outlives the node
+  /// Creates the topology without opening the node.
   ///
-  /// @throws IOException when the directory cannot be read
+  /// @param parts takes ownership of the environment, which outlives the node
+  /// @throws IOException if the directory cannot be read
   RegionNode(Setup setup, Ends ends, Parts parts) throws IOException {
     this.setup = setup;
     this.member = setup.member;
@@ -90,7 +93,7 @@ final class RegionNode implements Region {
         .forEach((number, peer) ->
             places.put(number, new Roster.Place(peer.zone(), peer.host(), peer.port())));
     if (member.onlyRoutes()) {
-      // Nobody has it keep a replica who does not know where it is.
+      // Leaving a router out of the node list ensures that no replica is placed on it.
       places.remove(member.number());
     }
     return new Roster(0, places);
@@ -122,7 +125,7 @@ final class RegionNode implements Region {
     }
   }
 
-  /// Opens the store of a node.
+  /// Opens a node's store.
   @FunctionalInterface
   private interface Stores {
     ItemStore open(NodeFile file) throws IOException;
@@ -169,11 +172,12 @@ final class RegionNode implements Region {
     return new Opened(environment, List.of(node));
   }
 
-  /// Others have what this node had: it need not go on, and may not without what it wrote.
+  /// Stops the process after its store has stopped. The node must not continue without its writes,
+  /// and its peers have the data.
   private void stopped(StoppedStoreException why) {
     ends.stop()
         .accept(
-            why.getMessage() + (why.mayReopen() ? "; start the node again" : "; look at the disk"));
+            why.getMessage() + (why.mayReopen() ? "; restart the node" : "; check the disk"));
   }
 
   @Override
@@ -181,7 +185,8 @@ final class RegionNode implements Region {
     Objects.requireNonNull(neighbours).ready();
   }
 
-  /// One that joins has none of its own yet: the others tell it theirs at once.
+  /// Starts exchanging access keys with peers. A joining node has none yet and receives them
+  /// immediately.
   @Override
   public void share(AccessKeys keys, Tasks tasks) throws IOException {
     Peers peers = Objects.requireNonNull(storage).peers();
@@ -195,7 +200,7 @@ final class RegionNode implements Region {
     try {
       peers.remindOfKeys();
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "access keys are not told: " + e.getMessage());
+      LOGGER.log(System.Logger.Level.WARNING, "cannot send access keys to peers: " + e.getMessage());
     }
   }
 
@@ -240,7 +245,8 @@ final class RegionNode implements Region {
         : new NetworkOptions.TlsFiles(tls.certificate(), tls.key(), tls.authority());
   }
 
-  /// Not resolved: the network does that at each attempt, so that a node may move.
+  /// Returns a node's address unresolved. The network resolves it on each attempt, so that nodes
+  /// can change IP address.
   private @Nullable InetSocketAddress socketAddress(int number) {
     if (number >= NodeIdentity.NODES_MAX) {
       return member.joins().get(number - NodeIdentity.NODES_MAX);

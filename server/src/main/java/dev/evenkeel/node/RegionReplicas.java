@@ -32,25 +32,27 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The replicas of a region, as the storage nodes of this process know them.
+/// Locates the region's replicas using the knowledge of the storage nodes in this process.
 public final class RegionReplicas implements Replicas, TableStatistics {
-  /// Descriptions do without what takes longer.
+  /// Table descriptions omit partitions that take longer than this to report their size.
   private static final Duration DESCRIBED_WITHIN = Duration.ofSeconds(1);
 
-  /// The nearest first.
+  /// Nearest first.
   private final List<StorageNode> nodes;
 
   private final Zones zones;
 
-  /// Who was last seen to lead in this process; checked at each use.
+  /// The last known local leader of each group. Revalidated on each use.
   private final Map<Long, StorageReplica> leaders = new ConcurrentHashMap<>();
 
-  /// @param nodes the storage nodes in this process, the nearest first; at least one
+  /// Creates a locator that ignores zones.
+  ///
+  /// @param nodes the storage nodes in this process, nearest first; not empty
   public RegionReplicas(List<StorageNode> nodes) {
     this(nodes, new Zones(Map.of()));
   }
 
-  /// @param zones where there are several, eventual reads go to the nearest
+  /// Creates a locator that sends eventually consistent reads to the local zone first.
   RegionReplicas(List<StorageNode> nodes, Zones zones) {
     this.nodes = nodes;
     this.zones = zones;
@@ -141,12 +143,12 @@ public final class RegionReplicas implements Replicas, TableStatistics {
             .toList();
   }
 
-  /// Whether that node has a replica which, as far as the node knows, the group still counts among
-  /// its storage replicas. One that it does without holds what was true when it left.
+  /// Whether the node has a replica that, as far as it knows, is still a storage member of the
+  /// group. A removed replica holds stale data.
   private static boolean isMember(StorageNode node, long group) {
     StorageReplica replica = node.replica(group);
     if (replica == null || replica.state().hasEnded()) {
-      // Of one that has ended any replica has all that there will be.
+      // An ended group never changes, so any of its replicas is up to date.
       return replica != null;
     }
     Configuration known = replica.configuration();
@@ -174,12 +176,13 @@ public final class RegionReplicas implements Replicas, TableStatistics {
     if (here.hears(node)) {
       here.messenger().call(node, request, deadline, done);
     } else {
-      // It would only be waited for: what is silent for a lease may be dead, though connected.
+      // Fail fast. A node that has been silent for a lease period may be dead even though it is
+      // connected.
       done.accept(new CallOutcome.Failed<>(CallOutcome.Reason.NOT_SENT));
     }
   }
 
-  /// Where the replicas of a group are; blocks where others have to be asked.
+  /// Returns the locations of a group's replicas. Blocks if other nodes must be queried.
   AdminOperations.Place place(long group, Zones zones) {
     CompletableFuture<Void> located = new CompletableFuture<>();
     locate(group, () -> located.complete(null));
@@ -216,9 +219,9 @@ public final class RegionReplicas implements Replicas, TableStatistics {
     return size(table.schema().partitioning(), index);
   }
 
-  /// Of all partitions together; one that cannot be asked now counts as empty.
+  /// Returns the total size of all partitions. An unreachable partition counts as empty.
   ///
-  /// @param index a local one's number; 0 for the items
+  /// @param index the number of a local index, or 0 for the table's items
   private Size size(Partitioning table, int index) {
     Total sum = Total.NONE;
     List<CompletableFuture<Total>> asked = new ArrayList<>(0);

@@ -31,9 +31,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Brings the tables of another region back into this one, out of the archive that both use.
+/// Restores the tables of another region into this one, from an archive that both share.
 final class RegionRestoration {
-  /// By how much the clocks of nodes may differ.
+  /// Allowance for clock skew between nodes.
   private static final long CLOCKS_MICROS = 1_000_000;
 
   private final Environment environment;
@@ -42,7 +42,7 @@ final class RegionRestoration {
   private final ArchivedRegions archive;
   private final Arns arns;
 
-  /// This region's own id.
+  /// This region's ID.
   private final String own;
 
   RegionRestoration(
@@ -60,13 +60,13 @@ final class RegionRestoration {
     this.own = own;
   }
 
-  /// Begins with all tables that the region had; they become ACTIVE one after the other. Those that
-  /// this region has by now are left alone, so this may be called again.
+  /// Starts restoring all tables of the source region. They become ACTIVE one by one. Tables that
+  /// already exist here are skipped, so the call can be repeated.
   ///
-  /// @param region id of the other region; empty where there is only one
-  /// @param atMillis when its tables were as they are to be, ms since 1970; null: as late as
-  ///   possible
-  /// @return what is done, or would be, for people
+  /// @param region the source region's ID; may be empty if there is only one
+  /// @param atMillis the time to restore to, in ms since the epoch; null for the latest possible
+  ///     time
+  /// @return a human-readable summary of what is, or would be, restored
   String restore(String region, @Nullable Long atMillis, boolean isDry) throws IOException {
     ArchivedRegions.Found source = source(region);
     FormerSystem newest = system(source, source.latestMicros());
@@ -74,7 +74,7 @@ final class RegionRestoration {
     long micros = atMillis == null ? latest : TimeUnit.MILLISECONDS.toMicros(atMillis);
     if (micros > latest) {
       throw ApiException.validation(
-          "The archive has region " + source.id() + " up to " + time(latest) + " only");
+          "The archive covers region " + source.id() + " only up to " + time(latest));
     }
     FormerSystem system = system(source, micros);
     if (system.tables().isEmpty()) {
@@ -95,7 +95,7 @@ final class RegionRestoration {
     if (!isDry) {
       inherit(newest);
     }
-    return (isDry ? "would restore " : "restores ")
+    return (isDry ? "would restore " : "restoring ")
         + (names.size() == 1 ? "1 table" : names.size() + " tables")
         + " of region "
         + source.id()
@@ -104,7 +104,7 @@ final class RegionRestoration {
         + (names.isEmpty() ? "" : ": " + String.join(", ", names));
   }
 
-  /// The backups that the region had at its end lie in the same archive.
+  /// Adopts the source region's last known backups, whose objects are in the same archive.
   private void inherit(FormerSystem system) {
     for (Backup backup : new Backups(system).all()) {
       if (backup.moment() == null && backup.state() == Backup.State.AVAILABLE) {
@@ -120,11 +120,11 @@ final class RegionRestoration {
       if (table.servesItems()
           && source.coverage().window(table.schema().partitioning(), ledger).lacks(micros)) {
         throw ApiException.validation(
-            "The archive lacks the log of table "
+            "The archive is missing the log of table "
                 + table.name()
                 + " at "
                 + time(micros)
-                + ": it was full or away for too long. Choose a time before or after that (--at)");
+                + ": it was full or unreachable for too long. Choose an earlier or later time with --at");
       }
     }
   }
@@ -133,8 +133,9 @@ final class RegionRestoration {
     return new FormerSystem(archive.system(source, micros));
   }
 
-  /// One time for all tables, at which the ledger can tell what became of every transaction. Of one
-  /// that was made a moment before the end nothing may be there: then the time is before it.
+  /// Returns the latest time to which all tables can be restored with every transaction outcome
+  /// known. If a recently created table has nothing archived yet, returns a time before its
+  /// creation.
   private static long latest(ArchivedRegions.Found source, FormerSystem system) throws IOException {
     Partitioning ledger = LedgerOpening.decide(system, 1);
     long latest = source.latestMicros();
@@ -167,10 +168,10 @@ final class RegionRestoration {
     }
     if (others.isEmpty()) {
       throw ApiException.validation(
-          "The archive has no other region: was the lost one started with this --archive?");
+          "The archive has no other region: was the lost region started with this --archive?");
     }
     throw ApiException.validation(
-        "Which region? The archive has "
+        "Specify the region to restore. The archive has "
             + String.join(
                 ", ",
                 others.stream()
@@ -178,7 +179,8 @@ final class RegionRestoration {
                     .toList()));
   }
 
-  /// Of several, those without tables are not meant: every start that came to nothing leaves one.
+  /// If there are several regions, drops those without tables. Every abandoned start leaves such a
+  /// region behind.
   private List<ArchivedRegions.Found> used(List<ArchivedRegions.Found> regions) throws IOException {
     List<ArchivedRegions.Found> used = new ArrayList<>();
     for (ArchivedRegions.Found each : regions) {
@@ -222,7 +224,7 @@ final class RegionRestoration {
     }
   }
 
-  /// As the same table, or its index of the same name, did.
+  /// Copies the auto scaling settings of the source table, or of its index with the same name.
   private void scale(ProvisionedUnits units, Table source, Scalings former) {
     @Nullable TableIndex index = units.index();
     ProvisionedUnits before =
@@ -234,7 +236,8 @@ final class RegionRestoration {
     }
   }
 
-  /// Indexes are filled anew, a stream begins anew, and what expires is looked for anew.
+  /// Returns the derived state of a restored table. Indexes and TTL entries are backfilled again,
+  /// and the stream starts afresh.
   private Derivation derivation(Derivation source, long now) {
     Derivation next = Derivation.NONE;
     for (TableIndex index : source.globalIndexes()) {

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What this process knows of its region, as JSON and as gauges.
+/// Reports this process's view of the region, as JSON and as gauges.
 ///
 /// ```
 /// {"region":"local","nodes":[
@@ -31,28 +31,31 @@ import java.util.stream.Stream;
 ///    "repairs":[{"group":7,"members":["1-… storage","2-… log"]}],
 ///    "restores":[{"group":9,"fetchedBytes":1048576}]}],
 ///  "fleet":[{"node":1,"zone":"a","state":"here","replicas":3,"leads":1,"bytes":52428800,
-///            "address":"10.0.0.1:9000"}],
+///    "address":"10.0.0.1:9000"}],
 ///  "jobs":[{"job":5,"kind":"drain","table":"","partition":0,"from":1,"to":0,"state":"running",
-///           "done":2,"total":9,"since":"2026-05-01T12:00:00Z","reason":"asked for"}],
+///    "done":2,"total":9,"since":"2026-05-01T12:00:00Z","reason":"requested by operator"}],
 ///  "indexes":[{"group":12,"table":7,"filled":0.43,"backlog":12}],
 ///  "archive":{"behindSeconds":3,"rehearsed":"2026-05-01T12:00:00Z","compared":9,"problem":""},
-///  "tolerates":"zone","state":"failing","problems":["node 4 (zone a) is away since …"]}
+///  "tolerates":"zone","state":"failing","problems":["node 4 (zone a) has been unreachable …"]}
 /// ```
 ///
-/// `state` and `tolerates` are those of the [HealthVerdict], `problems` say in sentences what is
-/// wrong and what to do. `away` are nodes that are not connected. `stopped` are groups of which
-/// this node has a replica and hears no quorum; `endangered`, by zone, are those that would stand
-/// still without it.
+/// - `state` and `tolerates` come from the [HealthVerdict]. `problems` describes what is wrong and
+///   how to fix it.
+/// - `away` lists the nodes that are not connected.
+/// - `stopped` lists the groups with a local replica that cannot reach a quorum. `endangered`
+///   lists, by zone, the groups that would become unavailable without that zone.
+/// - `lacking` counts the locally led groups that are missing a storage replica, because a member
+///   has long been silent with no replacement or a log replica holds its place.
+/// - `repairs` lists the locally led groups in which a member is being replaced or rebuilt.
+/// - `restores` lists the local replicas that are being rebuilt.
+/// - `indexes` lists the global indexes that follow a locally led partition, with their backfill
+///   progress and backlog.
+/// - `fleet` lists all nodes of the region, and `jobs` its long-running changes. They may be a few
+///   seconds old.
 ///
-/// `lacking` counts groups that this node leads and that lack a storage replica: a member has been
-/// silent for long, and perhaps there is no node to take its place, or a log replica holds it.
-/// `repairs` are groups that this node leads and in which a member is replaced or rebuilt;
-/// `restores` are replicas on this node that are being rebuilt; `indexes` are groups of global
-/// indexes whose table's group is led in this process, how much of the table each has, and how many
-/// changes it lacks. `fleet` are all nodes of the region, and `jobs` what changes in it, as of some
-/// seconds ago. Lists end after [#LISTED_MAX].
+/// Lists are truncated at [#LISTED_MAX] entries.
 final class RegionStatus {
-  /// Groups in a list at most; the counts beside it have all.
+  /// Maximum number of entries per list. The accompanying counts are not truncated.
   static final int LISTED_MAX = 100;
 
   private final String region;
@@ -84,7 +87,7 @@ final class RegionStatus {
   static void meter(Telemetry telemetry, List<StorageNode> nodes, Zones zones) {
     for (int place = 0; place < nodes.size(); place++) {
       int of = place;
-      // A node that was opened anew is another one in the same place.
+      // Look the node up on each use, because a reopened node replaces its predecessor in the list.
       Supplier<StorageNode> node = () -> nodes.get(of);
       meter(telemetry.ofNode(NodeIdentity.node(node.get().self())), node, zones);
     }
@@ -93,33 +96,33 @@ final class RegionStatus {
   private static void meter(Telemetry telemetry, Supplier<StorageNode> node, Zones zones) {
     telemetry.gauge(
         "rpc.peers.away",
-        "Nodes that should be connected and are not.",
+        "Peers that are unreachable.",
         () -> node.get().messenger().absences().size());
     telemetry.gauge(
         "replica.stopped",
-        "Groups with a replica here of which no quorum is heard: neither written nor read.",
+        "Groups with a local replica that are unavailable because no quorum is reachable.",
         () -> node.get().outlook(zones).stopped().size());
     telemetry.gauge(
         "replica.endangered",
-        "Groups with a replica here that the loss of one zone would stop.",
+        "Groups with a local replica that would become unavailable if one zone failed.",
         () ->
             node.get().outlook(zones).endangered().values().stream()
                 .flatMap(List::stream)
                 .distinct()
                 .count());
     telemetry.gauge("replica.groups", "Replicas on this node.", () -> node.get().replicas().size());
-    telemetry.gauge("replica.leaders", "Groups led here.", () -> leading(node.get()).count());
+    telemetry.gauge("replica.leaders", "Groups led by this node.", () -> leading(node.get()).count());
     telemetry.gauge(
         "replica.repairs",
-        "Groups led here in which a member is replaced or rebuilt.",
+        "Groups led by this node in which a member is being replaced or rebuilt.",
         () -> node.get().healing().underWay().size());
     telemetry.gauge(
         "replica.lacking",
-        "Groups led here that lack a storage replica.",
+        "Under-replicated groups led by this node.",
         () -> node.get().healing().lacking().size());
     telemetry.gauge(
         "replica.restoring",
-        "Replicas here that are being rebuilt.",
+        "Local replicas that are being rebuilt.",
         () -> restoring(node.get()).count());
   }
 

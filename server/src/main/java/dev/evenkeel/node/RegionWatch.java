@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Writes into the log what goes wrong in the region and what is well again: a line for each
-/// change, and none for what has passed by the next look.
+/// Logs health problems and their recoveries, one line per change. A problem that disappears before
+/// the next check is not logged.
 final class RegionWatch {
   static final Duration LOOK = Duration.ofSeconds(1);
 
@@ -19,24 +19,26 @@ final class RegionWatch {
   private final Consumer<String> worse;
   private final Consumer<String> better;
 
-  /// By subject. The look's, as is the next.
+  /// The problems found by the previous check, by subject. This field and the next are accessed
+  /// only by the monitoring task.
   private Map<String, Problem> seen = Map.of();
 
   private final Map<String, Problem> said = new LinkedHashMap<>();
 
-  /// Incomplete until the first check has ended.
+  /// Not completed until the first check has finished.
   private volatile CompletableFuture<Report> latest = new CompletableFuture<>();
 
-  /// @param worse told what is wrong now
-  /// @param better told what is wrong no more
+  /// Creates the monitor.
+  ///
+  /// @param worse receives the message of each new problem
+  /// @param better receives the recovery message of each resolved problem
   RegionWatch(Supplier<Report> reports, Consumer<String> worse, Consumer<String> better) {
     this.reports = reports;
     this.worse = worse;
     this.better = better;
   }
 
-  /// The result of the last check, so frequent callers cost nothing. Blocks until the first check
-  /// has ended.
+  /// Returns the cached result of the last check. Blocks until the first check has finished.
   Report latest() {
     return latest.join();
   }

@@ -11,12 +11,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What becomes of a storage node whose store takes no writes any more.
+/// Handles a storage node whose store has stopped accepting writes.
 ///
-/// Where it was for want of descriptors or quota, the node is closed and opened in its place the
-/// way it is at every start: from what the store has on the disk and the log behind that. Until
-/// then it serves nothing, and the others lead. Where the disk failed, the process ends: what that
-/// kept is unknown.
+/// If the store ran out of file descriptors or quota, the node is closed and reopened in place,
+/// recovering from the store and the log as on any start. It serves nothing meanwhile, and other
+/// nodes lead. If the disk failed, the process exits, because the disk's contents are unknown.
 final class Reopening implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Reopening.class.getName());
   private static final Duration AGAIN_MIN = Duration.ofMillis(500);
@@ -28,21 +27,23 @@ final class Reopening implements AutoCloseable {
   private final Consumer<String> stop;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// The thread that opens the node anew; null while there is none. Guarded by `lock`.
+  /// The thread that is reopening the node, or null. Guarded by `lock`.
   private @Nullable Thread thread;
 
-  /// Counted down when the process is about to end.
+  /// Counted down when the process is shutting down.
   private final CountDownLatch ending = new CountDownLatch(1);
 
-  /// Opens a storage node whose former life is closed.
+  /// Opens a storage node after its previous instance was closed.
   @FunctionalInterface
   interface Opener {
     StorageNode open(Consumer<StoppedStoreException> stopped) throws IOException;
   }
 
-  /// @param nodes those of the process: the node that is opened anew takes its place there
-  /// @param place of the node in the list
-  /// @param stop told why the process must end
+  /// Creates the reopener for one node.
+  ///
+  /// @param nodes the process's nodes; the reopened node replaces its predecessor in this list
+  /// @param place the node's index in the list
+  /// @param stop called with the reason if the process must exit
   Reopening(List<StorageNode> nodes, int place, Opener opener, Consumer<String> stop) {
     this.nodes = nodes;
     this.place = place;
@@ -50,15 +51,15 @@ final class Reopening implements AutoCloseable {
     this.stop = stop;
   }
 
-  /// The node's store has stopped. Any thread; returns at once.
+  /// Handles a stopped store. Thread-safe and non-blocking.
   void stopped(StoppedStoreException why) {
     if (!why.mayReopen()) {
-      stop.accept(why.getMessage() + "; the disk failed, and what it kept is unknown");
+      stop.accept(why.getMessage() + "; the disk failed and its contents are unknown");
       return;
     }
     lock.lock();
     try {
-      // A node that does not open at all is no node of the process yet.
+      // A node that fails during its first open is not in the list yet.
       if (thread == null && place < nodes.size() && ending.getCount() > 0) {
         thread = Thread.ofPlatform().name("reopening").daemon().start(() -> run(why));
       }
@@ -70,13 +71,13 @@ final class Reopening implements AutoCloseable {
   private void run(StoppedStoreException why) {
     LOGGER.log(
         System.Logger.Level.WARNING,
-        why.getMessage() + "; the node is opened anew, others lead meanwhile");
+        why.getMessage() + "; reopening the node while other nodes lead");
     try {
       reopen();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      stop.accept("a storage node cannot be opened anew: " + e.getMessage());
+      stop.accept("cannot reopen a storage node: " + e.getMessage());
     }
   }
 
@@ -89,13 +90,13 @@ final class Reopening implements AutoCloseable {
         StorageNode node = opener.open(this::stopped);
         node.succeed(former);
         replace(node);
-        LOGGER.log(System.Logger.Level.INFO, "the node is open again");
+        LOGGER.log(System.Logger.Level.INFO, "the node has been reopened");
         return;
       } catch (IOException e) {
         if (!StoppedStoreException.isWant(e)) {
           throw e;
         }
-        LOGGER.log(System.Logger.Level.WARNING, "the node waits: " + e.getMessage());
+        LOGGER.log(System.Logger.Level.WARNING, "cannot reopen the node yet: " + e.getMessage());
         pause = pause.compareTo(AGAIN_MAX) < 0 ? pause.multipliedBy(2) : pause;
       }
     }
@@ -111,8 +112,8 @@ final class Reopening implements AutoCloseable {
     }
   }
 
-  /// Returns when no node is being opened, nor will be. The thread is not interrupted, which would
-  /// close the files that it uses.
+  /// Waits for any reopening in progress and prevents further ones. Does not interrupt the thread,
+  /// because that would close the files it is using.
   @Override
   public void close() {
     Thread running;

@@ -5,17 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Tells a sentence that is new from one that is repeated, so that what happens at every attempt is
-/// logged once. Any thread.
+/// Suppresses repeated messages, so that a failure that recurs on every attempt is logged only
+/// once. Thread-safe.
 final class Repetitions {
-  /// What was not heard for so long is new again.
+  /// A message that has not occurred for this long counts as new again.
   private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(1);
 
   private static final int KNOWN_MAX = 100;
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// By sentence, when it was heard last.
+  /// When each message last occurred.
   private final Map<String, Long> heard = new LinkedHashMap<>();
 
   boolean isNew(String sentence, long nowNanos) {

@@ -7,22 +7,22 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/// The newest list of the region's nodes that a node has heard of, in its data directory: it finds
-/// them again though none of those that it was told of at its start is left.
+/// Persists the latest known list of the region's nodes in the data directory. This lets a node
+/// find its peers even if all the nodes it was configured with are gone.
 ///
-/// Nothing rests on it but where to look for others, so it is not synced.
+/// The file is only a hint for discovery, so it is not synced.
 record RosterFile(Path directory) {
   private static final System.Logger LOGGER = System.getLogger(RosterFile.class.getName());
   private static final String NAME = "nodes";
 
-  /// [Roster#NONE] where there is none.
+  /// Returns the stored list, or [Roster#NONE] if the file is missing or damaged.
   Roster read() throws IOException {
     try {
       return Roster.parse(Files.readString(directory.resolve(NAME)));
     } catch (NoSuchFileException _) {
       return Roster.NONE;
     } catch (IllegalArgumentException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "passes over the file " + NAME + ": it is damaged");
+      LOGGER.log(System.Logger.Level.WARNING, "ignoring the damaged file '" + NAME + "'");
       return Roster.NONE;
     }
   }
@@ -34,7 +34,7 @@ record RosterFile(Path directory) {
       Files.move(next, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       LOGGER.log(
-          System.Logger.Level.WARNING, "cannot write down the region's nodes: " + e.getMessage());
+          System.Logger.Level.WARNING, "cannot save the node list: " + e.getMessage());
     }
   }
 }

@@ -13,20 +13,23 @@ import java.util.Comparator;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/// Stores that are used for a while, each in a folder that goes with it. What a process left that
-/// died is deleted by the next.
+/// Opens temporary on-disk stores, each in a directory that is deleted when the store closes.
+/// Leftovers of a crashed process are deleted on the next start.
 final class ScratchFolder implements Scratch.Opener {
   static final String NAME = "restoring";
 
-  /// Of each store: what it is used for is one long scan.
+  /// Memory budget per store. It can be small because a store is only used for one long scan.
   private static final long MEMORY_BYTES = 64L << 20;
 
-  /// It is filled faster than it is written out, so all its tables in memory are full.
+  /// Kept small because a scratch store fills faster than it flushes, so all its memtables are
+  /// full.
   private static final long MEMTABLE_BYTES = 8L << 20;
 
   private final Path root;
   private final AtomicInteger opened = new AtomicInteger();
 
+  /// Deletes any leftover scratch stores.
+  ///
   /// @param home the process's data directory
   ScratchFolder(Path home) throws IOException {
     this.root = home.resolve(NAME);

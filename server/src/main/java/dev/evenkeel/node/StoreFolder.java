@@ -13,21 +13,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/// The folder of a node's ordered store: one that was begun is never begun again.
+/// Opens a node's store directory. Never creates a new store in place of one that existed before.
 final class StoreFolder {
   static final String NAME = "store";
 
   private StoreFolder() {}
 
-  /// What all stores of this process keep in memory: as much as the Java heap may take, so that one
-  /// setting says how large the process gets.
+  /// Returns the memory budget shared by all stores in this process. It equals the maximum heap
+  /// size, so that one setting determines the size of the process.
   static StoreMemory memory() {
     return StoreMemory.of(Runtime.getRuntime().maxMemory());
   }
 
-  /// @param home the node's directory, which has the store in it
+  /// Opens the node's store.
+  ///
+  /// @param home the node's directory, which contains the store
   /// @param stopped see [DamagedDirectory#open]
-  /// @throws IOException when the store was begun and is gone, or cannot be opened
+  /// @throws IOException if a previously initialized store is missing or the store cannot be opened
   static ItemStore open(
       NodeFile node,
       DamagedDirectory home,
@@ -45,10 +47,7 @@ final class StoreFolder {
       throw new IOException(
           "the ordered store is missing: "
               + folder
-              + " holds none, though this node had one; put back what was taken away, or, where"
-              + " this is one of several nodes of a region, move its whole data directory away, so"
-              + " that it begins under a new identity and the others heal it; restore a backup only"
-              + " where the region has no other node (nothing was begun)");
+              + " has no store, but this node had one; put the missing files back or, in a" + " multi-node cluster, move the whole data directory away so that the node starts" + " under a new identity and is healed by its peers; restore a backup only if the" + " region has no other node (no new store was created)");
     }
     return home.open(settings, memory, stopped);
   }

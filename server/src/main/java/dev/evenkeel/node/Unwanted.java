@@ -8,15 +8,16 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Decides when refused connections mean that this node must not run: it runs on an old copy of its
-/// directory, or nobody has talked to it for a while and somebody refuses it.
+/// Stops this node when rejected connections show that it must not run. That is the case if it runs
+/// on an old copy of its directory, or if it has had no peer for a while and keeps being rejected.
 ///
-/// A node that others talk to goes on: then it is the other one that is wrong. A refusal may pass:
-/// a former process under the same number is known until its connection is seen to be dead.
+/// A node that has other connections keeps running, because the rejecting peer is then the
+/// misconfigured one. A rejection may also be temporary: peers remember a previous process with the
+/// same node number until they detect that its connection is dead.
 final class Unwanted {
   private static final System.Logger LOGGER = System.getLogger(Unwanted.class.getName());
 
-  /// Longer than it takes to see that a silent node is gone.
+  /// Longer than it takes to detect that a silent node is gone.
   private static final Duration PATIENCE = Duration.ofSeconds(8);
 
   private final Clock clock;
@@ -29,15 +30,17 @@ final class Unwanted {
   private long refusedSince = Long.MIN_VALUE;
   private long refusedAt;
 
-  /// @param connected the nodes that talk to this one
-  /// @param stop told why this node must not run
+  /// Creates the check.
+  ///
+  /// @param connected supplies the currently connected peers
+  /// @param stop called with the reason if this node must not run
   Unwanted(Clock clock, Supplier<Collection<Long>> connected, Consumer<String> stop) {
     this.clock = clock;
     this.connected = connected;
     this.stop = stop;
   }
 
-  /// From any thread.
+  /// Handles a rejected connection. Thread-safe.
   void refused(Refusal refusal) {
     boolean isOldCopy = refusal.reason() == Refusal.Reason.OLDER_LIFE && refusal.byPeer();
     long now = clock.monotonicNanos();
@@ -56,7 +59,8 @@ final class Unwanted {
     if (!connected.get().isEmpty()) {
       refusedSince = Long.MIN_VALUE;
     } else if (refusedSince == Long.MIN_VALUE || now - refusedAt > PATIENCE.toNanos()) {
-      // The first, or the first for a while: others talked to it since, or the machine slept.
+      // This is the first rejection, or the first in a while because the node was connected or
+      // suspended in between.
       refusedSince = now;
     }
     refusedAt = now;
@@ -66,7 +70,7 @@ final class Unwanted {
   private void say(String sentence, long now) {
     if (repetitions.isNew(sentence, now)) {
       LOGGER.log(
-          System.Logger.Level.WARNING, "a connection between nodes was refused: " + sentence);
+          System.Logger.Level.WARNING, "a connection between nodes was rejected: " + sentence);
     }
   }
 }

@@ -24,16 +24,16 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Obtains the region's health verdict. The leader of the system partition computes it, and every
-/// other process requests it from there, through a peer if necessary. While that leader runs a
-/// release without verdicts, the process that needs one computes it in the same way.
+/// Obtains the region's health verdict. The system leader computes it, and every other process
+/// requests it from the leader, through a peer if necessary. If the leader runs a release without
+/// verdicts, the requesting process computes the verdict itself.
 ///
-/// Any thread; all methods block.
+/// Thread-safe. All methods block.
 public final class VerdictService {
-  /// Below the time that the CLI waits for `/status`.
+  /// Shorter than the CLI's timeout for `/status`.
   private static final Duration DEADLINE = Duration.ofSeconds(4);
 
-  /// A request passes at most one peer on its way to the leader.
+  /// A request passes through at most one peer on its way to the leader.
   private static final int HOPS_MAX = 2;
 
   /// The delays between surveys while a finding may be transient, and between requests while the
@@ -59,7 +59,9 @@ public final class VerdictService {
   /// Guarded by `computing`.
   private @Nullable Computed latest;
 
-  /// @param begunNanos when its first survey began, on the monotonic clock
+  /// A cached verdict.
+  ///
+  /// @param begunNanos when its first survey started, on the monotonic clock
   private record Computed(HealthVerdict verdict, long begunNanos, int groups) {}
 
   VerdictService(
@@ -71,17 +73,17 @@ public final class VerdictService {
     this.surveyor = surveyor;
   }
 
-  /// A verdict from surveys that began after this call.
+  /// Returns a verdict based on surveys that started after this call.
   public HealthVerdict fresh() {
     return withinDeadline(true);
   }
 
-  /// A verdict that may be a few seconds old, for periodic checks.
+  /// Returns a verdict that may be a few seconds old. Meant for periodic checks.
   HealthVerdict recent() {
     return withinDeadline(false);
   }
 
-  /// Serves another process.
+  /// Handles a verdict request from another process.
   HealthVerdict respond(NodeMessage.GetVerdict request) {
     return obtain(request.isFresh(), request.hopsLeft());
   }
@@ -108,7 +110,7 @@ public final class VerdictService {
       Thread.currentThread().interrupt();
       return HealthVerdict.unknown("the node is shutting down");
     } catch (ExecutionException e) {
-      throw new IllegalStateException("nothing completes this future with a failure", e);
+      throw new IllegalStateException("this future should never complete exceptionally", e);
     }
   }
 

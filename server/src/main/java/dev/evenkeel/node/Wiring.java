@@ -67,7 +67,7 @@ import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Puts the parts of a [Database] together, and starts them.
+/// Constructs and starts the components of a [Database].
 final class Wiring {
   private static final System.Logger LOGGER = System.getLogger(Database.class.getName());
   private static final Duration LOOK = Duration.ofMillis(100);
@@ -78,7 +78,7 @@ final class Wiring {
   private final Options options;
   private final Arns arns;
 
-  /// Whether other processes have a part in the region.
+  /// Whether the region spans several processes.
   private final boolean isShared;
 
   private final RegionReplicas replicas;
@@ -91,10 +91,10 @@ final class Wiring {
   private final @Nullable ArchiveRole archiving;
   private final Autoadmin autoadmin;
 
-  /// What was started, in the order in which it is closed.
+  /// The started components, in closing order.
   private final List<AutoCloseable> parts = new ArrayList<>();
 
-  /// Blocks until the system partition answers.
+  /// Blocks until the system partition responds.
   Wiring(Environment environment, List<StorageNode> nodes, Zones zones, Options options)
       throws IOException {
     this.environment = environment;
@@ -188,7 +188,7 @@ final class Wiring {
     return part;
   }
 
-  /// What other processes do to the catalogue, and which there are.
+  /// Starts tracking catalogue changes made by other processes and the region's node list.
   private Enrolment followRegion() {
     nodes.getFirst().whereabouts().tellCatalogue(catchUps::newest);
     if (isShared) {
@@ -204,7 +204,7 @@ final class Wiring {
     return enrolment;
   }
 
-  /// Global indexes, streams, autoadmin and time to live.
+  /// Starts the tasks for global indexes, streams, autoadmin and TTL.
   private void tendPartitions(Propagator propagator) {
     ChangeRetention retention = part(new ChangeRetention(nodes, environment));
     propagator.start();
@@ -303,7 +303,7 @@ final class Wiring {
     return table == null ? 0 : table.id();
   }
 
-  /// Of the table with that number, or with such an index.
+  /// Returns the age of the table that has the given ID or owns the index with that ID.
   private long ageSeconds(long number) {
     @Nullable Table table = catalogue.owner(number);
     long millis =
@@ -311,35 +311,36 @@ final class Wiring {
     return TimeUnit.MILLISECONDS.toSeconds(Math.max(0, millis));
   }
 
-  /// A process that only routes has no zone among those where replicas are.
+  /// Whether this process stores replicas. A router-only process belongs to no replica zone.
   private boolean keepsReplicas() {
     return nodes.stream().anyMatch(node -> !zones.of(node.self()).isEmpty());
   }
 
-  /// Up to which slot a node has the system partition; −1 where it has none.
+  /// Returns the applied slot of the node's system partition replica, or −1 if it has none.
   private static long applied(StorageNode node) {
     StorageReplica system = node.replica(SystemPartition.ID);
     if (system != null) {
-      // Should it come to lead, others go on with what they know.
+      // Track changed items, so that other nodes can keep refreshing incrementally if this replica
+      // becomes leader.
       system.followItems();
     }
     return system != null && system.state().isServing() ? system.state().appliedSlot() : -1;
   }
 
-  /// What the system partition has to tell before anything is served.
+  /// The state that must be read from the system partition before any request is served.
   ///
-  /// @param enforces whether tables are held to their throughput
-  /// @param ledger how the transactions' ledger is divided
-  /// @param region its own id
+  /// @param enforces whether table throughput limits are enforced
+  /// @param ledger the partitioning of the transaction ledger
+  /// @param region the region's ID
   private record Known(
       Catalogue catalogue,
       DroppedNumbers dropped,
       boolean enforces,
       Partitioning ledger,
       String region) {
-    /// Blocks.
+    /// Reads the state, initializing it in a new region. Blocks.
     ///
-    /// @throws ApiException where it does not answer
+    /// @throws ApiException if the system partition does not respond
     static Known of(
         SystemPartition system, Options options, boolean isShared, RandomGenerator random) {
       DroppedNumbers dropped = new DroppedNumbers(system);
@@ -351,7 +352,7 @@ final class Wiring {
     }
   }
 
-  /// Waits for the system partition to be there and to have a leader.
+  /// Waits until the system partition exists and has a leader, then reads the startup state.
   private Known known() throws IOException {
     try {
       new Bootstrap(nodes.getFirst(), zones, SystemPartition.ID).run(environment.tasks()::pause);
@@ -371,11 +372,11 @@ final class Wiring {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("the node was stopped before the region was there", e);
+      throw new IOException("the node was stopped before the region became available", e);
     }
   }
 
-  /// Without a log that takes entries no node of this process will ever vote.
+  /// Fails if the log of every local node has failed, because none of them could ever vote.
   private static void requireLog(List<StorageNode> nodes) throws IOException {
     IOException failure = null;
     for (StorageNode node : nodes) {
@@ -390,7 +391,7 @@ final class Wiring {
   private static void stepFailed(String table, String status, Exception cause) {
     LOGGER.log(
         System.Logger.Level.WARNING,
-        "table " + table + " stays " + status + " for now: " + cause.getMessage());
+        "table " + table + " is still " + status + ", will retry: " + cause.getMessage());
   }
 
   private static void unexpected(String operation, Throwable cause) {

@@ -1,48 +1,50 @@
-/// The composition root: settings in, a wired and running node out.
+/// The composition root: turns settings into a wired, running node.
 ///
 /// ```
-/// Main ─▶ cli.Program ─▶ NodeLauncher ─▶ DataDirectory   ours? nobody else's? which format?
-///                                     └▶ Node            opens the parts from the bottom up:
+/// Main ─▶ RootCommand ─▶ NodeLauncher ─▶ DataDirectory   checks marker, lock and format
+///                                     └▶ Node            opens the components bottom up:
 ///                                          environment ─▶ store ─▶ log ─▶ replicas ─▶ catalogue
 ///                                          ─▶ operations ─▶ HTTP endpoint
 /// ```
 ///
-/// [Node] opens each part with those below it and closes them in the reverse order. It is the only
-/// code that knows every part; no part looks another up. Before it closes them it hands over what
-/// it leads. It may be told to stop while it still opens: that is interrupted, and closes what is
-/// open. A part that cannot be opened closes what was opened before it, and the reason becomes one
-/// line for the operator.
+/// [Node] opens each component after its dependencies and closes them in reverse order. It is the
+/// only code that knows every component; components never look each other up. Before closing, it
+/// transfers leadership away. A stop request during startup interrupts the startup and closes
+/// whatever is open. If a component fails to open, the earlier ones are closed and the operator
+/// gets a one-line reason.
 ///
-/// **Data directory.** A directory is used when it does not exist, is empty, or bears our marker:
+/// **Data directory.** A directory is accepted if it does not exist, is empty or contains the
+/// format marker:
 ///
 /// ```
-/// evenkeel.format    text: "evenkeel data directory, format 1"; written last, synced, never changed
-/// lock               locked for as long as the process runs; holds its process id
-/// keys/  log/  store/   see auth, wal, storage
-/// damaged  damaged-1/   see DamagedDirectory
-/// node               who the node is, and that log and store were begun: see replica, NodeFile
+/// evenkeel.format       text: "evenkeel data directory, format 1"; written last, synced, immutable
+/// lock                  locked while the process runs; contains its process ID
+/// keys/  log/  store/   access keys, write-ahead log and item store
+/// damaged  damaged-1/   see Quarantine
+/// node                  the node's identity, and whether log and store are initialized; see NodeFile
 /// ```
 ///
-/// Anything else is refused and left alone. So is a directory from which `log/`, `store/` or `node`
-/// was taken away ([StoreFolder]): a node that has forgotten what it promised must not vote under
-/// its identity. A first start writes `node`, begins store and log, marks that in `node`, each
-/// durably, and only then talks to others; one that died before begins again. Of three zones in one
-/// directory two must be there ([MissingZones]). One that others refuse since it runs on a copy of
-/// its directory stops ([Unwanted]). The lock is the operating system's: it goes with the process,
-/// however that ends.
+/// Any other directory is rejected and left untouched. So is a directory that has lost `log/`,
+/// `store/` or `node` ([StoreFolder]), because a node that has forgotten its promises must not vote
+/// under the same identity. On first start, a node writes `node`, initializes the store and log,
+/// and records that in `node`, each step durably, before contacting its peers. If it crashes before
+/// then, it starts over. A directory with three zones must still contain at least two
+/// ([MissingZones]). A node that its peers reject because it runs on a copy of its directory stops
+/// itself ([Unwanted]). The lock is an operating system lock, so it is released however the process
+/// exits.
 ///
-/// **Stores that stop.** RocksDB takes no write any more once it could not write its memory out for
-/// want of descriptors or quota. The storage node is then closed and opened anew in its place
-/// ([Reopening]), in a region of one process while the others go on: whoever works with the storage
-/// nodes of the process has a live view of them. After a failure of the disk the process ends.
+/// **Stopped stores.** RocksDB rejects all writes after a flush fails for lack of file descriptors
+/// or quota. The storage node is then closed and reopened in place ([Reopening]). In a
+/// single-process region the other nodes keep running, so all users of the process's storage nodes
+/// hold a live view of them. After a disk failure, the process exits.
 ///
-/// **Regions.** The nodes of one process are a [LocalRegion], one among other processes is a
-/// [RegionNode] with its [Neighbours]. [RegionFleet] is what operators see and do of all nodes,
-/// [RegionHealth] what is wrong.
+/// **Topologies.** [LocalRegion] runs all nodes in one process. [RegionNode] runs one node of a
+/// multi-node cluster and discovers its peers with [Neighbours]. [RegionFleet] implements operator
+/// views and actions across all nodes, and [RegionHealth] reports problems.
 ///
-/// **Reach.** A node without access keys accepts any credentials, so it listens on loopback only. A
-/// cluster member that binds beyond loopback opens its endpoint only after it has a key, from its
-/// directory or from its peers.
+/// **Network exposure.** A node without access keys accepts any credentials, so it listens on
+/// loopback only. A cluster member that binds beyond loopback opens its endpoint only after it has
+/// a key, from its directory or from its peers.
 @NullMarked
 package dev.evenkeel.node;
 

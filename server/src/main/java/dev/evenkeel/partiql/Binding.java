@@ -5,7 +5,7 @@ import dev.evenkeel.model.ApiException;
 import dev.evenkeel.partiql.BoundStatement.Returning;
 import org.jspecify.annotations.Nullable;
 
-/// Gives a statement's clauses their meaning.
+/// Binds a parsed statement to its parameters and compiles its clauses.
 final class Binding {
   private final Values values;
   private final ConditionCompiler conditions;

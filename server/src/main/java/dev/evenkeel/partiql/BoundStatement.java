@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A statement with its parameters, before it is known which attributes of its table are keys.
+/// A statement that is bound to its parameters but not yet resolved against the table's key schema.
 public sealed interface BoundStatement {
-  /// As the statement names it.
+  /// Returns the table name as written in the statement.
   String table();
 
-  /// @param parameters of the request
-  /// @throws ApiException a ValidationException, when the text is no statement, or means nothing
+  /// @param parameters the request's parameters
+  /// @throws ApiException a ValidationException if the statement is malformed or invalid
   static BoundStatement of(String text, List<AttributeValue> parameters) {
     StatementParser.Parsed parsed = StatementParser.parse(text);
     if (parsed.parameters() != parameters.size()) {
@@ -32,7 +32,7 @@ public sealed interface BoundStatement {
   }
 
   /// @param index null for the table itself
-  /// @param where null where all items are wanted
+  /// @param where null to select all items
   final class Select implements BoundStatement {
     private final String table;
     private final @Nullable String index;
@@ -53,7 +53,7 @@ public sealed interface BoundStatement {
       return table;
     }
 
-    /// The index that it names, or null.
+    /// Returns the index name, or null if the statement reads the table.
     public @Nullable String index() {
       return index;
     }
@@ -62,32 +62,32 @@ public sealed interface BoundStatement {
       return columns;
     }
 
-    /// What it reads.
+    /// Plans the read.
     ///
-    /// @param keys of the table, or of the index that it names
-    /// @throws ApiException a ValidationException, when it does not fit the keys
+    /// @param keys the key schema of the table or index being read
+    /// @throws ApiException a ValidationException if the statement does not match the key schema
     public ReadPlan plan(KeySchema keys) {
       return ReadPlanner.plan(where, orderBy, keys, index == null);
     }
 
-    /// The attributes that its WHERE clause names, in order.
+    /// Returns the attributes referenced in the WHERE clause, in order.
     public Set<String> filtered() {
       return where == null ? Set.of() : where.attributes();
     }
   }
 
-  /// Puts an item where there is none.
+  /// Puts an item if its key does not exist yet.
   record Insert(String table, BinaryItem item) implements BoundStatement {
     public Condition condition(KeySchema keys) {
       return existence(Function.ATTRIBUTE_NOT_EXISTS, keys);
     }
   }
 
-  /// Changes an item that is there.
+  /// Updates an existing item.
   record Modify(
       String table, Update update, @Nullable Condition where, @Nullable Returning returning)
       implements BoundStatement {
-    /// @throws ApiException a ValidationException, when it does not name one item
+    /// @throws ApiException a ValidationException if the WHERE clause does not specify the full key
     public Keyed on(KeySchema keys) {
       Keyed keyed = keyed(where, keys);
       List<Condition> terms = new ArrayList<>();
@@ -97,10 +97,10 @@ public sealed interface BoundStatement {
     }
   }
 
-  /// Deletes an item; one that is not there is no failure, whatever the condition.
+  /// Deletes an item. Deleting a missing item succeeds regardless of the condition.
   record Delete(String table, @Nullable Condition where, @Nullable Returning returning)
       implements BoundStatement {
-    /// @throws ApiException a ValidationException, when it does not name one item
+    /// @throws ApiException a ValidationException if the WHERE clause does not specify the full key
     public Keyed on(KeySchema keys) {
       Keyed keyed = keyed(where, keys);
       return keyed.condition == null
@@ -112,9 +112,10 @@ public sealed interface BoundStatement {
     }
   }
 
-  /// The condition of a transaction that an item is there and meets more than its key.
+  /// An EXISTS check in a transaction. It must have a condition in addition to the key.
   record Check(String table, @Nullable Condition where) implements BoundStatement {
-    /// @throws ApiException a ValidationException, when it does not name one item
+    /// @throws ApiException a ValidationException unless the WHERE clause has the full key and an
+    ///     additional condition
     public Keyed on(KeySchema keys) {
       Keyed keyed = keyed(where, keys);
       if (keyed.condition == null) {
@@ -133,10 +134,10 @@ public sealed interface BoundStatement {
     MODIFIED_NEW
   }
 
-  /// The item that a write is about.
+  /// The target item of a write.
   ///
-  /// @param key its key attributes, of whatever types the statement gives them
-  /// @param condition what must hold of it, bound; or null
+  /// @param key the key attributes, whose types have not been validated yet
+  /// @param condition the bound condition that the item must satisfy, or null
   record Keyed(BinaryItem key, @Nullable Condition condition) {}
 
   private static Keyed keyed(@Nullable Condition where, KeySchema keys) {
@@ -153,7 +154,8 @@ public sealed interface BoundStatement {
     return new Keyed(BinaryItem.of(found), KeyTerms.and(rest));
   }
 
-  /// Whether the term names a key that no term before it has named.
+  /// Records the term if it is the first equality on a key attribute. Returns whether it was
+  /// recorded.
   private static boolean addKey(Condition term, KeySchema keys, Map<String, AttributeValue> found) {
     for (KeySchema.KeyAttribute key : keys.attributes()) {
       @Nullable AttributeValue value = KeyTerms.equality(term, key.name());

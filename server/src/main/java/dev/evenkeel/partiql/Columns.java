@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a SELECT returns of an item. Unlike a projection it lifts what lies below the top level:
-/// `SELECT a.b[0]` returns an attribute `b[0]`.
+/// The select list of a SELECT. Unlike a projection, it returns nested values as top-level
+/// attributes: `SELECT a.b[0]` returns an attribute named `b[0]`.
 public final class Columns {
   private final SequencedMap<String, Path> paths;
 
@@ -20,8 +20,8 @@ public final class Columns {
     this.paths = paths;
   }
 
-  /// @param columns none: all attributes
-  /// @throws ApiException a ValidationException, when two would have the same name
+  /// @param columns empty to select all attributes
+  /// @throws ApiException a ValidationException if two columns would have the same name
   static Columns of(Iterable<Statement.Column> columns) {
     SequencedMap<String, Path> paths = new LinkedHashMap<>();
     for (Statement.Column column : columns) {
@@ -33,7 +33,7 @@ public final class Columns {
     return new Columns(paths);
   }
 
-  /// The last name of the path, with the indexes behind it.
+  /// Returns the path's last name, followed by any list indexes.
   private static String name(Path path) {
     StringBuilder name = new StringBuilder();
     for (Path.Element element : path.elements()) {
@@ -45,14 +45,14 @@ public final class Columns {
     return name.toString();
   }
 
-  /// The top-level attributes that they look at, or null: all of them.
+  /// Returns the top-level attributes that the columns read, or null for all attributes.
   public @Nullable Projection attributes() {
     return paths.isEmpty()
         ? null
         : Projection.ofAttributes(paths.values().stream().map(Path::head).distinct().toList());
   }
 
-  /// What the item has of them.
+  /// Extracts the selected columns that are present in the item.
   public BinaryItem apply(BinaryItem item) {
     if (paths.isEmpty()) {
       return item;

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Turns the term of a WHERE clause into a condition.
+/// Compiles a WHERE clause into a condition.
 final class ConditionCompiler {
   private static final String TYPES =
       "[MISSING, NULL, BOOLEAN, BLOB, STRING, NUMERIC, STRUCT, TUPLE, LIST]";
@@ -23,8 +23,8 @@ final class ConditionCompiler {
     this.values = values;
   }
 
-  /// @return bound and checked
-  /// @throws ApiException a ValidationException, when it is no condition
+  /// @return the bound and validated condition
+  /// @throws ApiException a ValidationException if the term is not a valid condition
   Condition compile(Term where) {
     return StatementExpressions.condition(condition(where));
   }
@@ -62,7 +62,7 @@ final class ConditionCompiler {
     return conditions;
   }
 
-  /// Also `attribute_exists(a) = true`.
+  /// Compiles a comparison, including forms such as `attribute_exists(a) = true`.
   private Condition comparison(Term.Comparison comparison) {
     Term left = comparison.left();
     Term right = comparison.right();
@@ -77,7 +77,7 @@ final class ConditionCompiler {
     return new Condition.Comparison(comparison.comparator(), operand(left), operand(right));
   }
 
-  /// A condition that is compared with true or false.
+  /// Compiles the comparison of a predicate with a Boolean.
   private Condition truth(
       Condition.Predicate predicate, Condition.Comparator comparator, Term expected) {
     boolean equal = comparator == Condition.Comparator.EQ;
@@ -89,7 +89,7 @@ final class ConditionCompiler {
     return equal == truth ? predicate : new Condition.Not(predicate);
   }
 
-  /// The condition that a function is, or null for a term that has a value.
+  /// Returns the predicate if the term calls a predicate function, otherwise null.
   private Condition.@Nullable Predicate asPredicate(Term term) {
     return term instanceof Term.Call call && function(call).isPredicate() ? predicate(call) : null;
   }
@@ -126,7 +126,7 @@ final class ConditionCompiler {
       case "LIST" -> hasType(value, AttributeValue.Type.L);
       default ->
           throw ApiException.validation(
-              "IS does not know the type " + type + " of these: " + TYPES);
+              "Unsupported type for IS: " + type + "; expected one of " + TYPES);
     };
   }
 

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What single terms of a condition say of one key attribute.
+/// Extracts constraints on a key attribute from the individual terms of a condition.
 final class KeyTerms {
   private KeyTerms() {}
 
-  /// The terms that all must hold.
+  /// Splits a condition into its top-level AND terms.
   static List<Condition> all(@Nullable Condition condition) {
     return switch (condition) {
       case null -> List.of();
@@ -23,7 +23,7 @@ final class KeyTerms {
     };
   }
 
-  /// The condition that all of them hold; null where there is none.
+  /// Returns the conjunction of the terms, or null if there are none.
   static @Nullable Condition and(List<Condition> terms) {
     return switch (terms.size()) {
       case 0 -> null;
@@ -32,13 +32,13 @@ final class KeyTerms {
     };
   }
 
-  /// The value that the attribute must have by this term, or null.
+  /// Returns the value that the term requires the attribute to equal, or null.
   static @Nullable AttributeValue equality(Condition term, String attribute) {
     @Nullable SortRange range = range(term, attribute);
     return range != null && range.operator() == SortRange.Operator.EQ ? range.operand() : null;
   }
 
-  /// The ranges of which the attribute must be in one by this term, or null.
+  /// Returns the alternative ranges to which the term restricts the attribute, or null.
   static @Nullable List<SortRange> ranges(Condition term, String attribute) {
     if (term instanceof Condition.In(Operand value, List<Operand> candidates)
         && isAttribute(value, attribute)) {
@@ -55,7 +55,7 @@ final class KeyTerms {
     return range == null ? null : List.of(range);
   }
 
-  /// Whether the term excludes values of the attribute, instead of naming some.
+  /// Whether the term excludes values of the attribute, using NOT or `<>`.
   static boolean excludes(Condition term, String attribute) {
     return switch (term) {
       case Condition.Not(Condition inner) -> ranges(inner, attribute) != null;

@@ -2,8 +2,8 @@ package dev.evenkeel.partiql;
 
 import java.util.Set;
 
-/// Words that are no attribute's or table's name unless in double quotes: those of SQL-92 and of
-/// PartiQL, without SQL's parts of dates.
+/// The reserved words, which must be double-quoted to be used as attribute or table names. They are
+/// those of SQL-92 and PartiQL, excluding SQL's date parts.
 ///
 /// Source: [PartiQL specification](https://partiql.org/assets/PartiQL-Specification.pdf), chapter
 /// 14: lexical structure and reserved words

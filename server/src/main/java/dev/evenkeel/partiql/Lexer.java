@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Cuts a statement into tokens. White space and comments, `-- …` to the end of the line and `/* …
-/// */`, only part them.
+/// Splits a statement into tokens. Whitespace, `--` line comments and block comments only separate
+/// tokens.
 final class Lexer {
   private static final String[] PAIRS = {"<<", ">>", "<>", "<=", ">=", "!=", "||"};
   private static final String SINGLES = "()[]{}<>=+-*/%,.:;?";
@@ -15,16 +15,16 @@ final class Lexer {
   private int at;
   private int line = 1;
 
-  /// Where the current line begins.
+  /// The offset at which the current line starts.
   private int lineStart;
 
   private Lexer(String text) {
     this.text = text;
   }
 
-  /// All tokens, the last one being [Token.Type#END].
+  /// Returns all tokens, ending with [Token.Type#END].
   ///
-  /// @throws ApiException a ValidationException, when something is no token
+  /// @throws ApiException a ValidationException if the text contains an invalid token
   static List<Token> tokens(String text) {
     Lexer lexer = new Lexer(text);
     List<Token> tokens = new ArrayList<>();
@@ -59,7 +59,8 @@ final class Lexer {
     return new Token(type, value, startLine, column, at - start);
   }
 
-  /// The type of the token that begins here, before keywords are told from names.
+  /// Returns the type of the token at the current position. Keywords are still classified as names
+  /// at this point.
   private Token.Type type() {
     if (at == text.length()) {
       return Token.Type.END;
@@ -81,7 +82,7 @@ final class Lexer {
     return Token.Type.SYMBOL;
   }
 
-  /// The value between quotes, in which two of them stand for one.
+  /// Reads a quoted value, in which a doubled quote is an escaped quote.
   private String quoted() {
     char quote = text.charAt(at++);
     StringBuilder value = new StringBuilder();
@@ -180,7 +181,7 @@ final class Lexer {
     }
   }
 
-  /// Call with the character that was just passed.
+  /// Updates the line position. Call with the character that was just consumed.
   private void newLineBehind(char c) {
     if (c == '\n') {
       line++;

@@ -3,9 +3,8 @@ package dev.evenkeel.partiql;
 import dev.evenkeel.expression.Path;
 import dev.evenkeel.model.ApiException;
 
-/// The errors that a statement meets, in AWS's words as far as they are known. DynamoDB reads
-/// statements with the parser of PartiQL's reference implementation, whose words those of the
-/// grammar are.
+/// Builds statement errors, using AWS's messages where they are known. DynamoDB uses the parser of
+/// the PartiQL reference implementation, so the syntax errors follow its wording.
 ///
 /// Source: [partiql-lang-kotlin](https://github.com/partiql/partiql-lang-kotlin), `SqlParser`
 final class Malformed {
@@ -14,32 +13,32 @@ final class Malformed {
 
   private Malformed() {}
 
-  /// The grammar cannot read it.
+  /// Returns a syntax error.
   ///
-  /// @param detail what is wrong
+  /// @param detail a description of the problem
   static ApiException statement(String detail) {
     return ApiException.validation("Statement wasn't well formed, can't be processed: " + detail);
   }
 
-  /// Something follows that belongs to no statement.
+  /// Returns the error for extra tokens after a statement.
   static ApiException leftover() {
     return statement("Unexpected token after expression");
   }
 
-  /// No name follows the point of a path.
+  /// Returns the error for a dot in a path that is not followed by a name.
   static ApiException noPathPart() {
     return statement("Invalid path dot component");
   }
 
-  /// Another token has to be here.
+  /// Returns the error for a missing token.
   ///
-  /// @param token as the reference implementation names it: `RIGHT_PAREN`
+  /// @param token the token's name in the reference implementation, such as `RIGHT_PAREN`
   static ApiException expected(String token) {
     return statement("Expected " + token);
   }
 
-  /// A statement that is none of SELECT, INSERT, UPDATE and DELETE can be read as an expression,
-  /// and is refused by what that is.
+  /// Returns the error for an expression given instead of a SELECT, INSERT, UPDATE or DELETE. The
+  /// message names the kind of expression.
   static ApiException noStatement(Term expression) {
     String kind =
         switch (expression) {
@@ -60,7 +59,7 @@ final class Malformed {
     return ApiException.validation("EXISTS can only be used in ExecuteTransaction write requests.");
   }
 
-  /// The grammar can read it, but it means nothing here.
+  /// Returns the error for valid syntax that is not supported, with its position.
   static ApiException at(String problem, Token token) {
     return ApiException.validation(problem + " at " + token.position());
   }

@@ -6,19 +6,19 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a SELECT reads of a table or an index.
+/// Describes which items a SELECT reads from a table or index.
 public sealed interface ReadPlan {
-  /// One item of a table, whatever else it holds.
+  /// Reads one item by key, without a filter.
   record Item(AttributeValue partition, @Nullable AttributeValue sort) implements ReadPlan {}
 
-  /// The items of some keys, range by range.
+  /// Reads a list of key ranges, one after another.
   ///
-  /// @param ranges in the order of the statement
-  /// @param merged the same items as whole item collections, where AWS reads ranges together that
-  ///   overlap; else null: overlapping ranges are a mistake
-  /// @param listed whether an IN names keys: then a page has ten items at most
-  /// @param partitionsDescending the order of partition keys, by value
-  /// @param descending the order within one partition key
+  /// @param ranges the ranges in statement order
+  /// @param merged whole item collections that cover the ranges, if AWS allows these ranges to
+  ///     overlap; otherwise null, and overlapping ranges are an error
+  /// @param listed whether the keys come from an IN list, which limits a page to ten items
+  /// @param partitionsDescending whether partition keys are read in descending order of value
+  /// @param descending whether items within a partition key are read in descending order
   record Ranges(
       List<KeyRange> ranges,
       @Nullable List<KeyRange> merged,
@@ -28,7 +28,7 @@ public sealed interface ReadPlan {
       implements ReadPlan {
     private static final int LISTED_ITEMS_MAX = 10;
 
-    /// How many items one request evaluates at most.
+    /// Returns the maximum number of items that one request evaluates.
     public int itemsMax() {
       return listed ? LISTED_ITEMS_MAX : Integer.MAX_VALUE;
     }
@@ -38,9 +38,9 @@ public sealed interface ReadPlan {
     }
   }
 
-  /// All items that pass.
+  /// Scans the whole table or index, with an optional filter.
   record Whole(@Nullable Condition filter) implements ReadPlan {}
 
-  /// @param filter which of them are returned, or null: all
+  /// @param filter selects the items to return, or null for all
   record KeyRange(KeyCondition keys, @Nullable Condition filter) {}
 }

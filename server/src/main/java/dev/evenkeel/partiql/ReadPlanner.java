@@ -17,11 +17,11 @@ import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the keys that a condition names: of each alternative of an OR the partition keys, by
-/// equality or IN, and the sort keys, by what a key condition may say. What it does not understand
-/// is left to the filter, so that at worst too much is read.
+/// Derives key ranges from a WHERE clause. For each OR branch, it extracts the partition keys (from
+/// equality or IN) and the sort key ranges (from any operator that key conditions allow). All other
+/// terms become a filter, so the worst case is reading more than necessary.
 final class ReadPlanner {
-  /// Partition keys that one IN may name; AWS's limit.
+  /// AWS's limit on the number of partition keys in one IN list.
   static final int PARTITIONS_MAX = 50;
 
   private final KeySchema keys;
@@ -30,15 +30,15 @@ final class ReadPlanner {
     this.keys = keys;
   }
 
-  /// One alternative.
+  /// One branch of an OR.
   ///
-  /// @param sorts null: all sort keys
+  /// @param sorts null for all sort keys
   private record Branch(
       List<SortRange> partitions, @Nullable List<SortRange> sorts, List<Condition> rest) {}
 
-  /// @param whole whether the keys are a table's, so that all of them name one item
-  /// @throws ApiException a ValidationException, when a key has the wrong type, or the order cannot
-  ///   be had
+  /// @param whole whether `keys` is a table's key schema, so that a full key identifies one item
+  /// @throws ApiException a ValidationException if a key has the wrong type or the ordering is not
+  ///     supported
   static ReadPlan plan(
       @Nullable Condition where, List<Ordering> orderBy, KeySchema keys, boolean whole) {
     ReadPlanner planner = new ReadPlanner(keys);
@@ -80,7 +80,7 @@ final class ReadPlanner {
     }
   }
 
-  /// Null where one of them names no partition key.
+  /// Returns the OR branches, or null if any of them does not specify a partition key.
   private @Nullable List<Branch> branches(Condition where) {
     List<Condition> alternatives =
         where instanceof Condition.Or(List<Condition> terms) ? terms : List.of(where);
@@ -153,8 +153,8 @@ final class ReadPlanner {
     return new KeyExpression(ranges).on(keys);
   }
 
-  /// The whole item collections, where an alternative only excludes sort keys: AWS takes these
-  /// together with what they overlap.
+  /// Returns whole item collections if a branch excludes sort keys, because AWS merges such a
+  /// branch with the ranges it overlaps. Otherwise returns null.
   private @Nullable List<KeyRange> merged(
       List<Branch> branches, List<KeyRange> ranges, Condition where) {
     KeySchema.@Nullable KeyAttribute sort = keys.sort();
@@ -203,7 +203,7 @@ final class ReadPlanner {
     }
     if (!orderBy.isEmpty() && !byPartition && partitions(plan.ranges()).size() > 1) {
       throw ApiException.validation(
-          "Several partition keys are ordered by the partition key first: ORDER BY lacks it");
+          "ORDER BY must include the partition key when several partition keys are read");
     }
     return new ReadPlan.Ranges(
         plan.ranges(), plan.merged(), plan.listed(), partitionsDescending, descending);

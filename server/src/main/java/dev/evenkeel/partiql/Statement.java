@@ -4,10 +4,10 @@ import dev.evenkeel.expression.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A statement as it was written; see [Term].
+/// The syntax tree of a statement; see also [Term].
 sealed interface Statement {
-  /// @param columns what it returns of each item; empty: all of it
-  /// @param where null where there is no such clause
+  /// @param columns the select list; empty for `*`
+  /// @param where null if there is no WHERE clause
   record Select(
       List<Column> columns,
       String table,
@@ -35,7 +35,7 @@ sealed interface Statement {
   record Delete(String table, @Nullable Term where, @Nullable Returning returning)
       implements Statement {}
 
-  /// The condition of a transaction.
+  /// An EXISTS check in a transaction.
   record Exists(Select select) implements Statement {}
 
   record Column(Path path, Token at) {}
@@ -50,10 +50,10 @@ sealed interface Statement {
     record Remove(Path path) implements Action {}
   }
 
-  /// The part of the item that an update or a deletion returns.
+  /// The RETURNING clause of an update or delete.
   ///
-  /// @param all whether the whole item, not only what was modified
-  /// @param old whether as it was before
+  /// @param all whether to return the whole item instead of only the modified attributes
+  /// @param old whether to return the values from before the write
   record Returning(boolean all, boolean old) {
     @Override
     public String toString() {

@@ -43,10 +43,10 @@ final class StatementParser {
     this.terms = new TermParser(tokens);
   }
 
-  /// @param parameters how many the statement has
+  /// @param parameters the number of `?` placeholders
   record Parsed(Statement statement, int parameters) {}
 
-  /// @throws ApiException a ValidationException, when it is none
+  /// @throws ApiException a ValidationException if the text is not a valid statement
   static Parsed parse(String text) {
     StatementParser parser = new StatementParser(text);
     Statement statement = parser.statement();
@@ -114,7 +114,7 @@ final class StatementParser {
     return new Statement.Select(columns, table, index, where, orderBy);
   }
 
-  /// A part of what FROM names.
+  /// Reads a table or index name in a FROM clause.
   private String component() {
     String name = tokens.next().text();
     if (name.isEmpty()) {
@@ -202,7 +202,7 @@ final class StatementParser {
     Token at = tokens.peek();
     Term value = terms.term();
     if (tokens.acceptWord("RETURNING")) {
-      throw ApiException.validation("INSERT takes no RETURNING");
+      throw ApiException.validation("INSERT does not support RETURNING");
     }
     if (single) {
       return new Statement.Insert(table, value);
@@ -310,12 +310,12 @@ final class StatementParser {
       throw Malformed.statement("RETURNING needs OLD or NEW");
     }
     if (!tokens.accept("*")) {
-      throw ApiException.validation("RETURNING takes * only");
+      throw ApiException.validation("RETURNING supports only *");
     }
     return new Returning(all, old);
   }
 
-  /// The table of a statement that writes.
+  /// Reads the table name of a write statement.
   private String simpleTable() {
     if (!tokens.peek().isName()) {
       throw Malformed.expected("identifier for simple path");

@@ -6,21 +6,21 @@ import dev.evenkeel.model.AttributeValue;
 import java.math.BigDecimal;
 import java.util.List;
 
-/// What a clause is made of, as it was written: parameters have no values yet, functions are not
-/// known, and nothing says whether it can be evaluated.
+/// An expression in the syntax tree. Parameters are not yet bound, functions are not resolved, and
+/// the expression has not been validated.
 sealed interface Term {
-  /// The token at which errors point.
+  /// Returns the token whose position is reported in errors.
   Token at();
 
   /// A string, `TRUE`, `FALSE` or `NULL`.
   record Constant(AttributeValue value, Token at) implements Term {}
 
-  /// Not yet checked against the bounds of numbers.
+  /// A number that has not been checked against DynamoDB's limits yet.
   record Numeral(BigDecimal value, Token at) implements Term {}
 
   record Missing(Token at) implements Term {}
 
-  /// @param index its place among the statement's parameters, from 0
+  /// @param index the zero-based position among the statement's parameters
   record Parameter(int index, Token at) implements Term {}
 
   record Attribute(Path path, Token at) implements Term {}
@@ -49,7 +49,7 @@ sealed interface Term {
   record Comparison(Condition.Comparator comparator, Term left, Term right, Token at)
       implements Term {}
 
-  /// `+`, `-` and the operators that no clause of DynamoDB knows.
+  /// `+`, `-`, or another arithmetic operator that parses but that DynamoDB does not support.
   record Arithmetic(String operator, Term left, Term right, Token at) implements Term {}
 
   record Negative(Term term, Token at) implements Term {}

@@ -12,24 +12,24 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Reads terms.
+/// Parses expressions into [Term]s.
 ///
 /// ```
-///   or         := and (OR and)*
-///   and        := not (AND not)*
-///   not        := NOT* comparison
-///   comparison := sum [comparator sum | [NOT] BETWEEN sum AND sum | [NOT] IN list | [NOT] LIKE sum
-///                     | IS [NOT] type]
-///   sum        := signed (('+' | '-' | '*' | '/' | '%' | '||') signed)*
-///   signed     := ('-' | '+')* primary
-///   primary    := string | number | TRUE | FALSE | NULL | MISSING | '?' | path | function
+/// or         := and (OR and)*
+/// and        := not (AND not)*
+/// not        := NOT* comparison
+/// comparison := sum [comparator sum | [NOT] BETWEEN sum AND sum | [NOT] IN list | [NOT] LIKE sum
+///               | IS [NOT] type]
+/// sum        := signed (('+' | '-' | '*' | '/' | '%' | '||') signed)*
+/// signed     := ('-' | '+')* primary
+/// primary    := string | number | TRUE | FALSE | NULL | MISSING | '?' | path | function
 ///               | '(' or ')' | '[' or,… ']' | '<<' or,… '>>' | '{' string ':' or,… '}'
 /// ```
 ///
-/// Operators and functions are counted, and so is how deep the grammar nests, since each level is
-/// on the thread's stack.
+/// The number of operators and functions is limited. So is the nesting depth, because each level
+/// uses stack space.
 final class TermParser {
-  /// Brackets within one another, each of which takes some 2 KB of the thread's stack.
+  /// The maximum bracket nesting depth. Each level uses about 2 KB of stack.
   static final int NESTING_MAX = 100;
 
   private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "%", "||");
@@ -71,7 +71,7 @@ final class TermParser {
           "VARCHAR");
   private static final BigDecimal INDEX_LIMIT = BigDecimal.valueOf(Integer.MAX_VALUE);
 
-  /// The elements of a path beyond which it is refused; as of the expressions.
+  /// The maximum number of elements in a path, as for native expressions.
   private static final int PATH_ELEMENTS_MAX = 32;
 
   private final Tokens tokens;
@@ -83,7 +83,7 @@ final class TermParser {
     this.tokens = tokens;
   }
 
-  /// How many parameters were read so far.
+  /// Returns the number of parameters read so far.
   int parameters() {
     return parameters;
   }
@@ -181,7 +181,7 @@ final class TermParser {
     return new Term.Between(value, low, sum(), at);
   }
 
-  /// `IN [1, 2]` and `IN (1, 2)`.
+  /// Reads an IN list, written as `[1, 2]` or `(1, 2)`.
   private List<Term> candidates() {
     Token open = tokens.peek();
     if (tokens.accept("(")) {
@@ -273,7 +273,7 @@ final class TermParser {
       return call();
     }
     if (token.text().equals("from")) {
-      // It begins a statement, of which something has to follow.
+      // FROM starts a nested statement, so report the error that an incomplete statement gets.
       tokens.next();
       throw tokens.peek().isEnd() ? unexpected() : Malformed.expected("data manipulation");
     }
@@ -308,7 +308,7 @@ final class TermParser {
     };
   }
 
-  /// Terms with commas between them, up to and with the closing bracket.
+  /// Reads comma-separated terms and the closing bracket.
   private List<Term> elements(String close, String name) {
     List<Term> elements = new ArrayList<>();
     if (tokens.accept(close)) {
@@ -352,7 +352,7 @@ final class TermParser {
     return new Term.Attribute(path(), at);
   }
 
-  /// Reads a path; the current token is a name.
+  /// Reads a path. The current token must be a name.
   Path path() {
     List<Path.Element> elements = new ArrayList<>(1);
     elements.add(new Path.Element.Name(tokens.next().text()));
@@ -408,12 +408,12 @@ final class TermParser {
       }
       return new BigDecimal(text);
     } catch (NumberFormatException _) {
-      // The exponent, or what it leaves of the scale, does not fit an int.
+      // The exponent or the resulting scale overflows an int.
       throw Malformed.statement("");
     }
   }
 
-  /// Moves behind an operator that stands between two terms.
+  /// Consumes an infix operator and checks that an operand follows.
   private void infix() {
     tokens.next();
     countOperator();
@@ -443,7 +443,7 @@ final class TermParser {
     }
   }
 
-  /// The error for a token at which no term can begin.
+  /// Returns the error for a token that cannot start a term.
   ApiException unexpected() {
     Token token = tokens.peek();
     boolean operator =
@@ -468,7 +468,7 @@ final class TermParser {
   private void enter() {
     nesting++;
     if (nesting > NESTING_MAX) {
-      throw Malformed.statement("It nests more than " + NESTING_MAX + " levels deep");
+      throw Malformed.statement("The statement is nested more than " + NESTING_MAX + " levels deep");
     }
   }
 }

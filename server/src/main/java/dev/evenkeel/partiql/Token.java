@@ -1,21 +1,21 @@
 package dev.evenkeel.partiql;
 
-/// One word of a statement.
+/// One token of a statement.
 ///
-/// @param text of an identifier or a string its value, without quotes; of a keyword its lower-case
-///   form; of a symbol or a number as written; of [Type#END] empty
-/// @param line the line on which it begins, from 1
-/// @param column the character of the line at which it begins, from 1
-/// @param length characters of the statement that it takes
+/// @param text the unquoted value of a name or string, the lower-case form of a keyword, the source
+///     text of a symbol or number, or empty for [Type#END]
+/// @param line the one-based line on which the token starts
+/// @param column the one-based column at which the token starts
+/// @param length the token's length in the source, in characters
 record Token(Type type, String text, int line, int column, int length) {
   enum Type {
-    /// A name without quotes that is no keyword.
+    /// An unquoted name that is not a keyword.
     NAME,
     /// A name in double quotes.
     QUOTED_NAME,
     /// One of [Keywords].
     KEYWORD,
-    /// Text in single quotes.
+    /// A string literal in single quotes.
     STRING,
     NUMBER,
     /// An operator, a bracket, `?` or other punctuation.
@@ -31,17 +31,17 @@ record Token(Type type, String text, int line, int column, int length) {
     return type == Type.KEYWORD && text.equals(keyword);
   }
 
-  /// Whether it can name a table or an attribute.
+  /// Whether the token can be a table or attribute name.
   boolean isName() {
     return type == Type.NAME || type == Type.QUOTED_NAME;
   }
 
-  /// Whether nothing of the statement follows.
+  /// Whether the token ends the statement.
   boolean isEnd() {
     return type == Type.END || isSymbol(";");
   }
 
-  /// Where it stands, as texts of errors say it: `line:column:length`.
+  /// Returns the position as shown in error messages: `line:column:length`.
   String position() {
     return line + ":" + column + ":" + length;
   }

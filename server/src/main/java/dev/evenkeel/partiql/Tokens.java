@@ -15,7 +15,7 @@ final class Tokens {
     return tokens.get(at);
   }
 
-  /// The token that many places behind the current one.
+  /// Returns the token that is `ahead` positions after the current one.
   Token peek(int ahead) {
     return tokens.get(Math.min(at + ahead, tokens.size() - 1));
   }
@@ -44,8 +44,8 @@ final class Tokens {
     return true;
   }
 
-  /// Whether the current token is a word of the grammar that is reserved nowhere, such as `ALL` or
-  /// `RETURNING`, and moves behind it.
+  /// Consumes the current token if it is this word, whether reserved (`ALL`) or not (`RETURNING`).
+  /// Returns whether it matched.
   boolean acceptWord(String word) {
     Token token = peek();
     boolean isWord =

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Turns SET and REMOVE clauses into an update.
+/// Compiles SET and REMOVE clauses into an update.
 final class UpdateCompiler {
   private static final String SET_ADD = "set_add";
   private static final String SET_DELETE = "set_delete";
@@ -24,8 +24,8 @@ final class UpdateCompiler {
     this.values = values;
   }
 
-  /// @return bound and checked
-  /// @throws ApiException a ValidationException, when they are no update
+  /// @return the bound and validated update
+  /// @throws ApiException a ValidationException if the actions are invalid
   Update compile(List<Action> actions) {
     List<UpdateAction> compiled = new ArrayList<>(actions.size());
     for (Action action : actions) {
@@ -53,7 +53,7 @@ final class UpdateCompiler {
     return new UpdateAction.Set(path, operand(value));
   }
 
-  /// The set by which `set_add` and `set_delete` change the path that they are assigned to.
+  /// Validates a `set_add` or `set_delete` call and returns the set of elements to add or delete.
   private Operand elements(Path path, Term.Call call) {
     String name = call.name().toUpperCase(Locale.ROOT);
     if (call.arguments().size() != 2) {
@@ -107,6 +107,6 @@ final class UpdateCompiler {
   }
 
   private static ApiException unsupportedOperator(String operator) {
-    return ApiException.validation("SET takes no operator " + operator);
+    return ApiException.validation("Unsupported operator in SET: " + operator);
   }
 }

@@ -13,21 +13,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// The values that terms stand for: literals, and the parameters of one request.
+/// Converts literals and one request's parameters into attribute values.
 final class Values {
-  /// What AWS's texts call the value of which an element is wrong.
+  /// The name that AWS's error messages use for the top-level value.
   private static final String ROOT = "root";
 
   private static final String INVALID = "One or more parameter values were invalid: ";
 
   private final List<AttributeValue> parameters;
 
-  /// @param parameters as many as the statement has
+  /// @param parameters one value per placeholder in the statement
   Values(List<AttributeValue> parameters) {
     this.parameters = parameters;
   }
 
-  /// Whether it stands for a value in every item.
+  /// Whether the term is a literal or parameter, and so does not depend on the item.
   static boolean isValue(Term term) {
     return switch (term) {
       case Term.Constant _,
@@ -41,7 +41,7 @@ final class Values {
     };
   }
 
-  /// @throws ApiException a ValidationException, when it is no value that an item can have
+  /// @throws ApiException a ValidationException if the term is not a valid attribute value
   AttributeValue of(Term term) {
     AttributeValue value = of(term, ROOT);
     if (value instanceof AttributeValue.L || value instanceof AttributeValue.M) {
@@ -50,7 +50,7 @@ final class Values {
     return value;
   }
 
-  /// The item that a map stands for.
+  /// Converts a map term into an item.
   BinaryItem item(Term term) {
     if (term instanceof Term.MapOf(List<Term.Entry> entries, Token _)) {
       SequencedMap<String, AttributeValue> attributes = new LinkedHashMap<>();
@@ -147,13 +147,13 @@ final class Values {
     throw ApiException.validation("Input collection contains duplicates");
   }
 
-  /// The form that items have refuses what nests too deep.
+  /// Checks the nesting depth by encoding the value, which fails if it is too deep.
   private static void checkNesting(AttributeValue value) {
     BinaryItem.of(Map.of(ROOT, value));
   }
 
   private static ApiException unsupportedElement() {
-    return ApiException.validation("A set holds strings or numbers only");
+    return ApiException.validation("A set can contain only strings or only numbers");
   }
 
   private static ApiException noValue(String what, String place, Token at) {

@@ -1,28 +1,28 @@
-/// DynamoDB's dialect of PartiQL: a statement in, the same plans out that the native operations
-/// make. Nothing is evaluated here.
+/// Compiles statements in DynamoDB's PartiQL dialect into the same plans that the native operations
+/// use. This package does not evaluate anything.
 ///
 /// ```
-///  text ──Lexer──▶ tokens ──StatementParser, TermParser──▶ Statement, Term
+/// text ──Lexer──▶ tokens ──StatementParser, TermParser──▶ Statement, Term
 ///                                                            │ Binding: Values, ConditionCompiler,
 ///                                            parameters ────▶│          UpdateCompiler
 ///                                                            ▼
-///  key schema ──▶ ReadPlan (of a SELECT), Keyed (of a write) ◀── BoundStatement
+/// key schema ──▶ ReadPlan (SELECT), Keyed (writes) ◀── BoundStatement
 /// ```
 ///
-/// - **Two trees.** [Statement] and [Term] are what was written; conditions, updates and paths of
-///   [dev.evenkeel.expression] are what it means. There is one evaluator, that of `expression`.
-/// - **Errors** are the caller's mistakes: [dev.evenkeel.model.ApiException] with AWS's texts. What
-///   the grammar cannot read "wasn't well formed"; what it can read but DynamoDB does not do has
-///   texts of its own, some with a place in the statement as `line:column:length`.
-/// - **Names** without quotes are no keyword ([Keywords]), as at AWS, whose reserved words here are
-///   not those of the expressions. Names in double quotes may be anything.
-/// - **Bounds.** 8,192 characters of text, 300 operators and functions, 300 levels of brackets, 32
-///   elements of a path; values nest as deep as in items.
+/// - **Two trees.** [Statement] and [Term] form the syntax tree. They are compiled into the
+///   conditions, updates and paths of [dev.evenkeel.expression], so there is only one evaluator.
+/// - **Errors** are client errors: [dev.evenkeel.model.ApiException] with AWS's messages. Syntax
+///   errors say that the statement "wasn't well formed". Valid syntax that DynamoDB does not
+///   support has specific messages, some with a `line:column:length` position.
+/// - **Names.** As on AWS, an unquoted name must not be one of the [Keywords], which differ from
+///   the reserved words of expressions. A name in double quotes can be anything.
+/// - **Limits.** A statement can have 8,192 characters, 300 operators and functions, 100 levels of
+///   brackets and 32 elements per path. Values can nest as deeply as in items.
 ///
-/// Everything is immutable and free of threads, except the parsers and [Tokens], which belong to
-/// one request.
+/// All classes are immutable and start no threads, except that the parsers and [Tokens] are mutable
+/// and belong to one request.
 ///
-/// Not here: whether a table exists, capacity, and the JSON of requests (`api`).
+/// The API layer handles table lookup, capacity and request JSON.
 ///
 /// Sources: [PartiQL for
 /// DynamoDB](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/ql-reference.html),

@@ -10,11 +10,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The change records of a partition, in the order of its log. Reading blocks on the disk.
+/// Reads a partition's change records in log order. All reads block on disk I/O.
 public final class ChangeRecords {
   private ChangeRecords() {}
 
-  /// The position up to which the partition let its records go.
+  /// Returns the position up to which records have been trimmed.
   public static ChangePosition forgotten(ItemStore store, long group) throws IOException {
     byte[] stored = store.get(StoredKeys.forgotten(group));
     return stored == null ? ChangePosition.START : position(stored);
@@ -27,7 +27,8 @@ public final class ChangeRecords {
         .array();
   }
 
-  /// Position of the newest applied record; the start where there is none. Blocks on the disk.
+  /// Returns the position of the latest applied record, or the start position if there is none.
+  /// Blocks on disk I/O.
   public static ChangePosition newest(ItemStore store, long group) throws IOException {
     StoredKeys.Range all = StoredKeys.all(group, StoredKeys.Kind.CHANGE_RECORD);
     try (Cursor cursor = store.scan(all.from(), all.to(), true)) {
@@ -35,8 +36,9 @@ public final class ChangeRecords {
     }
   }
 
-  /// How far the records behind a position were committed up to a time, µs since 1970: the newest
-  /// of them among the next `recordsMax`, or the position itself. Blocks on the disk.
+  /// Returns the position of the last record committed at or before `micros` (epoch microseconds),
+  /// among the `recordsMax` records after `position`. Returns `position` if there is none. Blocks
+  /// on disk I/O.
   public static ChangePosition newestUntil(
       ItemStore store, long group, ChangePosition position, long micros, int recordsMax)
       throws IOException {
@@ -54,9 +56,10 @@ public final class ChangeRecords {
     return newest;
   }
 
-  /// The applied records behind a position: the oldest first, at least one if there is one.
+  /// Returns the applied records after a position, oldest first. Returns at least one record if any
+  /// exists.
   ///
-  /// @param bytesMax not exceeded but by the first record
+  /// @param bytesMax the size limit, which only the first record may exceed
   public static List<ChangeRecord> after(
       ItemStore store, long group, ChangePosition position, int recordsMax, long bytesMax)
       throws IOException {
@@ -81,13 +84,13 @@ public final class ChangeRecords {
     return StoredKeys.changeRecord(group, position.slot(), position.number());
   }
 
-  /// All up to a position, this one included.
+  /// Returns the key range of all records up to and including the position.
   static StoredKeys.Range upTo(long group, ChangePosition position) {
     byte[] from = StoredKeys.all(group, StoredKeys.Kind.CHANGE_RECORD).from();
     return new StoredKeys.Range(from, StoredKeys.successor(key(group, position)));
   }
 
-  /// What the last bytes of a record's key, or of a stored position, say.
+  /// Decodes the position from the last bytes of a record's key or of a stored position.
   static ChangePosition position(byte[] key) {
     ByteBuffer end = ByteBuffer.wrap(key);
     end.position(key.length - Long.BYTES - Integer.BYTES);

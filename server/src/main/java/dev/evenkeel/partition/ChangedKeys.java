@@ -9,16 +9,17 @@ import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Which items of a partition changed last, for those who follow it without reading all of it.
-/// Serial executor only.
+/// Tracks the most recently changed items of a partition, so that caches can refresh without
+/// reading all of it. Accessed only on the serial executor.
 public final class ChangedKeys {
-  /// Then the oldest are forgotten: whoever has not asked since reads all.
+  /// Beyond this many keys the oldest are evicted. A reader that is further behind must read the
+  /// whole partition.
   private static final int KEPT_MAX = 1 << 12;
 
-  /// What was before this is not known.
+  /// Changes up to this slot are unknown.
   private long floor;
 
-  /// The slot of the last change of each stored key; the latest last.
+  /// The slot of the last change to each stored key, oldest first.
   private final SequencedMap<Bytes, Long> slots = new LinkedHashMap<>();
 
   /// @param floor the newest applied slot
@@ -26,7 +27,9 @@ public final class ChangedKeys {
     this.floor = floor;
   }
 
-  /// @param slot of the entry that makes the changes
+  /// Records the items that a command changes.
+  ///
+  /// @param slot the slot of the command's entry
   public void follow(List<Command.Mutation> mutations, long slot) {
     for (Command.Mutation mutation : mutations) {
       switch (mutation) {
@@ -55,7 +58,8 @@ public final class ChangedKeys {
   /// @param key the item's stored key
   public record Change(Bytes key, long slot) {}
 
-  /// The items that changed after a slot, oldest change first; null if that is no longer known.
+  /// Returns the items that changed after a slot, oldest change first, or null if they are no
+  /// longer known.
   public @Nullable List<Change> since(long slot) {
     if (slot < floor) {
       return null;

@@ -8,13 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The payload of one slot: mutations of the ordered store. Format: see the package.
+/// The payload of one log entry: a list of mutations to the ordered store. The package
+/// documentation describes the format.
 ///
-/// @param commitMicros commit time, µs since 1970: the leader's wall time, and greater than that of
-///   every command below it
-/// @param barrier slot of the entry with which its leader began: it was evaluated on what lay
-///   between that and itself, so it is void where another leader has begun in between
-/// @param growth change of the group's totals
+/// @param commitMicros the commit time in epoch microseconds; taken from the leader's wall clock,
+///     but greater than that of every earlier command
+/// @param barrier the slot of the entry that started the proposer's leadership. The command was
+///     evaluated against the entries since then, so it has no effect if another leader took over in
+///     between
+/// @param growth the change to the group's totals
 public record Command(long commitMicros, long barrier, Growth growth, List<Mutation> mutations) {
   private static final byte VERSION = 0x03;
   private static final byte PUT = 0x01;
@@ -24,7 +26,7 @@ public record Command(long commitMicros, long barrier, Growth growth, List<Mutat
   private static final byte STAMP = 0x05;
   private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
 
-  /// One change of the ordered store.
+  /// One change to the ordered store.
   public sealed interface Mutation {
     @SuppressWarnings("ArrayRecordComponent")
     record Put(byte[] key, byte[] value) implements Mutation {}
@@ -35,20 +37,22 @@ public record Command(long commitMicros, long barrier, Growth growth, List<Mutat
     @SuppressWarnings("ArrayRecordComponent")
     record DeleteRange(byte[] from, byte[] to) implements Mutation {}
 
-    /// Keeps a record of the change of an item that another mutation of this command makes.
+    /// Stores a change record for an item that another mutation of this command changes.
     ///
-    /// @param change place of that mutation, a put or a delete of the item
-    /// @param before bytes of the item before, or null
+    /// @param change the index of that mutation, which is a put or a delete
+    /// @param before the encoded old item, or null
     /// @param byService see [ChangeRecord]
     @SuppressWarnings("ArrayRecordComponent")
     record Note(int change, byte @Nullable [] before, boolean byService) implements Mutation {}
 
-    /// Puts the value behind the slot (8) and the commit time (8) of this command.
+    /// Stores the value, prefixed with this command's slot (8 bytes) and commit time (8 bytes).
     @SuppressWarnings("ArrayRecordComponent")
     record Stamp(byte[] key, byte[] value) implements Mutation {}
   }
 
-  /// @param slot for which the command was chosen
+  /// Adds the mutations to a write batch.
+  ///
+  /// @param slot the slot for which the command was chosen
   public void applyTo(Batch batch, long group, long slot) {
     int records = 0;
     for (Mutation mutation : mutations) {
@@ -77,7 +81,7 @@ public record Command(long commitMicros, long barrier, Growth growth, List<Mutat
     return switch (mutations.get(change)) {
       case Mutation.Put(_, var value) -> value;
       case Mutation.Delete _ -> null;
-      default -> throw new IllegalStateException("a record of what is no change of an item");
+      default -> throw new IllegalStateException("change record does not refer to a put or delete");
     };
   }
 
@@ -108,12 +112,12 @@ public record Command(long commitMicros, long barrier, Growth growth, List<Mutat
     return out.array();
   }
 
-  /// The commit time of an encoded command, without the rest of it.
+  /// Returns the commit time of an encoded command without decoding the rest.
   public static long commitMicros(ByteBuffer encoded) {
     return encoded.getLong(encoded.position() + 1);
   }
 
-  /// @throws IllegalStateException when the version or a mutation is unknown
+  /// @throws IllegalStateException if the format version or a mutation type is unknown
   public static Command decode(ByteBuffer in) {
     byte version = in.get();
     if (version != VERSION) {

@@ -16,20 +16,20 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// How a partition is split, as the entry says it with which it ends.
+/// The last log entry of a partition, which splits it into two children.
 ///
-/// No item moves: parent and children store them under the same keys. What is kept once for a group
-/// the children take over, so that each goes on where the parent ended.
+/// No item moves, because parent and children use the same stored keys. The children inherit the
+/// parent's per-group state, so each continues where the parent ended.
 ///
 /// ```
-/// encoded = version (1: 0x01) ‖ group of the first child (8) ‖ commit time (8: µs since 1970)
-///         ‖ totals of the first child ‖ where the second begins
+/// encoded = version (1: 0x01) ‖ group of the first child (8) ‖ commit time (8: epoch µs)
+///           ‖ totals of the first child ‖ split key
 /// ```
 ///
-/// @param first group of the first child; that of the second is the number behind it
-/// @param at where the second child begins
+/// @param first the group ID of the first child; the second child has the next ID
+/// @param at the first key of the second child
 /// @param micros when the entry was proposed
-/// @param left what the first child has of the parent's totals
+/// @param left the first child's part of the parent's totals
 public record Division(long first, Bytes at, long micros, Growth left) {
   private static final byte VERSION = 0x01;
 
@@ -43,12 +43,12 @@ public record Division(long first, Bytes at, long micros, Growth left) {
     return out.put(at.array()).array();
   }
 
-  /// @throws IllegalStateException when the version is unknown
+  /// @throws IllegalStateException if the format version is unknown
   public static Division decode(byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     byte version = in.get();
     if (version != VERSION) {
-      throw new IllegalStateException("unknown format version of a split " + version);
+      throw new IllegalStateException("unknown split format version " + version);
     }
     long first = in.getLong();
     long micros = in.getLong();
@@ -58,24 +58,24 @@ public record Division(long first, Bytes at, long micros, Growth left) {
     return new Division(first, new Bytes(at), micros, left);
   }
 
-  /// The partitions that take the parent's place, in the order of the keys.
+  /// Returns the partitions that replace the parent, in key order.
   public List<Partition> children(Partition parent) {
     return parent.split(at, first);
   }
 
-  /// What each child has, in the same order.
+  /// Returns the totals of the children, in key order.
   ///
-  /// @param all what the parent had
+  /// @param all the parent's totals
   public List<Growth> totals(Growth all) {
     return List.of(left, all.plus(left.negated()));
   }
 
-  /// Has the children begin with what their parent kept besides items: its schema, the stream that
-  /// is on, the positions of an index, the epoch of transactions. The parent keeps its own for
-  /// those who still need its changes; its stream ends.
+  /// Copies the parent's per-group state to the children: its schema, active stream, index
+  /// positions and transaction epoch. The parent keeps its own copy for consumers that still need
+  /// its change records, and its stream ends.
   ///
-  /// @param store which holds all that came before the entry
-  /// @param slot of the entry
+  /// @param store must contain all entries before the split
+  /// @param slot the slot of the split entry
   public void begin(ItemStore store, Partition parent, long slot, Batch batch) throws IOException {
     long group = parent.group();
     batch.put(StoredKeys.division(group), Ending.encode(slot, this));
@@ -115,7 +115,7 @@ public record Division(long first, Bytes at, long micros, Growth left) {
     }
   }
 
-  /// The parent's part of a stream ends here, and the children's begin.
+  /// Ends the parent's span of a stream and starts the children's spans.
   private void cut(StreamSpan span, Partition parent, long slot, Batch batch) {
     String label = span.settings().label();
     byte[] view = span.settings().view().name().getBytes(UTF_8);

@@ -18,15 +18,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What one command is going to do, gathered from writes of items, none of the same item as
-/// another.
+/// Builds one command from writes to distinct items.
 public final class Draft {
   private final List<Command.Mutation> mutations = new ArrayList<>(1);
   private final long group;
   private final boolean decided;
   private Growth growth = Growth.NONE;
 
-  /// Sizes of item collections as the writes so far make them; by stored key.
+  /// The item collection sizes after the writes added so far, by stored key.
   private final Map<Bytes, Long> collections = new HashMap<>(0);
 
   private Draft(long group, boolean decided) {
@@ -34,28 +33,29 @@ public final class Draft {
     this.decided = decided;
   }
 
-  /// Of writes that may be refused.
+  /// Creates a builder for writes that may still be rejected.
   public static Draft open(long group) {
     return new Draft(group, false);
   }
 
-  /// Of writes that were judged before, and happen whatever has changed besides their items.
+  /// Creates a builder for writes that were evaluated earlier. They must succeed even if state
+  /// other than their items has changed since.
   static Draft ofDecided(long group) {
     return new Draft(group, true);
   }
 
-  /// What a write is judged by.
+  /// The state against which a write is evaluated.
   ///
-  /// @param key where the item is stored
-  /// @param item its newest state, or null where there is none
-  /// @param collectionBytes the newest size of its collection; −1 without local indexes
-  /// @param schema what the partition does with changes
+  /// @param key the item's stored key
+  /// @param item the item's latest state, or null if it does not exist
+  /// @param collectionBytes the latest size of its item collection; −1 without local indexes
+  /// @param schema the partition's schema
   @SuppressWarnings("ArrayRecordComponent")
   public record Newest(
       byte[] key, @Nullable BinaryItem item, long collectionBytes, PartitionSchema schema) {}
 
-  /// Adds what the write does, unless it cannot be done: then the draft stays as it is. Either
-  /// holds once what it was judged by is applied.
+  /// Adds the write's mutations, or leaves the builder unchanged if the write fails. Either outcome
+  /// is valid only once the state it was evaluated against has been applied.
   ///
   /// @return `Applied`, `ConditionFailed` or `Rejected`
   public WriteOutcome change(ItemWrite write, Newest newest) {
@@ -163,19 +163,19 @@ public final class Draft {
     return mutations.isEmpty();
   }
 
-  /// Of one command.
+  /// Returns the log entry built so far.
   public Verdict.Entry entry(long micros) {
     return new Verdict.Entry(micros, growth, mutations);
   }
 
-  /// An empty draft of a command behind this one, whose changes it knows.
+  /// Returns an empty builder for the next command, which sees this command's collection sizes.
   Draft next() {
     Draft next = new Draft(group, decided);
     next.collections.putAll(collections);
     return next;
   }
 
-  /// About how long the entry becomes.
+  /// Returns the approximate size of the entry.
   long bytes() {
     long bytes = 0;
     for (Command.Mutation mutation : mutations) {

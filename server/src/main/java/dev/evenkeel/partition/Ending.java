@@ -8,21 +8,21 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How a partition has ended, as it keeps it.
+/// The stored record of a partition's split.
 ///
 /// ```
-/// encoded = slot (8) ‖ the division (see there)
+/// encoded = slot (8) ‖ encoded SplitEntry
 /// ```
 ///
-/// @param slot of the entry that ended it; no change of an item lies behind it
-/// @param children the partitions that have taken its place, in the order of the keys
+/// @param slot the slot of the split entry; the partition has no item changes after it
+/// @param children the partitions that replaced it, in key order
 public record Ending(long slot, List<Partition> children) {
   static byte[] encode(long slot, Division division) {
     byte[] encoded = division.encode();
     return ByteBuffer.allocate(Long.BYTES + encoded.length).putLong(slot).put(encoded).array();
   }
 
-  /// Null for a partition that has not ended.
+  /// Returns the partition's split record, or null if it has not been split.
   public static @Nullable Ending load(ItemStore store, Partition partition) throws IOException {
     byte[] stored = store.get(StoredKeys.division(partition.group()));
     if (stored == null) {

@@ -12,18 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Expiry entries for the items that a partition had when its items began to expire.
+/// Creates expiry entries for the items that a partition held when TTL was enabled.
 ///
-/// Items that are written from then on get theirs with the write. The others are gone through in
-/// the order of their keys; a step makes the entries of some of them, judged by their newest state,
-/// and keeps in the same command from where the next goes on. So it goes on after a crash and at
-/// the next leader, and a step that is taken twice does no harm.
+/// Later writes create their own entries. The existing items are scanned in key order. Each step
+/// creates entries for some of them, based on their latest state, and stores the scan cursor in the
+/// same command. The backfill therefore resumes after a crash or a leader change, and repeating a
+/// step is harmless.
 public final class ExpiryFilling {
   private ExpiryFilling() {}
 
-  /// What follows from another expiry attribute.
+  /// Adds the mutations for a change of the TTL attribute: deletes all expiry entries and restarts
+  /// or stops the backfill.
   ///
-  /// @param expires whether there is one
+  /// @param expires whether TTL is enabled after the change
   static void begin(Partition partition, boolean expires, List<Command.Mutation> mutations) {
     long group = partition.group();
     StoredKeys.Range former = StoredKeys.all(group, StoredKeys.Kind.EXPIRY_ENTRY);
@@ -35,9 +36,9 @@ public final class ExpiryFilling {
             : new Command.Mutation.Delete(key));
   }
 
-  /// The next step of the filling, or null when there is nothing to fill. Blocks on the disk.
+  /// Returns the next backfill step, or null if no backfill is running. Blocks on disk I/O.
   ///
-  /// @param attribute the partition's
+  /// @param attribute the partition's TTL attribute
   public static Request.@Nullable FillExpiry next(
       ItemStore store, Partition partition, String attribute, int itemsMax) throws IOException {
     long group = partition.group();
@@ -59,7 +60,7 @@ public final class ExpiryFilling {
     return new Request.FillExpiry(group, attribute, items, next);
   }
 
-  /// What a step changes.
+  /// Returns the mutations for one step.
   static List<Command.Mutation> step(Request.FillExpiry fill, NewestState newest)
       throws IOException {
     List<Command.Mutation> mutations = new ArrayList<>();

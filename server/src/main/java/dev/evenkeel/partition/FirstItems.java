@@ -7,14 +7,14 @@ import dev.evenkeel.model.PartitionSchema;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Works out what a partition stores that begins with items: the same as if they had been put one
-/// by one. They come in the order of their keys, so nothing has to be looked up. One thread at a
-/// time.
+/// Builds the stored state of a partition that starts with existing items. The result is the same
+/// as putting them one by one, but they arrive in key order, so no lookups are needed. Not
+/// thread-safe.
 public final class FirstItems {
   private final long group;
   private Draft draft;
 
-  /// The collection of the last item, and its size so far.
+  /// The item collection of the previous item, and its size so far.
   private @Nullable AttributeValue collection;
 
   private long collectionBytes;
@@ -24,20 +24,22 @@ public final class FirstItems {
     this.draft = Draft.ofDecided(group);
   }
 
-  /// @param key where the item is stored; behind those of all before
-  /// @throws IOException when no table can hold the item
+  /// Adds an item.
+  ///
+  /// @param key the item's stored key, which must be greater than all previous keys
+  /// @throws IOException if the item is not valid for any table
   public void add(ItemWrite put, byte[] key) throws IOException {
     long before = put.partition().equals(collection) ? collectionBytes : 0;
     WriteOutcome outcome =
         draft.change(put, new Draft.Newest(key, null, before, PartitionSchema.NONE));
     if (!(outcome instanceof WriteOutcome.Applied(_, _, _, long after))) {
-      throw new IOException("an item was not taken: " + outcome);
+      throw new IOException("item was rejected: " + outcome);
     }
     collection = put.partition();
     collectionBytes = after;
   }
 
-  /// What was added since the last call.
+  /// Returns a command with the items added since the last call.
   public Command take() {
     Verdict.Entry entry = draft.entry(0);
     draft = Draft.ofDecided(group);

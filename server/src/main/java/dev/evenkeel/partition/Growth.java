@@ -6,7 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Number and bytes of items and of the entries of each local index, or how they change. Immutable.
+/// The count and size of a partition's items and of each local index's entries, or a change to
+/// them. Immutable.
 ///
 /// ```
 /// encoded = pairs (1) ‖ (count (8) ‖ bytes (8)) per pair      pair 0: items; pair n: local index n
@@ -14,7 +15,7 @@ import java.util.stream.IntStream;
 public final class Growth {
   public static final Growth NONE = new Growth(new long[0]);
 
-  /// Count and bytes in turn; what is missing at the end is zero.
+  /// Alternating counts and sizes. Missing trailing values are zero.
   private final long[] values;
 
   private Growth(long[] values) {
@@ -30,12 +31,12 @@ public final class Growth {
     return at < values.length ? new Total(values[at], values[at + 1]) : Total.NONE;
   }
 
-  /// All pairs, by number.
+  /// Returns all pairs, indexed by number.
   public List<Total> pairs() {
     return IntStream.range(0, values.length / 2).mapToObj(this::pair).toList();
   }
 
-  /// This and, in that pair, more.
+  /// Returns these stats with the count and size added to one pair.
   public Growth plus(int number, long count, long bytes) {
     long[] sum = Arrays.copyOf(values, Math.max(values.length, 2 * number + 2));
     sum[2 * number] += count;

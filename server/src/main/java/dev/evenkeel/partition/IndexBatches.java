@@ -8,7 +8,8 @@ import dev.evenkeel.message.WriteOutcome;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Batches of a global index at the leader of its partition: see the package.
+/// Evaluates global index batches on the leader of an index partition. See the package
+/// documentation.
 final class IndexBatches {
   private IndexBatches() {}
 
@@ -16,7 +17,7 @@ final class IndexBatches {
     return StoredKeys.indexPosition(group, batch.base());
   }
 
-  /// @param stored the newest state of the index's position
+  /// @param stored the latest state of the index's position
   static Verdict judge(long group, IndexBatch batch, NewestState.Known.Value stored, long micros) {
     BinaryItem item = stored.item();
     if (!IndexPosition.of(item).equals(batch.from())) {

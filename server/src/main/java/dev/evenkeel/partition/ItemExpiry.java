@@ -14,28 +14,29 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// When items expire, and the entries that lead from a second to the items that expire in it.
+/// Implements Time to Live (TTL): decides when items expire, and maintains the entries that map
+/// each second to the items that expire in it.
 ///
-/// An item expires when its expiry attribute is a number of seconds since 1970 that has passed, by
-/// no more than five years. Any other value means that it never does.
+/// An item expires if its TTL attribute is a number of epoch seconds that is in the past, by no
+/// more than five years. With any other value it never expires.
 ///
 /// Source: [Time to
 /// live](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/howitworks-ttl.html)
 public final class ItemExpiry {
-  /// A time that lies further back is taken for a mistake.
+  /// An expiry time older than this is treated as a mistake and ignored.
   public static final Duration AGE_MAX = Duration.ofDays(5 * 365);
 
-  /// No item has such an attribute.
+  /// Marks an item without a valid expiry time.
   static final long NEVER = -1;
 
-  /// Later times do not fit an entry; they do not come either.
+  /// Later times do not fit in an expiry entry and will never be reached.
   private static final BigDecimal SECONDS_MAX = BigDecimal.valueOf(Long.MAX_VALUE >> 1);
 
   private static final byte[] NOTHING = new byte[0];
 
   private ItemExpiry() {}
 
-  /// When the item expires, seconds since 1970; [#NEVER] where it does not.
+  /// Returns the item's expiry time in epoch seconds, or [#NEVER] if it does not expire.
   static long second(@Nullable BinaryItem item, String attribute) {
     return item != null
             && item.get(attribute) instanceof AttributeValue.N(var seconds)
@@ -45,10 +46,10 @@ public final class ItemExpiry {
         : NEVER;
   }
 
-  /// Whether the item is to be deleted.
+  /// Whether the item has expired and should be deleted.
   ///
-  /// @param attribute null where nothing expires
-  /// @param now seconds since 1970
+  /// @param attribute null if TTL is disabled
+  /// @param now the current time in epoch seconds
   public static boolean isDue(@Nullable BinaryItem item, @Nullable String attribute, long now) {
     if (attribute == null) {
       return false;
@@ -57,12 +58,12 @@ public final class ItemExpiry {
     return second >= firstDue(now) && second <= now;
   }
 
-  /// The earliest second of which anything is still deleted.
+  /// Returns the earliest expiry time that still causes a deletion.
   static long firstDue(long now) {
     return Math.max(0, now - AGE_MAX.toSeconds());
   }
 
-  /// Moves the item's entry where its time has changed.
+  /// Updates the item's expiry entry if its expiry time has changed.
   ///
   /// @param key the item's stored key
   static void change(
@@ -80,25 +81,26 @@ public final class ItemExpiry {
     }
   }
 
-  /// From an item to the next, each null where there is none.
+  /// The old and new versions of an item; null if it does not exist.
   record Change(@Nullable BinaryItem before, @Nullable BinaryItem after) {}
 
   static Command.Mutation.Put entry(long group, long second, byte[] key) {
     return new Command.Mutation.Put(StoredKeys.expiryEntry(group, second, key), NOTHING);
   }
 
-  /// Items whose time has come, by their entries.
+  /// A page of items whose expiry entries are due.
   ///
-  /// @param items as they are applied; they may have been renewed since
-  /// @param oldestSecond of the first entry, whether its item is there or not; −1 without entries
-  /// @param next from where to go on; empty when there are no more
+  /// @param items from the applied state; their expiry time may have been extended since
+  /// @param oldestSecond the time of the first entry, even if its item no longer exists; −1 if
+  ///     there are no entries
+  /// @param next the key at which to continue; empty if there are no more entries
   @SuppressWarnings("ArrayRecordComponent")
   public record Page(List<BinaryItem> items, long oldestSecond, byte[] next) {}
 
-  /// Reads a page of what is due. Blocks on the disk.
+  /// Reads a page of expired items. Blocks on disk I/O.
   ///
-  /// @param from where the page before said to go on; empty for the beginning
-  /// @param now seconds since 1970
+  /// @param from the previous page's `next` key, or empty to start at the beginning
+  /// @param now the current time in epoch seconds
   public static Page due(
       ItemStore store, Partition partition, byte[] from, long now, int entriesMax)
       throws IOException {

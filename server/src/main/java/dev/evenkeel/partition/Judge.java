@@ -21,8 +21,8 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Judges what a leader is asked to change, on the newest state of its partition: what is applied,
-/// and above it what is in flight. It neither proposes nor answers. One thread.
+/// Evaluates write requests on the leader, against the partition's applied state plus the entries
+/// in flight. The caller proposes the resulting entries and sends the responses. Not thread-safe.
 public final class Judge {
   private final Partition partition;
   private final ItemStore store;
@@ -30,19 +30,21 @@ public final class Judge {
   private final Supplier<Growth> applied;
   private final Transactions transactions;
 
-  // As of the newest command of the present leadership.
+  // State as of the latest command proposed under the current leadership.
   private PartitionSchema schema = PartitionSchema.NONE;
   private Locks locks = new Locks();
   private @Nullable PartCount counting;
 
-  /// A request on its way to a verdict, which may take several looks.
+  /// The evaluation of one request, which may take several attempts.
   public interface Case {
-    /// @param micros the commit time of an entry that is proposed now, µs since 1970
-    /// @param mayTouchDisk whether to wait for the disk where memory does not know an item
+    /// Attempts to evaluate the request.
+    ///
+    /// @param micros the commit time for an entry proposed now, in epoch microseconds
+    /// @param mayTouchDisk whether to block on the disk for items that are not in memory
     Verdict judge(long micros, boolean mayTouchDisk) throws IOException;
   }
 
-  /// @param applied totals of what is applied
+  /// @param applied supplies the totals of the applied state
   public Judge(Partition partition, ItemStore store, NewestState newest, Supplier<Growth> applied) {
     this.partition = partition;
     this.store = store;
@@ -51,17 +53,17 @@ public final class Judge {
     this.transactions = new Transactions(this);
   }
 
-  /// A leadership begins, with nothing in flight.
+  /// Resets the evaluator at the start of a leadership, when no entry is in flight.
   ///
-  /// @param appliedSchema what the partition does with changes
-  /// @param left what transactions have left
+  /// @param appliedSchema the applied schema
+  /// @param left the applied transaction state
   public void begin(PartitionSchema appliedSchema, Locks left) {
     schema = appliedSchema;
     locks = left.copy();
     counting = null;
   }
 
-  /// Begins to count what a part of the partition holds; ends with [#countNoMore].
+  /// Starts counting the contents of a key range of the partition. Call [#countNoMore] to stop.
   public PartCount count(Partition part) throws IOException {
     PartCount count = new PartCount(part, store, newest);
     counting = count;
@@ -72,7 +74,7 @@ public final class Judge {
     counting = null;
   }
 
-  /// A command is in flight from now on.
+  /// Records that a command is now in flight.
   public void proposed(Proposal proposal) throws IOException {
     PartCount count = counting;
     if (count != null) {
@@ -82,7 +84,7 @@ public final class Judge {
     newest.add(proposal);
   }
 
-  /// Whether nothing of items is left, nor will be.
+  /// Whether the partition is retired and will never hold items again.
   public boolean isRetired() {
     return schema.isRetired();
   }
@@ -106,11 +108,11 @@ public final class Judge {
       case Request.Finish finish -> transactions.finish(finish);
       case Request.AskMark ask -> (micros, _) -> transactions.askMark(ask, micros);
       case Request.Unmark unmark -> (micros, _) -> transactions.unmark(unmark, micros);
-      case Request.Divide _ -> throw new IllegalArgumentException("no command divides a partition");
+      case Request.Divide _ -> throw new IllegalArgumentException("a split is not evaluated as a command");
     };
   }
 
-  /// A write of one item.
+  /// Evaluates a single-item write.
   private final class OneItem implements Case {
     private Trial trial;
 
@@ -145,18 +147,19 @@ public final class Judge {
     }
   }
 
-  /// See [Request.WriteEach#loads].
+  /// Evaluates a bulk load; see [Request.WriteEach#loads].
   private Case load(List<ItemWrite> writes) {
     Case each = each(writes);
     return (micros, mayTouchDisk) ->
         schema.generation() == PartitionSchema.NONE.generation()
             ? each.judge(micros, mayTouchDisk)
             : new Verdict.Answer(
-                new WriteOutcome.Rejected(ApiException.internal("the table has all its items")),
+                new WriteOutcome.Rejected(ApiException.internal("the table has already been loaded")),
                 null);
   }
 
-  /// Writes of different items: those that can be done are one entry, and each is told how it went.
+  /// Evaluates writes to distinct items. The successful ones form one entry, and each write gets
+  /// its own outcome.
   private Case each(List<ItemWrite> writes) {
     List<byte[]> keys = writes.stream().map(ItemWrite::storedKey).toList();
     return (micros, mayTouchDisk) -> {
@@ -208,8 +211,8 @@ public final class Judge {
 
   /// See [Request.Configure].
   ///
-  /// @param growth what follows from `besides`
-  /// @param besides what happens in the same entry
+  /// @param growth the change to the totals caused by `extraMutations`
+  /// @param besides further mutations for the same entry
   private Verdict configure(
       PartitionSchema next, long micros, Growth growth, List<Command.Mutation> besides)
       throws IOException {
@@ -265,18 +268,18 @@ public final class Judge {
         List.of(new Verdict.Entry(micros, growth, mutations)), Verdict.CHANGED);
   }
 
-  // For transactions too.
+  // Also used by Transactions.
 
   long group() {
     return partition.group();
   }
 
-  /// What transactions have left.
+  /// Returns the latest transaction state.
   Locks locks() {
     return locks;
   }
 
-  /// What the partition does with changes.
+  /// Returns the latest schema.
   PartitionSchema schema() {
     return schema;
   }
@@ -289,10 +292,10 @@ public final class Judge {
     return keys.stream().allMatch(key -> PartitionKeys.isIn(partition, key));
   }
 
-  /// The newest states of the items that are written.
+  /// Looks up the latest states of the items to be written.
   ///
-  /// @param keys of the items, in the same order
-  /// @return one for each; null where memory does not know all that is needed to judge the writes
+  /// @param keys the items' stored keys, in the same order as the writes
+  /// @return one state per write, or null if some required state is not in memory
   @Nullable List<NewestState.Known.Value> known(
       List<ItemWrite> writes, List<byte[]> keys, boolean mayTouchDisk) throws IOException {
     List<NewestState.Known.Value> known = new ArrayList<>(keys.size());
@@ -306,13 +309,13 @@ public final class Judge {
     return known;
   }
 
-  /// Whether memory knows what [#collectionBytes] tells.
+  /// Whether the result of [#collectionBytes] is available, which may require it to be in memory.
   boolean knowsCollection(ItemWrite write, boolean mayTouchDisk) throws IOException {
     return write.table().localIndexes().isEmpty()
         || newest.look(Draft.collectionKey(write), mayTouchDisk) instanceof NewestState.Known.Value;
   }
 
-  /// What has to be read from the disk to judge those writes, where memory does not know all.
+  /// Returns the keys to load from disk before these writes can be evaluated.
   static List<byte[]> toRead(List<ItemWrite> writes) {
     List<byte[]> keys = new ArrayList<>();
     for (ItemWrite write : writes) {
@@ -324,7 +327,7 @@ public final class Judge {
     return keys;
   }
 
-  /// The newest size of the collection of the item; −1 without local indexes.
+  /// Returns the latest size of the item's collection, or −1 without local indexes.
   long collectionBytes(ItemWrite write) throws IOException {
     if (write.table().localIndexes().isEmpty()) {
       return -1;

@@ -13,12 +13,12 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// What transactions have left in a partition that nobody will ever finish, since it is put
-/// together from the archive: whoever knows what became of them settles it.
+/// Resolves transaction locks in a partition that was rebuilt from the archive. No coordinator will
+/// finish these transactions, so the caller supplies their outcomes.
 public final class Leavings {
   private Leavings() {}
 
-  /// Those that have locks there. Blocks on the disk.
+  /// Returns the transactions that hold locks in the partition. Blocks on disk I/O.
   public static Set<Transaction> transactions(ItemStore store, Partition partition)
       throws IOException {
     Set<Transaction> found = new LinkedHashSet<>();
@@ -31,8 +31,8 @@ public final class Leavings {
     return found;
   }
 
-  /// Does what the locks say where their transaction has happened, and nothing elsewhere. Items are
-  /// all that is right afterwards. Blocks on the disk.
+  /// Applies the locked writes of committed transactions and ignores the others. Only the items are
+  /// updated, not the state derived from them. Blocks on disk I/O.
   public static void settle(
       ItemStore store, Partition partition, Predicate<Transaction> hasHappened) throws IOException {
     StoredKeys.Range locks = PartitionKeys.locks(partition);
@@ -48,7 +48,7 @@ public final class Leavings {
             case ItemWrite.Change.Delete _ -> batch.delete(key);
             case ItemWrite.Change.Check _ -> {}
             case ItemWrite.Change.Modify _, ItemWrite.Change.Expire _ ->
-                throw new IllegalStateException("a lock holds what is decided");
+                throw new IllegalStateException("a lock must hold a put, delete or check");
           }
         }
       }

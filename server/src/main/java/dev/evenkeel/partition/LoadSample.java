@@ -9,35 +9,37 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// Remembers the keys of some of the requests of late, so that the key can be told that halves
-/// them. Any thread; what several do at the same moment may count as one, which does no harm.
+/// Samples the keys of recent requests to find a split key that divides the load in half.
+/// Thread-safe; concurrent requests may be counted as one, which is harmless.
 public final class LoadSample {
-  /// One request is remembered for so many units: a few large ones fill a partition too.
+  /// One request is sampled per this many capacity units, because a few large requests can also
+  /// saturate a partition.
   private static final int ONE_IN = 64;
 
   private static final int KEPT = 256;
 
-  /// With fewer nothing is told.
+  /// The minimum number of samples needed to choose a split key.
   private static final int ENOUGH = 32;
 
-  /// Of the newer half of the keys: with more of them behind all of the older half they grow.
+  /// Keys count as ever-increasing if more than this fraction of the newer half of the samples is
+  /// above all of the older half.
   private static final double GROWING = 0.9;
 
   private int units;
 
-  /// Null until there is something to remember: most partitions are idle.
+  /// Null until the first sample, because most partitions are idle.
   private volatile @Nullable AtomicReferenceArray<byte @Nullable []> keys;
 
-  /// Whether the request that comes now is to be remembered: then [#remember] is to be called.
+  /// Whether the current request should be sampled. If so, the caller must call [#remember].
   ///
-  /// @param expected units that it will take
+  /// @param expected the capacity units that the request is expected to consume
   public boolean isDue(long expected) {
     int step = Math.clamp(expected, 1, ONE_IN);
     units += step;
     return Math.floorMod(units, ONE_IN) < step;
   }
 
-  /// @param key as it is stored
+  /// @param key the stored key
   public void remember(byte[] key) {
     AtomicReferenceArray<byte @Nullable []> known = keys;
     if (known == null) {
@@ -47,16 +49,17 @@ public final class LoadSample {
     known.set(Math.floorMod(Math.floorDiv(units, ONE_IN), KEPT), key);
   }
 
-  /// Where the partition is to be split, so that each part has half of the requests; null where
-  /// that is not known, or cannot be: all are for one item, or for keys that only grow, of which
-  /// the upper part would have all again.
+  /// Returns a split key that gives each child half of the requests. Returns null if there are too
+  /// few samples or a split would not help: either all requests are for one item, or the keys keep
+  /// increasing and the upper child would receive all the load.
   public @Nullable Bytes middle(Partition partition) {
     List<Bytes> seen = seen();
     if (seen.size() < ENOUGH || onlyGrows(seen)) {
       return null;
     }
     List<Bytes> sorted = seen.stream().sorted().toList();
-    // An item that has half of the requests comes to be the first of its partition, then alone.
+    // An item that receives half of the requests first becomes the start of a partition, and a
+    // later split isolates it.
     return sorted.stream()
         .skip(seen.size() / 2)
         .filter(place -> PartitionKeys.isWithin(partition, place))
@@ -64,7 +67,7 @@ public final class LoadSample {
         .orElse(null);
   }
 
-  /// The oldest first.
+  /// Returns the samples, oldest first.
   private List<Bytes> seen() {
     AtomicReferenceArray<byte @Nullable []> known = keys;
     List<Bytes> seen = new ArrayList<>(KEPT);

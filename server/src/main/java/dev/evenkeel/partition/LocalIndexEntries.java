@@ -15,14 +15,14 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What one change of an item does to the local secondary indexes of its table.
+/// Computes the local secondary index updates for one item change.
 final class LocalIndexEntries {
   private final ItemWrite write;
   private final List<Command.Mutation> mutations;
   private final Map<String, Long> halves = new HashMap<>();
   private Growth growth = Growth.NONE;
 
-  /// @param mutations where changes of entries are added
+  /// @param mutations receives the index mutations
   LocalIndexEntries(ItemWrite write, List<Command.Mutation> mutations) {
     this.write = write;
     this.mutations = mutations;
@@ -34,21 +34,21 @@ final class LocalIndexEntries {
     }
   }
 
-  /// Half write units by index name.
+  /// Returns the half write units consumed, by index name.
   Map<String, Long> halves() {
     return halves;
   }
 
-  /// Change of the indexes' totals.
+  /// Returns the change to the indexes' totals.
   Growth growth() {
     return growth;
   }
 
-  /// An index entry: where it is stored, and what it holds.
+  /// An index entry with its sort key and stored key.
   @SuppressWarnings("ArrayRecordComponent")
   private record IndexEntry(AttributeValue sort, byte[] key, BinaryItem item) {}
 
-  /// One arm for an entry that comes, goes or changes in place; two where its key changes.
+  /// Inserting, deleting or updating an entry in place is one write. Changing its key is two.
   private void change(LocalIndex index, @Nullable IndexEntry before, @Nullable IndexEntry after) {
     if (before == null && after == null) {
       return;
@@ -81,7 +81,7 @@ final class LocalIndexEntries {
     if (item == null) {
       return null;
     }
-    KeyAttribute sortKey = Objects.requireNonNull(index.keys().sort(), "a local index sorts");
+    KeyAttribute sortKey = Objects.requireNonNull(index.keys().sort(), "a local index must have a sort key");
     AttributeValue sort = item.get(sortKey.name());
     if (sort == null) {
       return null;

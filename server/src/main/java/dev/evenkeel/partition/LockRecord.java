@@ -9,12 +9,12 @@ import dev.evenkeel.message.TransactionCodec;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// What is stored of a transaction that is not finished: a lock on one item, with what becomes of
-/// the item if the transaction happens, or the mark of one that has happened. Format: see the
-/// package.
+/// The stored state of an unfinished transaction: either a lock on one item, with the write to
+/// apply on commit, or the marker of a committed transaction. The package documentation describes
+/// the format.
 ///
-/// @param sinceMicros commit time of the entry that left it, µs since 1970
-/// @param write the change, without condition, to the after-image; null for a mark
+/// @param sinceMicros the commit time of the entry that created the record, in epoch microseconds
+/// @param write the unconditional write of the after-image; null for a commit marker
 record LockRecord(Transaction transaction, long sinceMicros, @Nullable ItemWrite write) {
   private static final int VERSION = 0x01;
   private static final int BYTES_TYPICAL = 256;
@@ -29,7 +29,7 @@ record LockRecord(Transaction transaction, long sinceMicros, @Nullable ItemWrite
     return out.finish();
   }
 
-  /// Reads what is under a checksum in the store.
+  /// Decodes a stored record. The store checksums its values, so a malformed record is a bug.
   static LockRecord decode(byte[] stored) {
     try {
       WireReader in = new WireReader(stored);
@@ -43,7 +43,7 @@ record LockRecord(Transaction transaction, long sinceMicros, @Nullable ItemWrite
       in.end();
       return new LockRecord(transaction, since, write);
     } catch (IOException e) {
-      throw new IllegalStateException("a lock cannot be read", e);
+      throw new IllegalStateException("cannot decode lock record", e);
     }
   }
 }

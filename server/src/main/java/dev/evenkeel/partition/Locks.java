@@ -21,24 +21,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What transactions have left in a partition and not finished, in memory: locks, marks, and the
-/// epoch. Follows the partition's commands; the store holds the same. Serial executor only.
+/// An in-memory copy of a partition's transaction state: locks, commit markers and the epoch. It is
+/// updated from the partition's commands, in step with the store. Accessed only on the serial
+/// executor.
 public final class Locks {
-  /// By the lock's stored key.
+  /// The owner of each lock, by the lock's stored key.
   private final Map<Bytes, Transaction> locks = new HashMap<>(0);
 
-  /// What each transaction has locked.
+  /// The locks that each transaction holds.
   private final Map<TransactionId, Held> held = new TreeMap<>();
 
   private final Map<TransactionId, Unsettled> marks = new TreeMap<>();
 
-  /// See [Mark].
+  /// The transaction epoch; see [Mark].
   private long epoch;
 
-  /// The locks of one transaction, in the order in which they were made.
+  /// The locks of one transaction, in the order in which they were acquired.
   private record Held(Unsettled since, Set<Bytes> keys) {}
 
-  /// What the store holds of a partition.
+  /// Loads a partition's transaction state from the store.
   public static Locks load(ItemStore store, Partition partition) throws IOException {
     Locks locks = new Locks();
     List<StoredKeys.Range> ranges =
@@ -66,12 +67,12 @@ public final class Locks {
     return copy;
   }
 
-  /// Whether there is nothing to follow in the command.
+  /// Whether the mutation leaves the transaction state unchanged.
   public static boolean isUntouchedBy(Command.Mutation mutation) {
     return switch (mutation) {
       case Command.Mutation.Put(var key, _) -> !isOurs(key);
       case Command.Mutation.Delete(var key) -> !isOurs(key);
-      // Ranges are deleted of other kinds only.
+      // Range deletions never cover transaction state.
       case Command.Mutation.DeleteRange _, Command.Mutation.Note _, Command.Mutation.Stamp _ ->
           true;
     };
@@ -135,12 +136,12 @@ public final class Locks {
     return locks.isEmpty() && marks.isEmpty();
   }
 
-  /// Whether a transaction is ongoing for the item with that stored key.
+  /// Whether a transaction has locked the item with this stored key.
   public boolean isLocked(byte[] item) {
     return !locks.isEmpty() && locks.containsKey(new Bytes(StoredKeys.lock(item)));
   }
 
-  /// The stored keys of the locks of a transaction.
+  /// Returns the stored keys of a transaction's locks.
   Collection<byte[]> of(TransactionId transaction) {
     Held all = held.get(transaction);
     return all == null ? List.of() : all.keys.stream().map(Bytes::array).toList();
@@ -154,7 +155,7 @@ public final class Locks {
     return epoch;
   }
 
-  /// All that is at least that old.
+  /// Returns the transactions that have been pending since the given time or earlier.
   public List<Unsettled> before(long micros) {
     List<Unsettled> old = new ArrayList<>();
     for (Held each : held.values()) {

@@ -10,28 +10,29 @@ import dev.evenkeel.storage.ItemStore;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Finds where a partition is to be split so that both parts are about as large, and none is empty.
-/// Blocks on the disk.
+/// Finds a split key that divides a partition into two non-empty parts of about equal size. Blocks
+/// on disk I/O.
 public final class Middle {
-  /// A split lies between partition keys where that leaves the parts as equal as this share of all.
+  /// A boundary between partition keys is preferred if its distance from the middle is at most the
+  /// total size divided by this.
   static final int UNEVEN_DIVISOR = 8;
 
-  /// What is read to find the middle; of a larger partition that is done by estimates.
+  /// Partitions up to this size are scanned. For larger ones the split key is estimated.
   private static final long READ_BYTES_MAX = 64L << 20;
 
   private final long half;
   private final long tolerated;
 
-  /// Whether items with the same partition key have to stay together.
+  /// Whether items with the same partition key must stay together.
   private final boolean onlyBetween;
 
-  /// The best places so far: one between two partition keys, and one anywhere.
+  /// The best candidates so far: one on a partition key boundary and one at any item.
   private @Nullable Place between;
 
   private @Nullable Place anywhere;
 
-  /// @param at what comes behind the table's number and kind
-  /// @param distance between the bytes before it and half of all
+  /// @param at the key without the table ID and kind prefix
+  /// @param distance the distance from the middle, in bytes
   private record Place(Bytes at, long distance) {}
 
   private Middle(long bytes, boolean onlyBetween) {
@@ -40,9 +41,10 @@ public final class Middle {
     this.onlyBetween = onlyBetween;
   }
 
-  /// @param bytes what the partition holds, by AWS's accounting
-  /// @return what comes behind the table's number and kind; null where the partition cannot be
-  ///   split
+  /// Finds the split key.
+  ///
+  /// @param bytes the partition's size according to AWS's rules
+  /// @return the key without the table ID and kind prefix, or null if the partition cannot be split
   public static @Nullable Bytes of(ItemStore store, Partition partition, long bytes)
       throws IOException {
     boolean onlyBetween = hasLocalIndexes(store, partition);
@@ -54,9 +56,8 @@ public final class Middle {
     return middle.best();
   }
 
-  /// Entries of local indexes are sorted by another key than their items: both stay together where
-  /// nothing is divided that has the same partition key. Only tables with such indexes keep the
-  /// sizes of collections.
+  /// Local index entries sort differently from their items, so the two stay together only if item
+  /// collections are never split. Only tables with local indexes store collection sizes.
   private static boolean hasLocalIndexes(ItemStore store, Partition partition) throws IOException {
     StoredKeys.Range sizes =
         PartitionKeys.within(
@@ -90,7 +91,7 @@ public final class Middle {
     return known == null || distance < known.distance ? new Place(at, distance) : known;
   }
 
-  /// Whether no place that comes is nearer to the middle than what is known.
+  /// Whether no later key can be closer to the middle than the best candidate.
   private boolean isFound(long passed) {
     Place known = onlyBetween ? between : anywhere;
     long next = passed - half;

@@ -12,24 +12,26 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Applied state plus the entries in flight: what a condition is judged by.
+/// The applied state overlaid with the entries in flight. The leader evaluates conditions against
+/// it.
 public final class NewestState {
   private final ItemStore store;
 
-  /// By slot.
+  /// The entries in flight, in slot order.
   private final Deque<Proposal> proposals = new ArrayDeque<>();
 
-  /// The newest change in flight of each stored key.
+  /// The latest in-flight change to each stored key.
   private final Map<Bytes, InFlight> inFlight = new HashMap<>();
 
   /// @param value null for a deletion
   @SuppressWarnings("ArrayRecordComponent")
   private record InFlight(Proposal proposal, byte @Nullable [] value) {}
 
-  /// What is known of a key.
+  /// The result of looking up a key.
   sealed interface Known {
-    /// @param value null where there is none
-    /// @param dependsOn the entry in flight that says so, or null when it is applied state
+    /// @param value null if the key does not exist
+    /// @param dependsOn the in-flight entry that wrote the value, or null if it comes from the
+    ///     applied state
     @SuppressWarnings("ArrayRecordComponent")
     record Value(byte @Nullable [] value, @Nullable Proposal dependsOn) implements Known {
       @Nullable BinaryItem item() {
@@ -37,7 +39,7 @@ public final class NewestState {
       }
     }
 
-    /// Only the disk can tell.
+    /// The key is not in memory and must be read from disk.
     record OnDisk() implements Known {}
   }
 
@@ -49,12 +51,12 @@ public final class NewestState {
     return proposals.size();
   }
 
-  /// The oldest entry that is not applied, or null.
+  /// Returns the oldest unapplied entry, or null.
   public @Nullable Proposal oldest() {
     return proposals.peek();
   }
 
-  /// The newest entry that is not applied, or null.
+  /// Returns the newest unapplied entry, or null.
   @Nullable Proposal newest() {
     return proposals.peekLast();
   }
@@ -72,7 +74,7 @@ public final class NewestState {
     }
   }
 
-  /// Takes the oldest entry out: it is applied, or lost.
+  /// Removes the oldest entry after it has been applied or lost.
   public void removeOldest() {
     Proposal proposal = proposals.remove();
     for (Command.Mutation mutation : proposal.command.mutations()) {
@@ -84,7 +86,7 @@ public final class NewestState {
     }
   }
 
-  /// Takes all out: this replica does not lead any more.
+  /// Removes and returns all entries, when the replica loses leadership.
   public List<Proposal> removeAll() {
     List<Proposal> all = List.copyOf(proposals);
     proposals.clear();
@@ -96,7 +98,7 @@ public final class NewestState {
     return proposals;
   }
 
-  /// Waits for the disk where memory does not know the key.
+  /// Returns the key's latest value, blocking on the disk if it is not in memory.
   Known.Value value(byte[] key) throws IOException {
     InFlight newest = inFlight.get(new Bytes(key));
     return newest == null
@@ -104,7 +106,7 @@ public final class NewestState {
         : new Known.Value(newest.value, newest.proposal);
   }
 
-  /// @param mayTouchDisk never answers `OnDisk`
+  /// @param mayTouchDisk if true, blocks on the disk instead of returning `OnDisk`
   Known look(byte[] key, boolean mayTouchDisk) throws IOException {
     InFlight newest = inFlight.get(new Bytes(key));
     if (newest != null) {

@@ -10,14 +10,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// Where a partition comes from that a split made.
+/// The stored record that links a split child to its parent.
 ///
 /// ```
 /// encoded = group of the parent (8) ‖ slot of the split (8) ‖ the parent's schema
 /// ```
 ///
-/// @param slot with which the parent ended; the partition's own entries begin behind it
-/// @param schema what the parent did with changes
+/// @param slot the parent's last slot; the child's own entries start after it
+/// @param schema the parent's schema at the time of the split
 public record Origin(long parent, long slot, PartitionSchema schema) {
   byte[] encode() {
     byte[] encoded = SchemaCodec.encode(schema);
@@ -28,7 +28,7 @@ public record Origin(long parent, long slot, PartitionSchema schema) {
         .array();
   }
 
-  /// Null for a partition that was there from the beginning.
+  /// Returns the partition's parent record, or null if it was not created by a split.
   public static @Nullable Origin load(ItemStore store, Partition partition) throws IOException {
     byte[] stored = store.get(StoredKeys.origin(partition.group()));
     if (stored == null) {
@@ -42,7 +42,8 @@ public record Origin(long parent, long slot, PartitionSchema schema) {
     return new Origin(parent, slot, SchemaCodec.decodePartition(schema));
   }
 
-  /// Whether the index followed the parent: it follows the child from there on, and not before.
+  /// Whether the parent had this index. If so, the index follows the child only from the split
+  /// onwards.
   public boolean had(GlobalIndex index) {
     return schema.globalIndexes().stream().anyMatch(each -> each.id() == index.id());
   }

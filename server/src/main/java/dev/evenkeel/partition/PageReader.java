@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads one page from a snapshot of the store.
 public final class PageReader {
-  /// Items that are evaluated at most for a page from memory, whose reader others wait behind.
+  /// The maximum number of items evaluated by an in-memory read, because other work waits for its
+  /// thread.
   private static final int MEMORY_ITEMS_MAX = 256;
 
-  /// Bytes likewise, those of the item that goes beyond them not counted.
+  /// The maximum number of bytes evaluated by an in-memory read. The last item may exceed it.
   private static final long MEMORY_BYTES_MAX = 64 << 10;
 
   private final PageRead read;
@@ -27,16 +28,16 @@ public final class PageReader {
   private long bytes;
   private long fetchedBytes;
 
-  /// What the page holds in memory: entries and fetched items.
+  /// The size of the entries and fetched items that the page holds in memory.
   private long held;
 
   private PageReader(PageRead read) {
     this.read = read;
   }
 
-  /// May wait for the disk.
+  /// Reads a page. May block on disk I/O.
   ///
-  /// @param abandoned from when on the page may end anywhere
+  /// @param abandoned once this returns true, the page may end early
   public static Page read(ItemStore store, PageRead read, BooleanSupplier abandoned)
       throws IOException {
     PageReader page = new PageReader(read);
@@ -54,10 +55,10 @@ public final class PageReader {
     return page.endingWith(null);
   }
 
-  /// Never waits for the disk, and bounds what it takes of the caller's time.
+  /// Reads a page from memory. Never blocks, and limits the time spent on the caller's thread.
   ///
-  /// @return null when the disk is needed, or the page is a large one
-  /// @throws IOException as [#read]
+  /// @return null if the page is large or requires a disk read
+  /// @throws IOException as for [#read]
   public static @Nullable Page readMemory(ItemStore store, PageRead read) throws IOException {
     PageReader page = new PageReader(read);
     try (Cursor cursor =
@@ -89,7 +90,7 @@ public final class PageReader {
     }
   }
 
-  /// @param fetched the item of an index entry, where it is to be fetched and there is one
+  /// @param fetched the item fetched for an index entry, or null if none was requested or found
   private void evaluate(BinaryItem entry, byte @Nullable [] fetched) {
     BinaryItem item = entry;
     evaluated++;
@@ -109,7 +110,7 @@ public final class PageReader {
     return evaluated >= read.itemsMax() || held >= read.bytesMax();
   }
 
-  /// @param last null where the range ended first
+  /// @param last null if the page reached the end of the range
   private Page endingWith(@Nullable BinaryItem last) {
     return new Page(items, evaluated, bytes, fetchedBytes, last);
   }

@@ -14,28 +14,29 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the items of a part of a partition, and the entries of its local indexes, while the
-/// partition goes on to change: what is stored when it begins, and then what each command does.
+/// Counts the items and local index entries in a key range while the partition keeps changing. It
+/// scans a snapshot of the store and adds the effect of each later command.
 ///
-/// [#step] runs on any thread, one at a time; all else belongs to the replica's serial executor.
+/// [#step] may run on any thread, but not concurrently. All other methods run on the replica's
+/// serial executor.
 public final class PartCount implements AutoCloseable {
   private static final int INDEX_NUMBER_AT = Long.BYTES + 1;
 
   private final Partition part;
 
-  /// Of what is stored; one for each kind.
+  /// The unfinished cursors over the stored data, one per key kind.
   private final Deque<Cursor> left = new ArrayDeque<>();
 
   private Growth stored = Growth.NONE;
   private Growth changed = Growth.NONE;
 
-  /// What a key held before a change.
+  /// Looks up a key's value before a change.
   @FunctionalInterface
   private interface Before {
     byte @Nullable [] value(byte[] key) throws IOException;
   }
 
-  /// Begins with what is applied, and what is in flight above it.
+  /// Starts counting from the applied state plus the entries in flight.
   PartCount(Partition part, ItemStore store, NewestState newest) throws IOException {
     this.part = part;
     Map<Bytes, byte @Nullable []> above = new HashMap<>();
@@ -51,7 +52,7 @@ public final class PartCount implements AutoCloseable {
         }
       }
     }
-    // Last, for they have to be closed: those that are open also where another cannot be opened.
+    // Open the cursors last because they must be closed, including when a later one fails to open.
     try {
       for (StoredKeys.Range range : PartitionKeys.ofItems(part)) {
         if (!StoredKeys.isOf(StoredKeys.Kind.ITEM_COLLECTION_SIZE, range.from())) {
@@ -64,7 +65,7 @@ public final class PartCount implements AutoCloseable {
     }
   }
 
-  /// Takes in a command that is about to be in flight.
+  /// Counts a command that is about to be proposed.
   void follow(Command command, NewestState newest) throws IOException {
     for (Command.Mutation mutation : command.mutations()) {
       count(mutation, key -> newest.value(key).value());
@@ -75,7 +76,7 @@ public final class PartCount implements AutoCloseable {
     switch (mutation) {
       case Command.Mutation.Put(var key, var value) -> change(key, value, before);
       case Command.Mutation.Delete(var key) -> change(key, null, before);
-      // Of a table that is deleted: nobody splits that.
+      // Items are range-deleted only in deleted tables, which are never split.
       case Command.Mutation.DeleteRange _, Command.Mutation.Note _, Command.Mutation.Stamp _ -> {}
     }
   }
@@ -102,9 +103,9 @@ public final class PartCount implements AutoCloseable {
             isItem ? 0 : key[INDEX_NUMBER_AT], sign, (long) sign * BinaryItem.wrap(value).size());
   }
 
-  /// Goes through some of what is stored. Blocks on the disk.
+  /// Scans some more of the stored data. Blocks on disk I/O.
   ///
-  /// @return whether there is more
+  /// @return whether any data remains to be scanned
   public boolean step(int itemsMax) throws IOException {
     for (int seen = 0; seen < itemsMax && !left.isEmpty(); seen++) {
       Cursor cursor = left.getFirst();
@@ -117,7 +118,8 @@ public final class PartCount implements AutoCloseable {
     return !left.isEmpty();
   }
 
-  /// What is there when all is applied that was followed; once [#step] has seen all.
+  /// Returns the totals once all tracked commands are applied. Valid only after [#step] has
+  /// finished the scan.
   public Growth total() {
     return stored.plus(changed);
   }

@@ -4,28 +4,29 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A command that was proposed for a slot and is not applied yet.
+/// A command that has been proposed for a slot but not yet applied.
 public final class Proposal {
   public final long slot;
   public final Command command;
 
-  /// What was proposed; the same array comes back when it is chosen.
+  /// The proposed payload. The same array instance is passed back when it is chosen.
   public final byte[] bytes;
 
   private final List<Ending> endings = new ArrayList<>(1);
 
-  /// What hangs on it: its own answer, then those that depend on it.
+  /// Waits for the proposal's outcome. The first waiter is the proposing request, followed by the
+  /// requests that depend on it.
   public interface Ending {
-    /// It is applied.
+    /// Called when the proposal has been applied.
     public void applied();
 
-    /// Something else was chosen for its slot: nothing happened.
+    /// Called when a different value was chosen for the slot, so the proposal had no effect.
     public void displaced();
 
-    /// Nobody knows whether it will be applied.
+    /// Called when it is unknown whether the proposal will be applied.
     public void lost(String reason);
 
-    /// Whoever waits for it gives up then, on the node's monotonic clock.
+    /// Returns the time at which the waiter gives up, on the node's monotonic clock.
     long until();
   }
 
@@ -35,7 +36,7 @@ public final class Proposal {
     this.bytes = bytes;
   }
 
-  /// The one of two that is applied last; null where there is none.
+  /// Returns whichever proposal has the later slot, or null if both are null.
   static @Nullable Proposal later(@Nullable Proposal one, @Nullable Proposal other) {
     return one == null || (other != null && one.slot < other.slot) ? other : one;
   }
@@ -54,7 +55,7 @@ public final class Proposal {
     endings.clear();
   }
 
-  /// Ends what waits no longer; what the command does stays open.
+  /// Fails the waiters whose deadline has passed. The command itself may still be applied.
   public void expire(long now, String reason) {
     endings.removeIf(ending -> {
       boolean isDue = now - ending.until() >= 0;
@@ -65,7 +66,7 @@ public final class Proposal {
     });
   }
 
-  /// Whether somebody waits for what becomes of it.
+  /// Whether any request is waiting for the outcome.
   public boolean isAwaited() {
     return !endings.isEmpty();
   }

@@ -3,13 +3,15 @@ package dev.evenkeel.partition;
 import java.util.Arrays;
 import java.util.List;
 
-/// Since which slot a stored key has not changed, with little memory: keys share places, so it may
-/// say that one has changed which has not, never the other way round. Serial executor only.
+/// Tracks the last slot that changed each stored key, in a fixed amount of memory. Keys share hash
+/// buckets, so an unchanged key may be reported as changed, but never the reverse. Accessed only on
+/// the serial executor.
 public final class RecentChanges {
-  /// A power of two; 128 KB, and only in partitions that are read by transactions.
+  /// Must be a power of two. The table takes 128 KB and exists only in partitions that transactions
+  /// read.
   private static final int PLACES = 1 << 14;
 
-  /// What was before this is not known.
+  /// Changes up to this slot are unknown.
   private long floor;
 
   private final long[] slots = new long[PLACES];
@@ -19,7 +21,9 @@ public final class RecentChanges {
     this.floor = floor;
   }
 
-  /// @param slot of the entry that makes the changes
+  /// Records the keys that a command changes.
+  ///
+  /// @param slot the slot of the command's entry
   public void follow(List<Command.Mutation> mutations, long slot) {
     for (Command.Mutation mutation : mutations) {
       switch (mutation) {

@@ -11,10 +11,10 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Finds about the middle of a partition that is too large to be read while somebody waits: by what
-/// the store estimates that ranges take, and a few looks at its keys.
+/// Estimates the split key of a partition that is too large to scan while a request waits. Uses the
+/// store's range size estimates and a few key lookups.
 final class RoughMiddle {
-  /// Near enough to the middle is what leaves a part of all undecided that is not larger.
+  /// The search stops once the remaining interval is at most the total size divided by this.
   private static final int NEAR_DIVISOR = 64;
 
   private static final int PLACE_BITS_MAX =
@@ -33,8 +33,10 @@ final class RoughMiddle {
     this.all = store.approximateBytes(items.from(), items.to());
   }
 
-  /// @param onlyBetween whether items with the same partition key have to stay together
-  /// @return what comes behind the table's number and kind; null where no place was found
+  /// Estimates the split key.
+  ///
+  /// @param onlyBetween whether items with the same partition key must stay together
+  /// @return the key without the table ID and kind prefix, or null if none was found
   static @Nullable Bytes of(ItemStore store, Partition partition, boolean onlyBetween)
       throws IOException {
     return new RoughMiddle(store, partition).find(onlyBetween);
@@ -53,8 +55,8 @@ final class RoughMiddle {
     return Arrays.equals(first, middle) ? null : PartitionKeys.place(middle);
   }
 
-  /// The last place that has no more than half of all before it, as exactly as is needed: bit by
-  /// bit.
+  /// Searches bit by bit, to the required precision, for the last key that has at most half of the
+  /// data before it.
   private Bytes half() {
     byte[] place = new byte[0];
     long before = 0;
@@ -73,8 +75,8 @@ final class RoughMiddle {
     return new Bytes(place);
   }
 
-  /// Of the two places between partition keys that lie around a key, the one nearer to the middle;
-  /// null where nothing would be left on one side.
+  /// Of the two partition key boundaries around a key, returns the one closer to the middle.
+  /// Returns null if either would leave one side empty.
   private @Nullable Bytes nearer(byte[] first, byte[] middle) throws IOException {
     Bytes begin = PartitionKeys.hash(middle);
     byte[] following = keyFrom(behind(begin));
@@ -89,7 +91,7 @@ final class RoughMiddle {
     return Math.abs(all / 2 - below(place));
   }
 
-  /// What lies before a place.
+  /// Returns the estimated size of the data before a key.
   private long below(Bytes place) {
     boolean isEnd = partition.to().length() > 0 && place.compareTo(partition.to()) >= 0;
     if (isEnd || place.compareTo(partition.from()) <= 0) {
@@ -114,7 +116,7 @@ final class RoughMiddle {
     return PartitionKeys.items(new Partition(partition.group(), partition.table(), from, to));
   }
 
-  /// The next hash; null behind the last one.
+  /// Returns the next hash value, or null after the last one.
   private static @Nullable Bytes behind(Bytes hash) {
     byte[] next = hash.array().clone();
     for (int i = next.length - 1; i >= 0; i--) {

@@ -14,12 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a partition stores of its streams: the places in its log at which they were turned on and
-/// off.
+/// Stores and reads the log positions at which a partition's streams were enabled and disabled.
 public final class StreamBounds {
   private StreamBounds() {}
 
-  /// What turns a stream on, null for none, in place of the one that is on.
+  /// Adds the mutations that switch from one stream to another. Null means no stream.
   static void change(
       long group,
       @Nullable StreamSettings from,
@@ -35,7 +34,7 @@ public final class StreamBounds {
     }
   }
 
-  /// Forgets the streams that ended before a position.
+  /// Adds the mutations that delete the streams that ended at or before a position.
   static void forget(
       long group, ItemStore store, ChangePosition upTo, List<Command.Mutation> mutations)
       throws IOException {
@@ -50,7 +49,7 @@ public final class StreamBounds {
     }
   }
 
-  /// All streams that the partition knows, by label. Blocks on the disk.
+  /// Returns all streams of the partition, ordered by label. Blocks on disk I/O.
   public static List<StreamSpan> all(long group, ItemStore store) throws IOException {
     List<StreamSpan> spans = new ArrayList<>();
     StoredKeys.Range range = StoredKeys.all(group, StoredKeys.Kind.STREAM);
@@ -65,7 +64,7 @@ public final class StreamBounds {
           StreamSettings.View view = StreamSettings.View.valueOf(UTF_8.decode(value).toString());
           spans.add(new StreamSpan(new StreamSettings(label, view), bound, null));
         } else {
-          // The end of a stream lies right behind its start.
+          // A stream's end key sorts directly after its start key.
           spans.add(spans.removeLast().ended(bound));
         }
       }

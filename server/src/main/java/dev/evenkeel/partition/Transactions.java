@@ -17,7 +17,8 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What transactions do to a partition. The protocol is in `docs/transactions.md`.
+/// Evaluates transaction requests for a partition. The protocol is described in
+/// `docs/internals/transactions.md`.
 final class Transactions {
   private final Judge judge;
 
@@ -25,19 +26,19 @@ final class Transactions {
     this.judge = judge;
   }
 
-  /// What the actions of one request came to, judged on the newest state one by one.
+  /// The results of evaluating a request's actions one by one against the latest state.
   private final class Judgement {
     private final Draft draft = Draft.open(judge.group());
     private final List<WriteOutcome.Reason> reasons = new ArrayList<>();
     private final List<WriteOutcome.Effect> effects = new ArrayList<>();
 
-    /// What becomes of each item.
+    /// The final write for each item.
     private final List<ItemWrite> decided = new ArrayList<>();
 
     private final long micros;
     private boolean fits = true;
 
-    /// The newest entry in flight on which the judgement rests, or null.
+    /// The latest in-flight entry that the results depend on, or null.
     private @Nullable Proposal dependsOn;
 
     Judgement(long micros) {
@@ -70,8 +71,8 @@ final class Transactions {
       fits = false;
     }
 
-    /// Whether the items exceed the limit of a transaction. If it is cancelled, only the items that
-    /// it would return count.
+    /// Whether the items exceed the transaction size limit. For a cancelled transaction, only the
+    /// items that it would return count.
     boolean isTooLarge() {
       long bytes = 0;
       if (fits) {
@@ -89,12 +90,12 @@ final class Transactions {
     }
   }
 
-  /// What follows where all actions of a request can be done.
+  /// Produces the verdict when all actions of a request can succeed.
   private interface Fitting {
     Verdict verdict(Judgement judged);
   }
 
-  /// The actions of one request, none of which is done unless all can be.
+  /// Evaluates the actions of one request, which succeed or fail together.
   private final class Together implements Judge.Case {
     private final List<TransactionAction> actions;
     private final List<ItemWrite> writes;
@@ -143,7 +144,7 @@ final class Transactions {
       return false;
     }
 
-    /// With the conditions judged that take long. Any thread.
+    /// Evaluates the expensive conditions. May run on any thread.
     private List<Trial> judged(List<NewestState.Known.Value> known) {
       List<Trial> judged = new ArrayList<>(trials.size());
       for (int i = 0; i < trials.size(); i++) {
@@ -160,11 +161,11 @@ final class Transactions {
       case WriteOutcome.ConditionFailed(var item) ->
           new WriteOutcome.Reason.ConditionFailed(action.returnsItem() ? item : null);
       case WriteOutcome.Rejected(var error) -> new WriteOutcome.Reason.Rejected(error);
-      default -> throw new IllegalStateException("no evaluation refuses with " + outcome);
+      default -> throw new IllegalStateException("unexpected evaluation outcome: " + outcome);
     };
   }
 
-  /// What is left to do when the transaction happens.
+  /// Returns the unconditional write to apply when the transaction commits.
   private static ItemWrite decided(ItemWrite write, @Nullable BinaryItem after) {
     ItemWrite.Change change =
         write.change() instanceof ItemWrite.Change.Check
@@ -173,7 +174,7 @@ final class Transactions {
     return new ItemWrite(write.table(), write.partition(), write.sort(), null, change);
   }
 
-  /// Entries of one request, of which there is more than one where one does not carry it.
+  /// Collects the log entries of one request, starting a new entry whenever one is full.
   private final class Entries {
     private final List<Verdict.Entry> all = new ArrayList<>(1);
     private final long micros;
@@ -183,7 +184,7 @@ final class Transactions {
       this.micros = micros;
     }
 
-    /// The draft of the entry to which the next change belongs.
+    /// Returns the builder for the entry that the next change belongs to.
     Draft next() {
       if (draft.bytes() >= Request.BATCH_BYTES) {
         all.add(draft.entry(micros));
@@ -250,7 +251,7 @@ final class Transactions {
         finishing.end(lock, request.commits());
       }
       if (locks.isEmpty()) {
-        // Somebody else has finished it, which may still be in flight.
+        // The transaction was already finished, possibly by an entry that is still in flight.
         return new Verdict.Answer(Verdict.CHANGED, judge.newest().newest());
       }
       return finishing.onDisk.isEmpty()
@@ -259,13 +260,13 @@ final class Transactions {
     };
   }
 
-  /// Does what a transaction has decided. What is locked has not changed since it was judged; what
-  /// hangs on it, the size of a collection, may have.
+  /// Commits or aborts a prepared transaction. Locked items cannot have changed since they were
+  /// evaluated, but derived state such as collection sizes may have.
   private final class Finishing {
     private final Entries entries;
     private final boolean mayTouchDisk;
 
-    /// What memory does not know: then the entries are not whole.
+    /// Keys that are not in memory. If there are any, the entries are incomplete.
     private final List<byte[]> onDisk = new ArrayList<>(0);
 
     Finishing(Entries entries, boolean mayTouchDisk) {
@@ -291,7 +292,7 @@ final class Transactions {
       byte[] stored = locked.value();
       ItemWrite write = stored == null ? null : LockRecord.decode(stored).write();
       if (write == null) {
-        throw new IllegalStateException("a lock is in memory and not in the store");
+        throw new IllegalStateException("lock is in memory but missing from the store");
       }
       if (!judge.knowsCollection(write, mayTouchDisk)) {
         onDisk.addAll(Judge.toRead(List.of(write)));
@@ -300,7 +301,7 @@ final class Transactions {
       Draft.Newest state =
           new Draft.Newest(key, known.item(), judge.collectionBytes(write), judge.schema());
       if (!(draft.change(write, state) instanceof WriteOutcome.Applied)) {
-        throw new IllegalStateException("a decided change is refused");
+        throw new IllegalStateException("a write of a committed transaction was rejected");
       }
     }
   }

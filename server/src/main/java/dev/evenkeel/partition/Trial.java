@@ -6,24 +6,26 @@ import dev.evenkeel.message.WriteOutcome;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A write on its way to an evaluation. A condition that takes long is judged beside the serial
-/// executor, where other writes would wait behind it; what it came to counts while the item is the
-/// same.
+/// A write with the cached result of its condition. An expensive condition is evaluated off the
+/// serial executor so that it does not block other writes. The result stays valid while the item is
+/// unchanged.
 ///
-/// @param item what the condition was judged by, or null where it was not
-/// @param holds what it came to
-/// @param times how often it was judged
+/// @param item the item that the condition was evaluated against, or null if it has not been
+///     evaluated
+/// @param holds the result of the condition
+/// @param times how often the condition has been evaluated
 record Trial(ItemWrite write, @Nullable BinaryItem item, boolean holds, int times) {
-  /// An item that changes all the time is judged in the serial executor at last.
+  /// After this many attempts, the condition on a constantly changing item is evaluated on the
+  /// serial executor.
   private static final int TIMES_MAX = 4;
 
   Trial(ItemWrite write) {
     this(write, null, false, 0);
   }
 
-  /// Whether the condition is to be judged first.
+  /// Whether the condition must first be evaluated off the serial executor.
   ///
-  /// @param before the newest state of the item
+  /// @param before the latest state of the item
   boolean takesLong(@Nullable BinaryItem before) {
     return before != null
         && write.isCostly(before)
@@ -31,12 +33,12 @@ record Trial(ItemWrite write, @Nullable BinaryItem item, boolean holds, int time
         && times < TIMES_MAX;
   }
 
-  /// Judges the condition. Any thread.
+  /// Evaluates the condition. May run on any thread.
   Trial judged(@Nullable BinaryItem before) {
     return new Trial(write, before, write.mayChange(before), times + 1);
   }
 
-  /// As [Draft#change], without judging again what was judged by the same item.
+  /// Like [Draft#change], but reuses the cached result if the item is unchanged.
   WriteOutcome change(Draft draft, Draft.Newest newest) {
     if (item == null || !Objects.equals(item, newest.item())) {
       return draft.change(write, newest);

@@ -6,36 +6,36 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What a partition makes of a request, judged on its newest state.
+/// The result of evaluating a request against a partition's latest state.
 public sealed interface Verdict {
-  /// Of what is changed and has nothing else to tell.
+  /// The outcome of a successful change that returns no data.
   WriteOutcome.Applied CHANGED = new WriteOutcome.Applied(null, null, Map.of(), -1);
 
-  /// Another partition keeps what the request names.
+  /// The requested keys belong to another partition.
   Verdict ELSEWHERE = new Answer(new NotLeader(0), null);
 
-  /// Nothing to store.
+  /// A response that needs no log entry.
   ///
-  /// @param dependsOn the newest entry in flight by which it was judged: the answer holds once that
-  ///   is applied; null for none
+  /// @param dependsOn the latest in-flight entry that the evaluation read, which must be applied
+  ///     before responding; null if there is none
   record Answer(WriteOutcome outcome, @Nullable Proposal dependsOn) implements Verdict {}
 
-  /// What is to be proposed, in this order: an entry is applied only if all before it are.
+  /// Entries to propose, in order. An entry is applied only if all earlier ones are.
   ///
-  /// @param outcome the answer once the last one is applied
+  /// @param outcome the response to send once the last entry is applied
   record Propose(List<Entry> entries, WriteOutcome outcome) implements Verdict {}
 
-  /// What one command does.
+  /// The contents of one command.
   ///
-  /// @param micros its commit time at least, µs since 1970
+  /// @param micros a lower bound for its commit time, in epoch microseconds
   record Entry(long micros, Growth growth, List<Command.Mutation> mutations) {}
 
-  /// Memory does not know all that is needed: to be judged again when these were read.
+  /// Some required state is not in memory. Evaluate the request again after loading these keys.
   ///
-  /// @param keys as they are stored
+  /// @param keys the stored keys to load
   record OnDisk(List<byte[]> keys) implements Verdict {}
 
-  /// Conditions take so long that nobody should wait behind them: to be judged again when `judging`
-  /// has run, on any thread.
+  /// The conditions are too expensive for the serial executor. Run `task` on any thread, then
+  /// evaluate the request again.
   record TakesLong(Runnable judging) implements Verdict {}
 }

@@ -1,16 +1,17 @@
 package dev.evenkeel.paxos;
 
-/// What the disks of this node and of the others let a group do.
+/// Decides from the state of the local and remote disks whether this node can lead and whether the
+/// group can make progress.
 final class Ability {
   private final Participant me;
 
-  /// Whether this node could lead.
+  /// Whether this node is able to lead.
   private boolean leads = true;
 
-  /// Since when it could not; meaningful while it cannot.
+  /// When this node became unable to lead. Valid only while it is unable to.
   private long unableSince;
 
-  /// Whether the log takes what is accepted.
+  /// Whether the local log has space for newly accepted entries.
   private boolean hasRoom = true;
 
   Ability(Participant me) {
@@ -30,13 +31,13 @@ final class Ability {
     hasRoom = room;
   }
 
-  /// Whether a leader had better leave it to others: it waits a lease for what they say, since they
-  /// may share its disk and find out later.
+  /// Whether this node should step down as leader. It first waits one lease duration for reports
+  /// from the other members, which may share its disk and detect the problem later.
   boolean shouldResign(long now) {
     return !leads && now - unableSince >= me.options.lease().toNanos() && canOthersLead(now);
   }
 
-  /// Whether another member could lead, and be elected without this one.
+  /// Whether another member is able to lead and could be elected without this node's vote.
   private boolean canOthersLead(long now) {
     Configuration current = me.configurations.current();
     Disks disks = me.support.disks();

@@ -3,34 +3,35 @@ package dev.evenkeel.paxos;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What this acceptor has accepted: the newest entries in memory, the older ones on disk only.
+/// The entries that this acceptor has accepted. Recent entries are in memory; older ones are only
+/// on disk.
 ///
 /// ```
-///   truncated      first                 last
-///       |  on disk   |   in memory         |
+/// truncated      first                 last
+///     |  on disk   |   in memory         |
 ///                         chosen
 /// ```
 ///
-/// Invariants: slots in memory have no gaps; what is not in memory is chosen.
+/// Invariants: the slots in memory are contiguous, and every entry that is not in memory is chosen.
 final class AcceptedLog {
-  /// Slots up to this are chosen and may be gone from the disk too.
+  /// Slots up to this one are chosen and may already have been removed from disk.
   private long truncated;
 
-  /// Slot of `entries[head]`; one past `last` when nothing is in memory.
+  /// The slot of `entries[head]`, or `last + 1` if no entry is in memory.
   private long first;
 
   private final List<Entry> entries = new ArrayList<>(0);
   private int head;
   private int bytes;
 
-  /// Every slot up to this is known as chosen.
+  /// Every slot up to this one is known to be chosen.
   private long chosen;
 
-  /// Sizes of the entries above `chosen`.
+  /// Total size of the entries above `chosen`.
   private long openBytes;
 
-  /// @param truncated the log on disk begins behind this slot
-  /// @param chosen what is chosen up to here need not be in memory
+  /// @param truncated the log on disk starts after this slot
+  /// @param chosen entries up to this slot are chosen and need not be in memory
   AcceptedLog(long truncated, long chosen) {
     this.truncated = truncated;
     this.first = chosen + 1;
@@ -49,12 +50,13 @@ final class AcceptedLog {
     return first + size() - 1;
   }
 
-  /// The entry of a slot in memory.
+  /// Returns the entry for a slot, which must be in memory.
   Entry get(long slot) {
     return entries.get(head + Math.toIntExact(slot - first));
   }
 
-  /// Accepts an entry: the slot after the last, or one in memory, whose old entry it replaces.
+  /// Appends an entry at the slot after the last, or replaces the entry of a slot that is in
+  /// memory.
   void put(Entry entry) {
     int at = Math.toIntExact(entry.slot() - first);
     if (at < 0 || at > size()) {
@@ -73,7 +75,7 @@ final class AcceptedLog {
     }
   }
 
-  /// What is up to that slot is chosen; entries above it stay open.
+  /// Marks all slots up to `slot` as chosen. Later entries stay open.
   void chosen(long slot) {
     for (long at = chosen + 1; at <= Math.min(slot, last()); at++) {
       openBytes -= get(at).value().size();
@@ -81,13 +83,14 @@ final class AcceptedLog {
     chosen = Math.max(chosen, slot);
   }
 
-  /// Sizes of the entries that are not known as chosen, whoever proposed them.
+  /// Returns the total size of the entries not known to be chosen, regardless of which leader
+  /// proposed them.
   long openBytes() {
     return openBytes;
   }
 
-  /// Entries from that slot on, which is in memory or one past the last; ends at `upTo`, at the
-  /// log's end, or with the one that reaches `bytesMax`.
+  /// Returns entries starting at `slot`, which must be in memory or directly after the last slot.
+  /// Stops at `upTo`, at the end of the log, or after the entry that reaches `bytesMax`.
   List<Entry> from(long slot, long upTo, int bytesMax) {
     List<Entry> part = new ArrayList<>();
     int size = 0;
@@ -99,7 +102,7 @@ final class AcceptedLog {
     return part;
   }
 
-  /// Forgets in memory what is up to `slot`, but keeps the newest `bytesMax`.
+  /// Evicts entries up to `slot` from memory until at most `bytesMax` bytes remain.
   void evict(long slot, int bytesMax) {
     while (first <= slot && size() > 0 && bytes > bytesMax) {
       bytes -= entries.get(head).value().size();
@@ -119,13 +122,13 @@ final class AcceptedLog {
     }
   }
 
-  /// The disk may forget what is up to `slot`, all of it chosen.
+  /// Records that entries up to `slot`, which are all chosen, may be removed from disk.
   void truncate(long slot) {
     truncated = Math.max(truncated, slot);
     evict(slot, 0);
   }
 
-  /// Begins anew behind that slot; what was accepted above it stays.
+  /// Restarts the log after `slot`. Entries accepted for later slots are kept.
   void base(long slot) {
     chosen(slot);
     truncate(slot);

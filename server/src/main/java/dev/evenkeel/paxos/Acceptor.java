@@ -5,48 +5,49 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The acceptor: promises and accepts, and tells of either only when it is durable.
+/// The Paxos acceptor. Promises ballots and accepts entries, and reports either only once it is
+/// durable.
 ///
-/// It accepts a leader's entries in slot order, from the first slot that it does not know as
-/// chosen; so one number says how far it has come.
+/// It accepts a leader's entries in slot order, starting at the first slot that it does not know to
+/// be chosen. A single slot number therefore describes its progress.
 final class Acceptor {
   private final Participant me;
   private final AcceptedLog log;
   private final Learner learner;
 
-  /// Invariant: never falls; durable before anybody hears of it.
+  /// Invariant: never decreases, and is durable before it is reported to another node.
   private Ballot promised;
 
-  /// Whether the owner of the promised ballot has given it up.
+  /// Whether the owner of the promised ballot has released it.
   private boolean released;
 
   private static final long TOLD_NOTHING = -1;
 
-  /// The epoch that the owner of the promised ballot was told of last. Of a promise that is older
-  /// than this object that is not known: it is taken to be the present one, for a replica may have
-  /// been removed and come again in one life of its node. Another life begins other epochs.
+  /// The support epoch last reported to the owner of the promised ballot. If the promise predates
+  /// this object, the epoch is unknown and the current one is assumed, because a replica may be
+  /// removed and re-added within one incarnation of its node. A new incarnation uses new epochs.
   private long boundEpoch;
 
-  /// Every slot up to this is known as chosen, or accepted in the promised ballot.
+  /// Every slot up to this one is known to be chosen or was accepted in the promised ballot.
   private long contiguous;
 
   private long contiguousDurable;
 
-  /// How many records were appended in this life, and how many of them are durable.
+  /// The number of records appended since startup, and the number of those that are durable.
   private long appended;
 
   private long durable;
 
-  /// Accepted slots that are not durable: the number of the record, and the slot.
+  /// Accepted slots that are not yet durable, each with its record number.
   private final Deque<Pending> pending = new ArrayDeque<>(0);
 
-  /// Candidates that wait for a promise to be durable.
+  /// Prepare messages whose response is waiting for the promise to become durable.
   private final Deque<Asked> asked = new ArrayDeque<>(0);
 
-  /// The record that made the promised ballot so.
+  /// The number of the record that must be durable for the current promise to count as durable.
   private long promiseRecord;
 
-  /// Whether the leader is to hear how far this acceptor has come, as soon as that is durable.
+  /// Whether a progress report must be sent to the leader once the progress is durable.
   private boolean owesAnswer;
 
   private boolean sawGap;
@@ -55,8 +56,8 @@ final class Acceptor {
 
   private record Asked(long record, long from, Message.Prepare prepare) {}
 
-  /// @param isBorn whether the promise is that of a child that begins: the first record makes it
-  ///   durable, and its owner hears of it then, unasked
+  /// @param isBorn whether this is the initial promise of a new split child. The first record makes
+  ///     the promise durable, and it is then reported to the ballot's owner without a request.
   Acceptor(Participant me, AcceptedLog log, Learner learner, Ballot promised, boolean isBorn) {
     this.me = me;
     this.log = log;
@@ -67,7 +68,7 @@ final class Acceptor {
     this.contiguous = learner.chosen();
     this.contiguousDurable = contiguous;
     if (isBorn) {
-      // Nobody has heard of it, so nobody counts on it.
+      // The promise has not been reported yet, so no lease relies on it.
       this.boundEpoch = TOLD_NOTHING;
       this.appended = 1;
       this.promiseRecord = 1;
@@ -75,8 +76,8 @@ final class Acceptor {
     }
   }
 
-  /// What was chosen before the restart is passed on; what was accepted above it in the ballot that
-  /// is still the promised one counts as before.
+  /// Restores progress after a restart, once the chosen entries have been delivered. Later entries
+  /// still count if they were accepted in the currently promised ballot.
   void started() {
     contiguous = learner.chosen();
     while (contiguous < log.last() && log.get(contiguous + 1).ballot().equals(promised)) {
@@ -93,7 +94,8 @@ final class Acceptor {
     return released;
   }
 
-  /// Every slot up to this is known as chosen, or accepted in the promised ballot.
+  /// Returns the slot up to which every entry is known to be chosen or was accepted in the promised
+  /// ballot.
   long contiguous() {
     return contiguous;
   }
@@ -106,7 +108,7 @@ final class Acceptor {
     return durable >= promiseRecord;
   }
 
-  /// Whether this member holds to the owner of the ballot that it promised.
+  /// Whether this member still supports the owner of the promised ballot.
   boolean hearsOwner(long now) {
     long owner = promised.node();
     if (owner == 0 || released) {
@@ -135,7 +137,7 @@ final class Acceptor {
     }
   }
 
-  /// Promises a ballot: this node's own, or one that is above all promised before.
+  /// Promises a ballot, which must be higher than every ballot promised before.
   void promise(Ballot ballot) {
     if (!ballot.isAbove(promised)) {
       throw new AssertionError(ballot + " is not above " + promised);
@@ -179,7 +181,8 @@ final class Acceptor {
     }
   }
 
-  /// The leader says that its log no longer reaches back to what is missing here.
+  /// Handles the leader's notice that its log no longer contains the entries that this member is
+  /// missing.
   void base(long from, Message.Base base, long now) {
     if (!join(from, base.ballot(), now)) {
       return;
@@ -199,7 +202,7 @@ final class Acceptor {
     answer();
   }
 
-  /// Takes the ballot of a leader that speaks, where nothing stands in its way.
+  /// Adopts the ballot of a leader's message, or rejects it and returns false.
   private boolean join(long from, Ballot ballot, long now) {
     if (ballot.isBelow(promised)) {
       me.effects.send(from, new Message.Reject(ballot, promised, false));
@@ -216,7 +219,8 @@ final class Acceptor {
     return true;
   }
 
-  /// The leader's own vote. In slot order, from the first slot on that it does not know as chosen.
+  /// Casts the leader's own vote. Must be called in slot order, starting at the first slot not
+  /// known to be chosen.
   void acceptOwn(long slot, Value value) {
     if (slot != contiguous + 1) {
       throw new AssertionError("slot " + slot + " does not follow " + contiguous);
@@ -224,14 +228,14 @@ final class Acceptor {
     put(new Entry(slot, promised, value));
   }
 
-  /// The owner of that ballot has given it up.
+  /// Records that the owner of `ballot` has released it.
   void release(Ballot ballot) {
     if (ballot.equals(promised)) {
       released = true;
     }
   }
 
-  /// This many of the records of this life are durable.
+  /// Records that the first `records` records appended since startup are durable.
   void durable(long records) {
     long before = contiguousDurable;
     boolean wasPromiseDurable = isPromiseDurable();
@@ -250,13 +254,13 @@ final class Acceptor {
     }
   }
 
-  /// Tells the leader how far this acceptor is, unasked.
+  /// Sends the leader an unsolicited progress report.
   void report() {
     owesAnswer = true;
     answer();
   }
 
-  /// Entries for a promise were read from the disk; null: they are gone.
+  /// Handles entries read from disk for a promise. `entries` is null if they have been truncated.
   void fetched(Effects.Fetch purpose, @Nullable List<Entry> entries) {
     if (!purpose.ballot().equals(promised) || !isPromiseDurable()) {
       return;
@@ -269,10 +273,10 @@ final class Acceptor {
     sendPromise(purpose.node(), entries.getFirst().slot(), entries, last >= log.last());
   }
 
-  /// Whether its support for the owner of the promised ballot forbids a ballot of that node, its
-  /// own ones included: the owner may hold a lease that counts this member (R1).
+  /// Whether support for the owner of the promised ballot forbids adopting a ballot of `candidate`,
+  /// which may be this node. The owner may hold a lease that counts this member (R1).
   ///
-  /// @param givenUp a ballot whose owner said that it has given it up, or null
+  /// @param givenUp a ballot that its owner has reported as released, or null
   boolean isBound(long candidate, @Nullable Ballot givenUp, long now) {
     long owner = promised.node();
     if (owner == 0 || owner == candidate || released || promised.equals(givenUp)) {
@@ -281,8 +285,8 @@ final class Acceptor {
     return !me.support.mayPromise(now) || hearsOwner(now);
   }
 
-  /// Says no, and asks the owner whether it still holds to its ballot: should it have given it up,
-  /// its word was lost.
+  /// Rejects a ballot and probes the owner of the promised ballot, in case the owner has released
+  /// it and its Resign message was lost.
   private void refuse(long from, Ballot ballot) {
     me.effects.send(from, new Message.Reject(ballot, promised, true));
     if (promised.node() != me.self) {
@@ -302,7 +306,8 @@ final class Acceptor {
     me.effects.append(record);
   }
 
-  /// Slots up to `upTo`, accepted in the ballot in which they are chosen, are chosen.
+  /// Marks slots up to `upTo` as chosen. They must have been accepted in the ballot in which they
+  /// were chosen.
   private void learn(long upTo, long now) {
     if (learner.advance(upTo)) {
       me.reconfigured(now);

@@ -1,15 +1,17 @@
 package dev.evenkeel.paxos;
 
-/// What an acceptor must not forget: appended to the log, and durable before anybody hears of it.
+/// Acceptor state that must survive a crash. Each record is appended to the log and made durable
+/// before it is reported to another node.
 public sealed interface AcceptorRecord {
-  /// No lower ballot any more.
+  /// A promise to reject all lower ballots.
   record Promised(Ballot ballot) implements AcceptorRecord {}
 
-  /// An entry was accepted, which is a promise of its ballot as well.
+  /// An accepted entry, which also implies a promise of the entry's ballot.
   ///
-  /// @param chosen every slot up to this was known as chosen, and lies before this record as chosen
+  /// @param chosen every slot up to this one was known to be chosen, and its chosen value precedes
+  ///     this record in the log
   record Accepted(Entry entry, long chosen) implements AcceptorRecord {}
 
-  /// The log begins behind this slot; what was before it is void.
+  /// Restarts the log after `slot`. Entries up to that slot are void.
   record Based(long slot, Configuration configuration) implements AcceptorRecord {}
 }

@@ -1,12 +1,12 @@
 package dev.evenkeel.paxos;
 
-/// What a leader or a candidate numbers its proposals with. Ordered by round, then by node; unique,
-/// since a node uses each round at most once and no two nodes share an identity.
+/// The proposal number of a leader or candidate. Ballots are ordered by round, then by node. They
+/// are unique because a node uses each round at most once and no two nodes share an identity.
 ///
-/// @param round counts up from 1; 0 in [#NONE]
+/// @param round starts at 1; 0 in [#NONE]
 /// @param node identity of the node that owns the ballot
 public record Ballot(long round, long node) implements Comparable<Ballot> {
-  /// Below every ballot that is in use.
+  /// Lower than every real ballot.
   public static final Ballot NONE = new Ballot(0, 0);
 
   @Override
@@ -23,7 +23,7 @@ public record Ballot(long round, long node) implements Comparable<Ballot> {
     return compareTo(other) < 0;
   }
 
-  /// The ballot of that node in the next round.
+  /// Returns `owner`'s ballot in the next round.
   Ballot next(long owner) {
     return new Ballot(round + 1, owner);
   }

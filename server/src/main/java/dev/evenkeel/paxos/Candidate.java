@@ -9,29 +9,30 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Phase 1: collects promises from a quorum of every configuration that it learns of, and with them
-/// all that may be chosen.
+/// The role that runs phase 1. Collects promises from a quorum of every configuration that it
+/// learns of, and with them every entry that may have been chosen.
 final class Candidate implements Role {
   private final Participant me;
   private final Ballot ballot;
 
-  /// The ballot that its leader gave up in this candidate's favour, or null.
+  /// The ballot that the previous leader released when it named this candidate as its successor, or
+  /// null.
   private final @Nullable Ballot released;
 
   private final long since;
   private long asked;
 
-  /// By node; its own is among them once it is durable.
+  /// Promises by node. Includes this node's own promise once that is durable.
   private final Map<Long, Collected> promises = new TreeMap<>();
 
-  /// Whether a log replica's log no longer reaches back to what is missing here: another candidate
-  /// may lack nothing.
+  /// Whether a log replica has truncated entries that this candidate is missing. Another candidate
+  /// may have them all.
   private boolean lags;
 
-  /// Members that are bound to another.
+  /// Members that rejected the ballot because they still support another node.
   private final Set<Long> bound = new HashSet<>();
 
-  /// A promise, as far as its pieces have come.
+  /// The chunks of one member's promise received so far.
   static final class Collected {
     private final List<Entry> accepted = new ArrayList<>();
     private long next;
@@ -59,7 +60,8 @@ final class Candidate implements Role {
     this.since = now;
   }
 
-  /// Asks nobody before its own promise is durable: after a crash the ballot would be used twice.
+  /// Promises the candidate's own ballot. No Prepare is sent until this is durable; otherwise the
+  /// ballot could be reused after a crash.
   void begin() {
     me.acceptor.promise(ballot);
   }
@@ -104,8 +106,8 @@ final class Candidate implements Role {
       return;
     }
     if (promise.truncated() >= from()) {
-      // What is missing here is chosen and gone from that log (R4): only a snapshot has it, so
-      // whoever has it shall lead. One that cannot lead has given no answer.
+      // Entries missing here are chosen and have been truncated from the sender's log (R4). Only a
+      // snapshot has them, so yield to the sender. If the sender cannot lead, ignore its promise.
       me.hit("paxos.candidate-lags-behind-a-log");
       lags = true;
       if (configurations().stream().anyMatch(each -> each.isStorage(node))) {
@@ -121,7 +123,7 @@ final class Candidate implements Role {
       collected.next = from();
     }
     if (promise.from() > collected.next) {
-      // Says nothing of slots that are still missing here.
+      // The chunk skips slots that have not been received yet.
       return;
     }
     long before = collected.next;
@@ -169,7 +171,7 @@ final class Candidate implements Role {
     return promise.accepted().getLast().slot() == collected.next - 1;
   }
 
-  /// The first slot that this candidate does not know as chosen.
+  /// Returns the first slot that this candidate does not know to be chosen.
   private long from() {
     return me.learner.chosen() + 1;
   }
@@ -187,8 +189,7 @@ final class Candidate implements Role {
     }
   }
 
-  /// The configuration that is in force as far as is known, and every one that an entry reported
-  /// above may bring.
+  /// Returns the latest known configuration and every configuration proposed by a reported entry.
   private Set<Configuration> configurations() {
     Set<Configuration> all = new java.util.LinkedHashSet<>();
     all.add(me.configurations.current());
@@ -202,8 +203,9 @@ final class Candidate implements Role {
     return all;
   }
 
-  /// Configurations that a chosen one has followed bind no more: their quorums have been heard by
-  /// whoever chose it. The newest chosen one and those that may follow it do.
+  /// Returns the configurations from which a quorum is required: the latest chosen one and any that
+  /// may follow it. Earlier ones can be ignored because the leader that chose their successor
+  /// already had their quorums.
   private Set<Configuration> binding(long chosen) {
     Set<Configuration> all = configurations();
     Configuration newest = me.configurations.current();

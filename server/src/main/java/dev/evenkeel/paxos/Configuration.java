@@ -7,22 +7,22 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a replication group from one slot on.
+/// The membership of a replication group, in effect from a given slot.
 ///
-/// @param generation 0 for the first configuration of a group; each next one is one higher
-/// @param members ordered by node, no node twice
+/// @param generation 0 for a group's first configuration, incremented by each change
+/// @param members sorted by node, without duplicates
 public record Configuration(long generation, List<Member> members) {
   public Configuration {
     members = members.stream().sorted(Comparator.comparingLong(Member::node)).toList();
     if (members.isEmpty()) {
-      throw new IllegalArgumentException("a configuration has members");
+      throw new IllegalArgumentException("a configuration must have at least one member");
     }
     if (members.stream().map(Member::node).distinct().count() != members.size()) {
-      throw new IllegalArgumentException("a node is a member once: " + members);
+      throw new IllegalArgumentException("duplicate node in configuration: " + members);
     }
   }
 
-  /// The first configuration of a group.
+  /// Returns the initial configuration of a group.
   public static Configuration first(List<Member> members) {
     return new Configuration(0, members);
   }
@@ -31,7 +31,7 @@ public record Configuration(long generation, List<Member> members) {
     return members.size() / 2 + 1;
   }
 
-  /// Whether the members that pass make a quorum. Nobody else counts.
+  /// Whether the members that match the predicate form a quorum. Non-members are not counted.
   public boolean isQuorum(LongPredicate has) {
     int count = 0;
     for (Member member : members) {
@@ -55,13 +55,13 @@ public record Configuration(long generation, List<Member> members) {
     return null;
   }
 
-  /// Whether that node holds the group's items, as far as membership goes.
+  /// Whether the node is a storage replica in this configuration.
   public boolean isStorage(long node) {
     Member member = member(node);
     return member != null && member.kind() == Member.Kind.STORAGE;
   }
 
-  /// The configuration after this one with a member more, or with another kind of it.
+  /// Returns the next configuration, with a member added or its kind changed.
   public Configuration with(Member added) {
     Set<Member> next = new HashSet<>(members);
     next.removeIf(member -> member.node() == added.node());
@@ -69,19 +69,19 @@ public record Configuration(long generation, List<Member> members) {
     return new Configuration(generation + 1, List.copyOf(next));
   }
 
-  /// The configuration after this one without that node.
+  /// Returns the next configuration, with a node removed.
   public Configuration without(long removed) {
     return new Configuration(
         generation + 1, members.stream().filter(member -> member.node() != removed).toList());
   }
 
-  /// The configuration after this one with one member in another's place.
+  /// Returns the next configuration, with one member replaced by another.
   public Configuration replacing(long removed, Member added) {
     return new Configuration(generation + 1, without(removed).with(added).members());
   }
 
-  /// Whether an entry may lead from `this` to `next`: it adds, removes or replaces one member, or
-  /// makes one the other kind, and a member that can lead is among them.
+  /// Whether `next` is a valid successor of this configuration. It must add, remove or replace one
+  /// member, or change one member's kind, and it must contain a storage replica.
   boolean mayBecome(Configuration next) {
     Set<Long> gone = nodes();
     gone.removeAll(next.nodes());

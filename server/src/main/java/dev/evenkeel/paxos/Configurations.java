@@ -2,15 +2,15 @@ package dev.evenkeel.paxos;
 
 import java.util.List;
 
-/// The newest chosen configuration, which is in force at every slot behind its own.
+/// Tracks the latest chosen configuration, which applies to every slot after its own.
 ///
-/// Nothing is proposed past a configuration entry that is not chosen (R6), so of the slots that are
-/// open at any time all have the same configuration in force: the newest chosen one.
+/// Nothing is proposed after a configuration entry until that entry is chosen (R6), so all open
+/// slots share this configuration.
 final class Configurations {
   private long slot;
   private Configuration current;
 
-  /// @param slot of its entry; 0 for a group's first
+  /// @param slot the slot of the configuration's entry; 0 for a group's initial configuration
   Configurations(long slot, Configuration current) {
     this.slot = slot;
     this.current = current;
@@ -20,12 +20,12 @@ final class Configurations {
     return current;
   }
 
-  /// Slot of the entry that brought the current configuration.
+  /// Returns the slot of the entry that introduced the current configuration.
   long slot() {
     return slot;
   }
 
-  /// A configuration entry is chosen.
+  /// Switches to a configuration whose entry has been chosen.
   void chosen(long at, Configuration next) {
     if (at <= slot || !current.mayBecome(next)) {
       throw new AssertionError(next + " at " + at + " does not follow " + current + " at " + slot);
@@ -34,14 +34,14 @@ final class Configurations {
     current = next;
   }
 
-  /// The log begins behind a slot at which this configuration is in force.
+  /// Switches to the configuration in effect at the slot after which the log restarts.
   void based(long at, Configuration configuration) {
     slot = at;
     current = configuration;
   }
 
-  /// A member's turn to become the leader of that group, beginning with 0; whoever is lost has
-  /// none.
+  /// Returns a member's zero-based position in the group's campaign order. The lost leader is left
+  /// out of the order.
   long turn(long member, long lost, long group) {
     List<Long> turns =
         current().members().stream()

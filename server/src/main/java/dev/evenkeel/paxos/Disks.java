@@ -3,24 +3,24 @@ package dev.evenkeel.paxos;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// What other nodes say of their disks, with each heartbeat. No law rests on it: it tells a leader
-/// whether others could do better. Any thread.
+/// The disk state that other nodes report in their heartbeats. A leader uses it to decide whether
+/// another member could do better; safety does not depend on it. Thread-safe.
 public final class Disks {
   private final Support support;
   private final Map<Long, State> others = new ConcurrentHashMap<>();
 
-  /// Whether anybody's log was full when it was heard last.
+  /// Whether any node's latest report said that its log is full.
   private volatile boolean anyFull;
 
-  /// How a node's disks are.
+  /// The state of a node's disks.
   ///
-  /// @param full the log has no room, so that the node promises and accepts nothing
-  /// @param stalled the store refuses writes, so that the node cannot lead
-  /// @param slow the log takes so long that others had better lead
+  /// @param full the log is out of space, so the node cannot promise or accept
+  /// @param stalled the store rejects writes, so the node cannot lead
+  /// @param slow log writes are so slow that another node should lead
   public record State(boolean full, boolean stalled, boolean slow) {
     public static final State FINE = new State(false, false);
 
-    /// Of a log that is as fast as it should be.
+    /// Creates a state in which the log is not slow.
     public State(boolean full, boolean stalled) {
       this(full, stalled, false);
     }
@@ -30,7 +30,7 @@ public final class Disks {
     this.support = support;
   }
 
-  /// That node says how its disks are.
+  /// Records the disk state reported by a node.
   public void heard(long node, State state) {
     others.put(node, state);
     anyFull = others.values().stream().anyMatch(State::full);
@@ -40,22 +40,22 @@ public final class Disks {
     return anyFull;
   }
 
-  /// Whether that node is heard and could lead a group.
+  /// Whether the node is reachable and its disks allow it to lead a group.
   public boolean takeWrites(long node, long now) {
     return hasRoom(node, now) && !state(node).stalled;
   }
 
-  /// Whether that node is heard and has room in its log.
+  /// Whether the node is reachable and its log has free space.
   boolean hasRoom(long node, long now) {
     return !state(node).full && support.isGiven(node, now);
   }
 
-  /// Whether that node is heard and has none.
+  /// Whether the node is reachable and its log is full.
   boolean isFull(long node, long now) {
     return state(node).full && support.isGiven(node, now);
   }
 
-  /// As that node said last.
+  /// Returns the state that the node last reported.
   public State state(long node) {
     return others.getOrDefault(node, State.FINE);
   }

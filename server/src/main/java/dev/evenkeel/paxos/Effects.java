@@ -1,41 +1,42 @@
 package dev.evenkeel.paxos;
 
-/// What a [Participant] wants of the world. Called during a step; none of it may call the
-/// participant back before the step has returned.
+/// The side effects that a [Participant] requests from its host. The methods are called while the
+/// participant handles an event and must not call back into it until it returns.
 public interface Effects {
-  /// Sends a message to the member on that node; it may be lost.
+  /// Sends a message to the member on `node`. Delivery is not guaranteed.
   void send(long node, Message message);
 
-  /// Appends a record to the group's log. Records are numbered from 1 in the order of these calls;
-  /// [Participant#durable] says how far they have come.
+  /// Appends a record to the group's log. Records are numbered from 1 in call order, and the host
+  /// reports their durability through [Participant#durable].
   void append(AcceptorRecord record);
 
-  /// The next slot is chosen. In slot order, each slot once per life, nothing left out except by
-  /// [#based].
+  /// Delivers the next chosen entry. Entries arrive in slot order, once per incarnation, with no
+  /// gaps except those announced by [#based].
   void choose(Entry entry);
 
-  /// The log begins behind that slot now: a store that has applied less is void until a snapshot of
-  /// that slot or a later one is installed.
+  /// Reports that the log now starts after `slot`. A store that has not applied up to that slot is
+  /// invalid until a snapshot at that slot or later is installed.
   void based(long slot, Configuration configuration);
 
-  /// Reads entries of this group from the log on disk; [Participant#fetched] brings them.
+  /// Reads the group's entries from the log on disk. The host passes the result to
+  /// [Participant#fetched].
   ///
-  /// @param purpose handed back
-  /// @param from the first slot
-  /// @param to the slot after the last one that is wanted
+  /// @param purpose passed back with the result
+  /// @param from the first slot, inclusive
+  /// @param to the last slot, exclusive
   void fetch(Fetch purpose, long from, long to);
 
-  /// Role, leader, lease or configuration changed.
+  /// Reports that the role, leader, lease or configuration has changed.
   void changed();
 
-  /// What entries are read for.
+  /// The reason for reading entries from disk.
   ///
-  /// @param node who is to have them
+  /// @param node the node to which the entries will be sent
   record Fetch(Kind kind, long node, Ballot ballot) {
     public enum Kind {
-      /// To be sent to a follower that lags.
+      /// The entries are for a lagging follower.
       STREAM,
-      /// To be part of a promise.
+      /// The entries are for a promise to a candidate.
       PROMISE
     }
   }

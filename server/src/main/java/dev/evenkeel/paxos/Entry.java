@@ -2,6 +2,6 @@ package dev.evenkeel.paxos;
 
 /// A value accepted for a slot.
 ///
-/// @param slot counts from 1
-/// @param ballot under which it was accepted
+/// @param slot starts at 1
+/// @param ballot the ballot in which the value was accepted
 public record Entry(long slot, Ballot ballot, Value value) {}

@@ -3,29 +3,29 @@ package dev.evenkeel.paxos;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Follows a leader, or looks for one.
+/// The role that follows a leader and starts an election when the leader is lost.
 ///
 /// ```
-/// calm ──support for the leader lapsed──▶ waiting ──▶ asking ──nobody hears it──▶ campaign
-///                                            ▲            │
-///                                            └─ somebody hears it (gray failure) ─┘
+/// idle ──support lapsed──▶ waiting ──▶ probing ──no member reaches the leader──▶ campaign
+///                             ▲           │
+///                             └───────────┘ a member reaches the leader (gray failure)
 /// ```
 final class Follower implements Role {
   private final Participant me;
 
-  /// Identity of the leader that has spoken; 0 while none is known.
+  /// Identity of the current leader, or 0 if none is known.
   private final long leader;
 
-  /// When the next step is due; meaningful while `isWaiting` or `isAsking`.
+  /// When the next step is due. Valid only while waiting or probing.
   private long due;
 
   private boolean isWaiting;
   private boolean isAsking;
 
-  /// When it was first found that there is no leader to be heard.
+  /// When this follower first noticed that it has no leader.
   private long lostAt;
 
-  /// Members that say that they hear the leader.
+  /// Members that report that they can still reach the leader.
   private final Set<Long> hearing = new HashSet<>(0);
 
   Follower(Participant me, long leader) {
@@ -42,8 +42,9 @@ final class Follower implements Role {
     return (me.isEligible() && !hasLeader(now)) || isAwaitedInVain();
   }
 
-  /// It has led and cannot be a candidate: its disk is full, say, or a crash has taken its store
-  /// back to before a snapshot was whole. The others may hear its node and wait for it.
+  /// Whether this node owns the promised ballot but can no longer campaign, for example because its
+  /// disk is full or a crash left it with an incomplete snapshot. The other members may still
+  /// receive its heartbeats and keep waiting for it.
   private boolean isAwaitedInVain() {
     return me.acceptor.promised().node() == me.self
         && !me.isEligible()
@@ -51,7 +52,7 @@ final class Follower implements Role {
         && me.acceptor.isPromiseDurable();
   }
 
-  /// Again and again, until another leads.
+  /// Sends Resign to all members, repeating until another node leads.
   private void tellResigned(long now) {
     if (!isWaiting || now - due >= 0) {
       wait(now, me.options.retransmit().toNanos());
@@ -75,8 +76,8 @@ final class Follower implements Role {
       wait(now, me.staggerNanos());
     } else if (now - due >= 0) {
       if (me.acceptor.isBound(me.self, null, now)) {
-        // Another may count on this member in a lease, though it has not spoken; or its word that
-        // it does no more was lost.
+        // The ballot's owner may count this member in a lease although it has sent nothing, or its
+        // Resign message may have been lost.
         me.effects.send(me.acceptor.promised().node(), new Message.Hears(me.acceptor.promised()));
         wait(now, me.options.retransmit().toNanos());
       } else if (isWaiting) {
@@ -87,7 +88,7 @@ final class Follower implements Role {
     }
   }
 
-  /// Holds back with a candidacy of its own for that long.
+  /// Delays this member's campaign by `nanos`.
   void wait(long now, long nanos) {
     isWaiting = true;
     isAsking = false;
@@ -124,8 +125,9 @@ final class Follower implements Role {
     }
   }
 
-  /// One credible yes cancels the candidacy: always where those who do not hear the leader make no
-  /// quorum, else for so long as patience lasts.
+  /// Campaigns unless another member can still reach the leader. Such a report always postpones the
+  /// campaign if the remaining members form no quorum. Otherwise it does so only until
+  /// [Options#grayPatience] expires.
   private void decide(long now) {
     hearing.retainAll(nodes());
     long leading = me.acceptor.promised().node();
@@ -136,7 +138,7 @@ final class Follower implements Role {
     boolean patient = now - lostAt < me.options.grayPatience().toNanos();
     if (!hearing.isEmpty() && (patient || !canWin)) {
       me.hit("paxos.candidacy-cancelled-by-hearsay");
-      // Its support may lapse a heartbeat later than this member's: not much time is lost on that.
+      // The other member's support may lapse just one heartbeat later than ours, so retry soon.
       wait(now, me.options.heartbeat().toNanos() + me.staggerNanos());
     } else {
       me.campaign(now);

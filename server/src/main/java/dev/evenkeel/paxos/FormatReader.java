@@ -6,10 +6,10 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads what a [FormatWriter] wrote. Anything else is an [IOException], and takes no more memory
-/// than the bytes that came. One thread at a time.
+/// Decodes data written by a [FormatWriter]. Malformed input causes an [IOException], and memory
+/// use is bounded by the size of the input. Not thread-safe.
 final class FormatReader {
-  /// Members of one configuration at most.
+  /// Maximum number of members in a configuration.
   static final int MEMBERS_MAX = 64;
 
   private static final int NUMBER_BITS_MAX = 63;
@@ -17,29 +17,30 @@ final class FormatReader {
   private final ByteBuffer buffer;
   private final byte kind;
 
-  /// Reads what remains in the buffer, whose position and limit are not touched.
+  /// Creates a reader for the buffer's remaining bytes. Does not change the buffer's position or
+  /// limit.
   FormatReader(ByteBuffer bytes) throws IOException {
     buffer = bytes.slice().order(ByteOrder.BIG_ENDIAN);
     byte version = one();
     if (version != FormatWriter.VERSION) {
-      throw new IOException("the version " + version + " is unknown");
+      throw new IOException("unknown format version " + version);
     }
     kind = one();
   }
 
-  /// What kind of thing it is.
+  /// Returns the kind of message or record, from the header.
   byte kind() {
     return kind;
   }
 
   IOException unknownKind() {
-    return new IOException("the kind " + kind + " is unknown");
+    return new IOException("unknown kind " + kind);
   }
 
-  /// Nothing more is expected.
+  /// Checks that all input has been consumed and returns `read`.
   <T> T end(T read) throws IOException {
     if (buffer.hasRemaining()) {
-      throw new IOException(buffer.remaining() + " bytes too many");
+      throw new IOException(buffer.remaining() + " trailing bytes");
     }
     return read;
   }
@@ -52,25 +53,26 @@ final class FormatReader {
   boolean flag() throws IOException {
     byte value = one();
     if (value < 0 || value > 1) {
-      throw new IOException("neither yes nor no: " + value);
+      throw new IOException("invalid Boolean value: " + value);
     }
     return value == 1;
   }
 
-  /// A number that is not negative.
+  /// Reads a non-negative number.
   long number() throws IOException {
     long value = raw();
     if (value < 0) {
-      throw new IOException("a number is too large");
+      throw new IOException("number is too large");
     }
     return value;
   }
 
-  /// How many things follow, each of which takes at least that many bytes.
+  /// Reads an element count and checks that the input can hold that many elements of at least
+  /// `bytesEach` bytes.
   int count(int bytesEach) throws IOException {
     long count = number();
     if (count > buffer.remaining() / bytesEach) {
-      throw new IOException(count + " things in " + buffer.remaining() + " bytes");
+      throw new IOException(count + " elements do not fit in " + buffer.remaining() + " bytes");
     }
     return (int) count;
   }
@@ -93,7 +95,7 @@ final class FormatReader {
     long generation = number();
     int size = count(Long.BYTES + 1);
     if (size > MEMBERS_MAX) {
-      throw new IOException("a configuration of " + size + " members");
+      throw new IOException("too many members in configuration: " + size);
     }
     List<Member> members = new ArrayList<>(size);
     for (int i = 0; i < size; i++) {
@@ -102,7 +104,7 @@ final class FormatReader {
     try {
       return new Configuration(generation, members);
     } catch (IllegalArgumentException e) {
-      throw new IOException("no configuration: " + e.getMessage(), e);
+      throw new IOException("invalid configuration: " + e.getMessage(), e);
     }
   }
 
@@ -111,7 +113,7 @@ final class FormatReader {
     return switch (value) {
       case FormatWriter.STORAGE -> Member.Kind.STORAGE;
       case FormatWriter.LOG -> Member.Kind.LOG;
-      default -> throw new IOException("no kind of member: " + value);
+      default -> throw new IOException("unknown member kind: " + value);
     };
   }
 
@@ -122,7 +124,7 @@ final class FormatReader {
       case FormatWriter.COMMAND -> new Value.Command(bytes());
       case FormatWriter.RECONFIGURE -> new Value.Reconfigure(configuration());
       case FormatWriter.SPLIT -> new Value.Split(ballot(), bytes());
-      default -> throw new IOException("no kind of value: " + tag);
+      default -> throw new IOException("unknown value kind: " + tag);
     };
   }
 
@@ -144,12 +146,12 @@ final class FormatReader {
         return value;
       }
     }
-    throw new IOException("a number has more than 64 bits");
+    throw new IOException("number has more than 64 bits");
   }
 
   private void need(int bytes) throws IOException {
     if (buffer.remaining() < bytes) {
-      throw new IOException("cut off");
+      throw new IOException("unexpected end of input");
     }
   }
 }

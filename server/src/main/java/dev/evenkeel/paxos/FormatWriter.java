@@ -2,18 +2,18 @@ package dev.evenkeel.paxos;
 
 import java.util.Arrays;
 
-/// A growing buffer for the formats of this package. One thread at a time.
+/// Encodes the fields of Paxos messages and records into a growable buffer. Not thread-safe.
 ///
 /// ```
-/// number         7 bits a byte, the lowest first; the top bit says that more follow
-/// signed         the same, of 2n or −2n−1
-/// identity       8 bytes, the highest first
+/// number         varint: 7 bits per byte, lowest first; the top bit means that more follow
+/// signed         zigzag varint: 2n or −2n−1
+/// identity       8 bytes, big-endian
 /// ballot         number round · identity node
 /// configuration  number generation · number members · for each: identity · byte kind (1, 2)
-/// value          byte 1                     no-op
-///                byte 2 · number length · the bytes      command
-///                byte 3 · configuration     reconfigure
-///                byte 4 · ballot · number length · the bytes      split
+/// value          byte 1                                    no-op
+///                byte 2 · number length · bytes            command
+///                byte 3 · configuration                    reconfigure
+///                byte 4 · ballot · number length · bytes   split
 /// ```
 final class FormatWriter {
   static final byte VERSION = 1;
@@ -31,7 +31,7 @@ final class FormatWriter {
   private byte[] buffer;
   private int position;
 
-  /// Begins with the version and what kind of thing follows.
+  /// Creates a writer and writes the header: the format version and `kind`.
   FormatWriter(byte kind, int sizeGuess) {
     buffer = new byte[2 + sizeGuess];
     one(VERSION).one(kind);

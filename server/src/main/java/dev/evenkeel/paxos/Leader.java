@@ -9,34 +9,36 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Phase 2: re-proposes what its phase 1 reported, puts a barrier above, then proposes.
+/// The role that runs phase 2. Re-proposes the entries reported in phase 1, proposes a barrier
+/// after them, and then proposes new commands.
 final class Leader implements Role {
   private final Participant me;
   private final Ballot ballot;
 
-  /// Every other member, and nodes that are about to become one; by node.
+  /// Replication progress of every other member and of joining nodes, by node.
   private final Map<Long, Progress> others = new TreeMap<>();
 
-  /// What phase 1 reported and is not proposed again yet, by slot.
+  /// Values reported in phase 1 that have not been re-proposed yet, by slot.
   private NavigableMap<Long, Value> reported = new TreeMap<>();
 
-  /// The highest slot that phase 1 reported, or that was chosen before.
+  /// The highest slot that was reported in phase 1 or already chosen.
   private long reportedUpTo;
 
   /// Slot of the barrier; 0 until it is proposed.
   private long barrier;
 
-  /// Slot of an entry that is not chosen and beyond which nothing is proposed before it is: of a
-  /// configuration (R6), or of a split (R9). 0 for none.
+  /// The slot of an unchosen configuration (R6) or split (R9) entry, or 0 if there is none. Nothing
+  /// is proposed after it until it is chosen.
   private long gate;
 
-  /// The configuration that it brings; null for none.
+  /// The configuration that the entry at `gate` introduces, or null.
   private @Nullable Configuration change;
 
-  /// Whether it is not proposed yet, since slots below it are not chosen.
+  /// Whether the configuration change is waiting for earlier slots to be chosen before it is
+  /// proposed.
   private boolean isWaiting;
 
-  /// When the oldest open proposal became the oldest.
+  /// Since when the oldest open proposal has been at the head of the queue.
   private long stalledSince;
 
   private final Transfer transfer;
@@ -47,7 +49,7 @@ final class Leader implements Role {
     this.transfer = new Transfer(me);
     this.stalledSince = now;
     promises.forEach((node, collected) -> {
-      // Of one that has said only a part, or nothing, it is not known where it stands: it is asked.
+      // The position of a member with an incomplete promise is unknown, so it is probed later.
       if (node != me.self && collected.isComplete()) {
         Progress progress = add(node, now);
         progress.heard = true;
@@ -58,10 +60,11 @@ final class Leader implements Role {
     });
   }
 
-  /// Takes office: nothing is proposed where what was chosen before takes this node out.
+  /// Starts leading. Proposes nothing if an already chosen configuration makes this node
+  /// ineligible.
   ///
-  /// @param chosen every slot up to this is chosen
-  /// @param found what phase 1 reported above this node's own chosen slots, by slot
+  /// @param chosen every slot up to this one is chosen
+  /// @param found the entries reported in phase 1 after this node's last chosen slot, by slot
   void begin(long chosen, SortedMap<Long, Entry> found, long now) {
     found
         .headMap(chosen + 1)
@@ -88,7 +91,7 @@ final class Leader implements Role {
         node, _ -> new Progress(node, me.options.window(), me.log.last() + 1, now));
   }
 
-  /// Whoever is a member now is spoken to, and asked at once.
+  /// Starts tracking any new members and requests their status immediately.
   private void members(long now) {
     for (Member member : me.configurations.current().members()) {
       if (member.node() != me.self && !others.containsKey(member.node())) {
@@ -97,7 +100,7 @@ final class Leader implements Role {
     }
   }
 
-  /// A node that is to become a member begins to hear of the log.
+  /// Starts replicating the log to a node that is about to become a member.
   void join(long node, long now) {
     if (node != me.self) {
       ask(add(node, now), now);
@@ -127,9 +130,9 @@ final class Leader implements Role {
     return barrier != 0 && gate == 0 && !transfer.isUnderWay();
   }
 
-  /// Whether what is open leaves room for another proposal. What was proposed again after the
-  /// election counts too, since it is held in memory like the rest; a barrier, a configuration and
-  /// what phase 1 reported are proposed in any case.
+  /// Whether the open entries leave space for another proposal. Entries re-proposed after the
+  /// election count too, because they also occupy memory. Barriers, configurations and entries
+  /// reported in phase 1 are proposed regardless of this limit.
   boolean hasRoom() {
     return me.log.openBytes() < me.options.openBytes();
   }
@@ -168,13 +171,13 @@ final class Leader implements Role {
     return slot;
   }
 
-  /// Proposes the next configuration for the next slot, as soon as everything below it is chosen:
-  /// whoever proposes it again puts it on the configuration that it was made for (R7). Until it is
-  /// chosen nothing else is proposed (R6).
+  /// Proposes a configuration for the next slot once all earlier slots are chosen. This ensures
+  /// that a later leader re-proposes it on top of the configuration it was derived from (R7).
+  /// Nothing else is proposed until it is chosen (R6).
   ///
-  /// @return its slot; 0 where one that joins has not taken this ballot yet (R8), or where a member
-  ///   that is to have a store has not said that it holds what the other stores do (a log replica
-  ///   might have forgotten what it lacks)
+  /// @return the entry's slot. Returns 0 if a joining node has not adopted this ballot yet (R8), or
+  ///     if a new storage replica has not reported that it has caught up with the other stores (log
+  ///     replicas may have discarded the entries it is missing).
   long reconfigure(Configuration wanted, long now) {
     for (Member member : wanted.members()) {
       boolean isReady =
@@ -193,7 +196,7 @@ final class Leader implements Role {
     return gate;
   }
 
-  /// Whether that member has promised this ballot, durably.
+  /// Whether the node is already a member or has durably promised this ballot.
   private boolean hasTaken(long node) {
     Progress progress = others.get(node);
     return me.configurations.current().contains(node) || (progress != null && progress.heard);
@@ -208,8 +211,9 @@ final class Leader implements Role {
             && progress.stored >= forgottenAtMost());
   }
 
-  /// No log replica has forgotten more: each one keeps what any of the stores lacks. A member that
-  /// was not heard in this ballot, or waits for a snapshot, says nothing about that.
+  /// Returns an upper bound on the slots that log replicas have discarded, given that they keep
+  /// every entry that some store is missing. Members that have not responded in this ballot or are
+  /// waiting for a snapshot are ignored.
   private long forgottenAtMost() {
     long least = me.stored();
     for (Progress progress : others.values()) {
@@ -227,8 +231,8 @@ final class Leader implements Role {
     }
   }
 
-  /// Goes on proposing what phase 1 reported: up to a configuration entry, beyond which nothing is
-  /// proposed until it is chosen (R6); at the end the barrier, above every reported slot (R2).
+  /// Continues re-proposing the entries reported in phase 1. Pauses after a configuration entry
+  /// until it is chosen (R6). Finally proposes the barrier after the highest reported slot (R2).
   private void recover() {
     while (gate == 0 && !reported.isEmpty()) {
       Map.Entry<Long, Value> next = reported.firstEntry();
@@ -244,7 +248,7 @@ final class Leader implements Role {
       }
     }
     if (gate == 0 && barrier == 0) {
-      // Entries of a lower ballot may lie above in this log only if they were reported.
+      // Any entry of a lower ballot in the local log was reported, so none lies above the barrier.
       barrier = reportedUpTo + 1;
       me.acceptor.acceptOwn(barrier, new Value.Noop());
     }
@@ -272,10 +276,10 @@ final class Leader implements Role {
     choose(now);
   }
 
-  /// Somebody has promised a higher ballot: mostly one that was away and looked for a leader in
-  /// vain. While the lease holds nobody else was elected, and the members take another ballot from
-  /// whom they support: so this node takes one above that, and the group has a leader again after a
-  /// round trip or two.
+  /// Handles a member that has promised a higher ballot, typically after campaigning unsuccessfully
+  /// while it was unreachable. If the lease still holds, no other leader was elected, and the
+  /// members will adopt a new ballot from the node they support. This node then campaigns with a
+  /// higher ballot, so the group has a leader again within one or two round trips.
   void rejected(Message.Reject reject, long now) {
     if (!reject.ballot().equals(ballot) || reject.bound()) {
       return;
@@ -304,8 +308,8 @@ final class Leader implements Role {
     });
   }
 
-  /// A slot is chosen when a quorum of the configuration in force at it has durably accepted it in
-  /// this ballot; nobody else counts.
+  /// Advances the chosen slot. A slot is chosen once a quorum of the configuration in effect at
+  /// that slot has durably accepted it in this ballot. Non-members are not counted.
   private void choose(long now) {
     List<Member> members = me.configurations.current().members();
     long[] matches = new long[members.size()];
@@ -321,7 +325,8 @@ final class Leader implements Role {
     stalledSince = now;
     boolean reconfigured = me.learner.advance(upTo);
     if (me.learner.hasEnded()) {
-      // Before anybody hears of it: others may lead the children as soon as they do (R9).
+      // End the lease before announcing the split, because other nodes may lead the children as
+      // soon as they learn of it (R9).
       me.endLease();
     }
     if (gate != 0 && me.learner.chosen() >= gate) {
@@ -349,8 +354,8 @@ final class Leader implements Role {
     return progress == null ? 0 : progress.match;
   }
 
-  /// A configuration is in force: members that are no more are told and let go, new ones are spoken
-  /// to, and a leader that is no storage replica in it steps down.
+  /// Applies a newly chosen configuration: notifies and drops removed members, contacts new ones,
+  /// and steps down if this node is no longer a storage replica.
   private void reconfigured(long now) {
     Configuration current = me.configurations.current();
     members(now);
@@ -370,7 +375,7 @@ final class Leader implements Role {
     }
   }
 
-  /// The lease as it is to be judged from now on.
+  /// Replaces the lease with one based on the current configuration and support epochs.
   private void lease() {
     if (barrier == 0 || me.learner.chosen() < barrier || me.learner.hasEnded()) {
       return;
@@ -396,7 +401,8 @@ final class Leader implements Role {
 
   private void pump(Progress progress, long now) {
     boolean sent = false;
-    // What lies above in this log was accepted in lower ballots, and is not proposed in this one.
+    // Later entries in the local log were accepted in lower ballots and have not been re-proposed
+    // yet.
     long proposed = me.acceptor.contiguous();
     while (progress.hasRoom() && progress.next <= proposed) {
       if (progress.next < me.log.first()) {
@@ -412,8 +418,8 @@ final class Leader implements Role {
     }
   }
 
-  /// Than it could. Of what stores hold a member is told also where nothing new is proposed: until
-  /// then it keeps its log.
+  /// Whether the member's view of the chosen or stored slots is out of date. Stored slots are sent
+  /// even when there are no new proposals, because the member cannot truncate its log without them.
   private boolean knowsLess(Progress progress) {
     return progress.chosenSent < Math.min(me.learner.chosen(), progress.match)
         || (progress.heard && progress.storesSent < storedByAll() + storedByQuorum());
@@ -427,7 +433,8 @@ final class Leader implements Role {
     accept(progress, first, values, true);
   }
 
-  /// What a member needs lies on the disk, or is gone from there as well.
+  /// Serves a member whose next entry is no longer in memory: reads it from disk, or sends a base
+  /// if it has been truncated.
   private void reachBack(Progress progress, long now) {
     if (progress.next > me.log.truncated()) {
       progress.fetching = true;
@@ -443,7 +450,8 @@ final class Leader implements Role {
     me.effects.send(progress.node, new Message.Base(ballot, slot, me.configurations.current()));
   }
 
-  /// Entries for a member that lags were read; null: they are gone.
+  /// Handles entries read from disk for a lagging member. `entries` is null if they have been
+  /// truncated.
   void fetched(long node, @Nullable List<Entry> entries, long now) {
     Progress progress = others.get(node);
     if (progress == null || !progress.fetching) {
@@ -478,7 +486,7 @@ final class Leader implements Role {
     notice(progress, true, now);
   }
 
-  /// Another epoch of support began there: does the member still hold to this ballot?
+  /// Checks whether a member still holds this ballot after its support entered a new epoch.
   void supportChanged(long node, long now) {
     Progress progress = others.get(node);
     if (progress != null) {
@@ -501,9 +509,9 @@ final class Leader implements Role {
     return least;
   }
 
-  /// What so many stores hold durably that their members make a quorum. Up to there a log may be
-  /// forgotten though another member lags: what that has voted for is void then, and has to be on
-  /// as many disks without it.
+  /// Returns the highest slot that a quorum of members holds durably in their stores. The log may
+  /// be truncated up to this slot even if another member lags. That member's votes are then void,
+  /// so a quorum must hold the data without it.
   long storedByQuorum() {
     Configuration current = me.configurations.current();
     long[] stored = new long[current.members().size()];
@@ -520,7 +528,7 @@ final class Leader implements Role {
     return node == me.self ? me.stored() : progress == null ? 0 : progress.stored;
   }
 
-  /// The slot up to which every member that is reachable has everything.
+  /// Returns the slot up to which every member that has responded in this ballot has all entries.
   long matchedByAll() {
     long least = me.log.last();
     for (Progress progress : others.values()) {

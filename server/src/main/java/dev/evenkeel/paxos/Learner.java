@@ -1,7 +1,7 @@
 package dev.evenkeel.paxos;
 
-/// Knows up to which slot all is chosen, whether the group has ended by that, and passes chosen
-/// entries on in slot order.
+/// The Paxos learner. Tracks the chosen prefix of the log and whether it contains a split, and
+/// delivers chosen entries in slot order.
 final class Learner {
   private final AcceptedLog log;
   private final Configurations configurations;
@@ -18,19 +18,21 @@ final class Learner {
     this.ended = ended;
   }
 
-  /// Whether a split is chosen (R9).
+  /// Whether a split has been chosen (R9).
   boolean hasEnded() {
     return ended;
   }
 
-  /// Every slot up to this is known as chosen, and the log's entries up to it are the chosen ones.
+  /// Returns the slot up to which all entries are known to be chosen. Up to that slot, the log
+  /// holds the chosen values.
   long chosen() {
     return chosen;
   }
 
-  /// Slots up to `upTo` are chosen, and the log holds what was chosen.
+  /// Marks slots up to `upTo` as chosen and delivers their entries. The log must already hold the
+  /// chosen values.
   ///
-  /// @return whether one of them brought a configuration
+  /// @return whether any of the entries changed the configuration
   boolean advance(long upTo) {
     boolean reconfigured = false;
     while (chosen < upTo) {

@@ -3,26 +3,27 @@ package dev.evenkeel.paxos;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The right of a leader to answer alone: a quorum of its group's configuration supports it, each
-/// under the epoch in which it took the leader's ballot. Ended, and replaced by another, when the
-/// configuration or an epoch changes (R3); ended with the leader's office. Any thread.
+/// A leader's right to serve reads without contacting other members. The lease holds while a quorum
+/// supports the leader, each member in the epoch in which it adopted the leader's ballot. It is
+/// replaced when the configuration or an epoch changes (R3), and it ends with leadership.
+/// Thread-safe.
 ///
-/// Whoever reads under it checks [#holds] before **and after** the read.
+/// A reader must check [#holds] both before **and after** the read.
 public final class Lease {
   private final Ballot ballot;
   private final long readySlot;
   private final int quorum;
 
-  /// The leader's own vote.
+  /// 1 if the leader's own vote counts, otherwise 0.
   private final int own;
 
   private final Support.Peer[] peers;
 
-  /// The epoch in which each of them took the ballot.
+  /// For each peer, the support epoch in which it adopted the ballot.
   private final long[] epochs;
 
-  /// Whether the leader has given it up, or another one is in its place. Without it a reader that
-  /// was kept waiting would believe a lease whose ballot is history: support may still be renewed.
+  /// Whether the lease has been released or replaced. Support may still be renewed afterwards, so
+  /// without this flag a delayed reader could trust the lease of an obsolete ballot.
   private volatile boolean ended;
 
   Lease(Ballot ballot, long readySlot, int quorum, int own, Support.Peer[] peers, long[] epochs) {
@@ -38,13 +39,13 @@ public final class Lease {
     return ballot;
   }
 
-  /// The leader may answer once it has applied everything up to this slot: its barrier, above all
-  /// that its phase 1 reported (R2).
+  /// Returns the slot that the leader must apply before serving reads. This is its barrier, which
+  /// follows every entry reported in phase 1 (R2).
   public long readySlot() {
     return readySlot;
   }
 
-  /// @param now on this node's monotonic clock
+  /// @param now the time on this node's monotonic clock
   public boolean holds(long now) {
     if (ended) {
       return false;
@@ -58,7 +59,7 @@ public final class Lease {
     return votes >= quorum;
   }
 
-  /// The other nodes whose support it counts at this moment, by identity.
+  /// Returns the identities of the other nodes whose support currently counts toward the lease.
   public List<Long> counted(long now) {
     List<Long> counted = new ArrayList<>();
     for (int i = 0; i < peers.length; i++) {
@@ -74,7 +75,7 @@ public final class Lease {
     return held.epoch() == epochs[i] && held.isHeld(now);
   }
 
-  /// Holds no more, for good.
+  /// Ends the lease permanently.
   void end() {
     ended = true;
   }

@@ -2,13 +2,13 @@ package dev.evenkeel.paxos;
 
 /// A replica in a configuration.
 ///
-/// @param node identity of the node that holds it; a node that lost its disk has another identity,
-///   so it can never vote as the replica it was (R5)
+/// @param node identity of the node that hosts the replica. A node that loses its disk gets a new
+///     identity, so it can never vote as the old replica (R5).
 public record Member(long node, Kind kind) {
   public enum Kind {
-    /// Log and ordered store: may lead and serve reads.
+    /// Has a log and an ordered store. May lead and serve reads.
     STORAGE,
-    /// Log only: votes and acknowledges, never leads.
+    /// Has only a log. Votes and acknowledges writes, but never leads.
     LOG
   }
 }

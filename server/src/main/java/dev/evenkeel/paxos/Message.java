@@ -3,27 +3,31 @@ package dev.evenkeel.paxos;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the members of a group say to each other. The tree, and who answers what, stands in the
-/// package's documentation. A message may be lost, doubled, late or overtaken by another.
+/// A message between the members of a group. The package documentation lists the response to each
+/// kind. Messages may be lost, duplicated, delayed or reordered.
 public sealed interface Message {
-  /// The ballot that the message is about.
+  /// Returns the ballot that the message refers to.
   Ballot ballot();
 
-  /// Phase 1a: asks for a promise, and for what was accepted from that slot on.
+  /// Phase 1a: requests a promise and the entries accepted from slot `from` onward.
   ///
-  /// @param from the first slot that the candidate does not know as chosen, or of which it has not
-  ///   heard yet when a promise came in pieces
-  /// @param released a ballot that its leader gave up in the candidate's favour, or null
+  /// @param from the first slot that the candidate does not know to be chosen or, if the promise
+  ///     arrives in chunks, the first slot not yet received
+  /// @param released the ballot that the previous leader released in favor of the candidate, or
+  ///     null
   record Prepare(Ballot ballot, long from, @Nullable Ballot released) implements Message {}
 
-  /// Phase 1b: promises to take part in no lower ballot.
+  /// Phase 1b: promises to reject all lower ballots.
   ///
-  /// @param from as asked
-  /// @param chosen every slot up to this is known as chosen; entries up to it are chosen ones
-  /// @param truncated slots up to this are chosen and gone from the log: never "empty" (R4)
-  /// @param accepted what was accepted from `from` on, in slot order, without gaps
-  /// @param last whether that is all; else ask again from the slot after
-  /// @param epoch under which the candidate has the sender's support
+  /// @param from the slot requested in the Prepare
+  /// @param chosen every slot up to this one is known to be chosen, and the entries up to it hold
+  ///     the chosen values
+  /// @param truncated slots up to this one are chosen and no longer in the log; they must not be
+  ///     treated as empty (R4)
+  /// @param accepted the entries accepted from `from` onward, in slot order and without gaps
+  /// @param last whether this is the final chunk; if not, the candidate requests the following
+  ///     slots
+  /// @param epoch the epoch of the sender's support for the candidate
   record Promise(
       Ballot ballot,
       long from,
@@ -38,19 +42,20 @@ public sealed interface Message {
     }
   }
 
-  /// Says no to a Prepare, an Accept or a Base of `ballot`.
+  /// Rejects a Prepare, Accept or Base for `ballot`.
   ///
-  /// @param promised the ballot that stands in its way
-  /// @param bound whether the sender is bound by its support for a leader, or by a wait after a
-  ///   restart, and not by a higher ballot
+  /// @param promised the ballot that the sender has promised
+  /// @param bound true if the cause is the sender's support for a leader or its wait after a
+  ///     restart, false if it is a higher ballot
   record Reject(Ballot ballot, Ballot promised, boolean bound) implements Message {}
 
-  /// Phase 2a for the slots from `first` on, without gaps; with no values: is this still my ballot?
+  /// Phase 2a for consecutive slots starting at `first`. Without values, it checks that the
+  /// receiver still holds the ballot.
   ///
-  /// @param chosen every slot up to this is chosen, by the sender's knowledge
-  /// @param stored every storage replica holds everything up to this durably in its store
-  /// @param secured so many members do that they make a quorum
-  /// @param answer whether an answer is wanted though nothing is missing
+  /// @param chosen the sender knows every slot up to this one to be chosen
+  /// @param stored every storage replica holds the slots up to this one durably in its store
+  /// @param secured a quorum of members holds the slots up to this one durably in their stores
+  /// @param answer whether the receiver must respond even if it sees no gap
   record Accept(
       Ballot ballot,
       long first,
@@ -65,31 +70,33 @@ public sealed interface Message {
     }
   }
 
-  /// Phase 2b: all slots up to `upTo` are durably accepted in this ballot, or known as chosen.
+  /// Phase 2b: every slot up to `upTo` is durably accepted in this ballot or known to be chosen.
   ///
   /// @param next the slot that the sender expects next
-  /// @param gap whether something before what came is missing: go on with `next`
-  /// @param chosen every slot up to this is known as chosen to the sender
-  /// @param stored everything up to this is durable in the sender's store; 0 for a log replica
-  /// @param epoch under which the leader has the sender's support
+  /// @param gap whether the sender is missing earlier slots, so that the leader must resume at
+  ///     `next`
+  /// @param chosen the sender knows every slot up to this one to be chosen
+  /// @param stored slots up to this one are durable in the sender's store; 0 for a log replica
+  /// @param epoch the epoch of the sender's support for the leader
   record Accepted(
       Ballot ballot, long upTo, long next, boolean gap, long chosen, long stored, long epoch)
       implements Message {}
 
-  /// The slots up to `slot` are chosen and gone from the leader's log: begin your log behind them,
-  /// and fetch the state in a snapshot.
+  /// Reports that the slots up to `slot` are chosen and no longer in the leader's log. The receiver
+  /// must restart its log after that slot and fetch a snapshot.
   ///
-  /// @param configuration in force behind `slot`
+  /// @param configuration the configuration in effect after `slot`
   record Base(Ballot ballot, long slot, Configuration configuration) implements Message {}
 
-  /// The owner of the ballot has given it up: no lease of it counts any more.
+  /// Reports that the owner has released the ballot, so no lease based on it is valid any longer.
   ///
-  /// @param successor who should be elected next; 0 for anybody but the sender
+  /// @param successor the node that should be elected next; 0 for any node except the sender
   record Resign(Ballot ballot, long successor) implements Message {}
 
-  /// Gray failure: do you hear the leader of this ballot?
+  /// Checks whether the receiver can still reach the leader of this ballot. Used to detect gray
+  /// failures.
   record Hears(Ballot ballot) implements Message {}
 
-  /// Answers [Hears]: whether the sender supports that leader at this moment.
+  /// The response to [Hears]: whether the sender currently supports that leader.
   record Heard(Ballot ballot, boolean hears) implements Message {}
 }

@@ -5,19 +5,18 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Messages of a group as bytes: version, kind, ballot, then the kind's own fields in the order in
-/// which [Message] declares them (see [FormatWriter] for the parts). A list stands behind its
-/// count; entries that follow each other tell only the first one's slot. A ballot that may be
-/// missing stands behind a flag.
+/// Binary encoding of Paxos messages: version, kind and ballot, followed by the remaining fields in
+/// the order declared in [Message]. See [FormatWriter] for the field encodings. A list is preceded
+/// by its length, and an optional ballot by a flag. For consecutive entries, only the first slot is
+/// written.
 ///
 /// ```
 /// | version 1 | kind 1 | ballot 9… | fields |
-///
-/// 1 Prepare   2 Promise   3 Reject   4 Accept   5 Accepted
-/// 6 Base      7 Resign    8 Hears    9 Heard
+/// 1 Prepare   2 Promise   3 Reject        4 Accept             5 Accepted
+/// 6 Base      7 Resign    8 LeaderProbe   9 LeaderProbeReply
 /// ```
 ///
-/// Any thread.
+/// Thread-safe.
 public final class MessageFormat {
   private static final byte PREPARE = 1;
   private static final byte PROMISE = 2;
@@ -29,7 +28,7 @@ public final class MessageFormat {
   private static final byte HEARS = 8;
   private static final byte HEARD = 9;
 
-  /// What a message takes without its entries, mostly.
+  /// Typical size of a message, excluding its entries.
   private static final int SIZE_GUESS = 64;
 
   private static final int ENTRY_BYTES_MIN = 10;
@@ -79,7 +78,7 @@ public final class MessageFormat {
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
       if (entry.slot() != entries.getFirst().slot() + i) {
-        throw new AssertionError("a promise with a gap at " + entry.slot());
+        throw new AssertionError("promise has a gap at slot " + entry.slot());
       }
       out.ballot(entry.ballot()).value(entry.value());
     }
@@ -105,9 +104,9 @@ public final class MessageFormat {
     return out.signed(accepted.epoch()).toBytes();
   }
 
-  /// Reads one message from what remains in the buffer, whose position and limit are not touched.
+  /// Decodes one message from the buffer's remaining bytes without changing its position or limit.
   ///
-  /// @throws IOException when the bytes are not one message of a known version
+  /// @throws IOException if the bytes are not exactly one message of a known version
   public static Message decode(ByteBuffer bytes) throws IOException {
     FormatReader in = new FormatReader(bytes);
     Ballot ballot = in.ballot();
@@ -135,7 +134,7 @@ public final class MessageFormat {
     return in.end(message);
   }
 
-  /// As the other, for a whole array.
+  /// Decodes one message from an entire array.
   public static Message decode(byte[] bytes) throws IOException {
     return decode(ByteBuffer.wrap(bytes));
   }
@@ -147,7 +146,7 @@ public final class MessageFormat {
     int count = in.count(ENTRY_BYTES_MIN);
     long first = in.number();
     if (first > Long.MAX_VALUE - count) {
-      throw new IOException("no slot: " + first);
+      throw new IOException("invalid slot: " + first);
     }
     List<Entry> entries = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
@@ -160,7 +159,7 @@ public final class MessageFormat {
     long first = in.number();
     int count = in.count(1);
     if (first > Long.MAX_VALUE - count) {
-      throw new IOException("no slot: " + first);
+      throw new IOException("invalid slot: " + first);
     }
     List<Value> values = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

@@ -2,20 +2,22 @@ package dev.evenkeel.paxos;
 
 import java.time.Duration;
 
-/// Times and bounds of the protocol.
+/// Timeouts and limits of the consensus protocol.
 ///
 /// @param lease how long a node's support lasts after a heartbeat, on the supporter's clock
 /// @param heartbeat how often support is renewed
-/// @param retransmit after this without progress a message is sent again
-/// @param stagger spreads candidacies of members that lose a leader at the same time
-/// @param grayPatience how long the word of others that they hear the leader is believed
-/// @param stall a leader whose oldest proposal is not chosen for so long resigns
-/// @param messageBytes a message with entries ends with the one that reaches this
-/// @param window messages with entries on their way to one member
-/// @param memoryBytes chosen entries that a group keeps in memory for members that lag
-/// @param openBytes no request is begun at a leader while the entries that are not chosen have so
-///   many bytes; so one of any size is taken when nothing else is open. What a request, or a former
-///   leader, has begun is proposed in any case
+/// @param retransmit how long to wait without progress before resending a message
+/// @param stagger the delay that separates the campaigns of members that lose their leader at the
+///     same time
+/// @param grayPatience how long a follower postpones its campaign while other members report that
+///     they can reach the leader
+/// @param stall a leader resigns if its oldest proposal is not chosen within this time
+/// @param messageBytes target message size; a message ends with the entry that reaches it
+/// @param window maximum number of messages with entries in flight to one member
+/// @param memoryBytes size of the chosen entries that a group keeps in memory for lagging members
+/// @param openBytes a leader starts no new request while its unchosen entries total this many
+///     bytes. A request of any size is therefore admitted when nothing else is open. Entries of a
+///     started request or of a previous leader are always proposed.
 public record Options(
     Duration lease,
     Duration heartbeat,
@@ -27,13 +29,14 @@ public record Options(
     int window,
     int memoryBytes,
     long openBytes) {
-  /// Bound on how fast or slow a monotonic clock may run, in percent; safety rests on it.
+  /// Maximum drift of a monotonic clock in either direction, in percent. Lease safety depends on
+  /// this bound.
   public static final int DRIFT_PERCENT = 5;
 
-  /// Times for nodes of one region.
+  /// Defaults for nodes in one region.
   ///
-  /// Open are at most 28 MB: less than the log's queue of a node, so that one group does not fill
-  /// it, and 70 of the largest items, so that as many clients may load them at the same time.
+  /// Open entries are limited to 28 MB. That is less than a node's log queue, so one group cannot
+  /// fill the queue, and it lets 70 clients write maximum-size items concurrently.
   public static final Options DEFAULT =
       new Options(
           Duration.ofMillis(2_000),
@@ -47,20 +50,20 @@ public record Options(
           1 << 20,
           28 << 20);
 
-  /// What a clock within its bound may lose in the time of a lease. One that has lost more has
-  /// stood still.
+  /// Returns the most time that a clock within the drift bound can lose during one lease. A clock
+  /// that loses more has stalled.
   public Duration lossMax() {
     return lease.multipliedBy(DRIFT_PERCENT).dividedBy(100);
   }
 
-  /// How long a holder may count on support, on its own clock, from when it sent the heartbeat: the
-  /// supporter's clock may be the fastest and the holder's the slowest.
+  /// Returns how long a node may rely on support, measured on its own clock from when it sent the
+  /// heartbeat. Assumes the worst case: the supporter's clock is fast and the holder's is slow.
   long heldNanos() {
     return lease.toNanos() / (100 + DRIFT_PERCENT) * (100 - DRIFT_PERCENT);
   }
 
-  /// How long a restarted node waits before it promises anything: the support that it may have
-  /// given, on a clock that may run faster than the one before.
+  /// Returns how long a restarted node waits before it promises anything. The wait outlasts any
+  /// support given before the restart, even if the clock now runs faster.
   long restartWaitNanos() {
     return (lease.toNanos() / (100 - DRIFT_PERCENT) + 1) * (100 + DRIFT_PERCENT);
   }

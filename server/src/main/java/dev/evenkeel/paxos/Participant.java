@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// One member of a replication group: the protocol without threads, clocks, files or sockets. An
-/// event comes in with the time at which it came, effects go out to [Effects].
+/// One member of a replication group. Implements the protocol without threads, clocks, files or
+/// sockets: the host passes in each event with the current time, and the results go to [Effects].
 ///
-/// One thread at a time; [#lease] and [#leaderNode] may be read by any.
+/// Not thread-safe, except for [#lease] and [#leaderNode].
 public final class Participant {
   final long self;
   final Options options;
@@ -32,22 +32,22 @@ public final class Participant {
   private volatile @Nullable Lease lease;
   private volatile long leaderNode;
 
-  /// The highest round that was heard of.
+  /// The highest round seen so far.
   private long round;
 
-  /// Everything up to this is durable in this node's store; 0 also where it has no state that is.
+  /// Slots up to this one are durable in the local store; 0 if the store has no durable state.
   private long stored;
 
   private long storedEverywhere;
   private long storedByQuorum;
 
-  /// Whether the store is void, or waits for a snapshot.
+  /// Whether the store is invalid or waiting for a snapshot.
   private boolean restoring;
 
   private boolean started;
   private final Ability ability = new Ability(this);
 
-  /// Who a participant is.
+  /// Identifies a participant by its group and node.
   ///
   /// @param node identity of the node
   public record Identity(long group, long node) {}
@@ -76,13 +76,14 @@ public final class Participant {
     this.role = new Follower(this, 0);
   }
 
-  /// What a participant works on.
+  /// The dependencies that the host provides to a participant.
   ///
-  /// @param probe told of rare paths, by the names that campaigns expect to see
+  /// @param probe receives the names of rarely taken code paths, which simulation campaigns check
+  ///     for coverage
   public record Outside(Effects effects, RandomGenerator random, Consumer<String> probe) {}
 
-  /// Passes on what was chosen before the restart and is not applied. Nothing else may come before
-  /// it: what the log held counts as durable from here on, and what is accepted later does not.
+  /// Delivers the entries that were chosen but not applied before the restart. Must be called
+  /// before any other event, because it treats everything in the log at this point as durable.
   public void start(long now) {
     started = true;
     learner.advance(recovered.chosen());
@@ -99,7 +100,7 @@ public final class Participant {
 
   public void receive(long from, Message message, long now) {
     if (!started) {
-      throw new AssertionError("a message before the start: " + message);
+      throw new AssertionError("message received before start: " + message);
     }
     switch (message) {
       case Message.Prepare prepare -> acceptor.prepare(from, prepare, now);
@@ -127,17 +128,17 @@ public final class Participant {
     flush(now);
   }
 
-  /// This many of the records of this life are durable.
+  /// Reports that the first `records` records appended since startup are durable.
   public void durable(long records, long now) {
     acceptor.durable(records);
     role.durable(now);
     flush(now);
   }
 
-  /// What [Effects#fetch] asked for.
+  /// Delivers the result of [Effects#fetch].
   ///
-  /// @param entries from the first slot on, without gaps, as many as are well sent in one message;
-  ///   null when the log does not reach back so far
+  /// @param entries consecutive entries starting at the requested slot, limited to about one
+  ///     message; null if that slot has been truncated
   public void fetched(Effects.Fetch purpose, @Nullable List<Entry> entries, long now) {
     switch (purpose.kind()) {
       case PROMISE -> acceptor.fetched(purpose, entries);
@@ -150,8 +151,8 @@ public final class Participant {
     flush(now);
   }
 
-  /// Time has passed. Needed while [#isBusy], and once after this node's support for a leader
-  /// lapsed.
+  /// Runs timeouts. Must be called periodically while [#isBusy], and once after this node's support
+  /// for a leader lapses.
   public void tick(long now) {
     role.tick(now);
     flush(now);
@@ -161,7 +162,7 @@ public final class Participant {
     return role.isBusy(now);
   }
 
-  /// The support that this node has from another began a new epoch, or is back: see
+  /// Reports that another node's support for this node has resumed or entered a new epoch. See
   /// [Support#received].
   public void supportChanged(long node, long now) {
     if (role instanceof Leader leader) {
@@ -170,25 +171,25 @@ public final class Participant {
     }
   }
 
-  /// Proposes a command. Whoever begins a request asks first whether the node [#isCrowded]: one
-  /// that has begun is proposed as a whole.
+  /// Proposes a command. Callers check [#isCrowded] before starting a request, because a started
+  /// request is always proposed in full.
   ///
-  /// @return its slot; 0 when this node may not propose now
+  /// @return the command's slot, or 0 if this node cannot propose now
   public long propose(byte[] command, long now) {
     return role instanceof Leader leader && leader.mayPropose()
         ? leader.propose(new Value.Command(command), now)
         : 0;
   }
 
-  /// Sends what was proposed since the last event.
+  /// Sends the entries proposed since the last event.
   public void flush(long now) {
     role.flush(now);
   }
 
-  /// Proposes the next configuration, in which this node stays a storage replica: hand leadership
-  /// over first to take it out. Until it is chosen no proposal is taken.
+  /// Proposes the next configuration, in which this node must remain a storage replica. To remove
+  /// this node, transfer leadership first. No proposal is taken until the entry is chosen.
   ///
-  /// @return the slot of its entry; 0 when this node may not propose it now
+  /// @return the entry's slot, or 0 if this node cannot propose it now
   public long reconfigure(Configuration next, long now) {
     if (!(role instanceof Leader leader)
         || !leader.mayReconfigure()
@@ -201,27 +202,27 @@ public final class Participant {
     return slot;
   }
 
-  /// Proposes that the group ends (R9), where all that was proposed is chosen and every member is a
-  /// storage replica that has it. Until it is chosen nothing else is proposed, and it cannot be
-  /// taken back.
+  /// Proposes a split, which ends the group (R9). All earlier proposals must be chosen, and every
+  /// member must be a storage replica that has them. Nothing else is proposed until the split is
+  /// chosen, and it cannot be withdrawn.
   ///
-  /// @param children what the owner knows of those that go on
-  /// @return its slot; 0 when this node may not propose it now
+  /// @param children the host's description of the child groups
+  /// @return the entry's slot, or 0 if this node cannot propose it now
   public long split(byte[] children, long now) {
     long slot = role instanceof Leader leader ? leader.split(children, now) : 0;
     flush(now);
     return slot;
   }
 
-  /// Whether this node leads in the ballot in which that split was proposed first. Whoever counts
-  /// it so leads the children at once, for nothing can have been proposed to them in a lower
-  /// ballot; anybody else is elected in them.
+  /// Whether this node leads in the ballot in which the split was first proposed. Such a leader can
+  /// lead the children immediately, because nothing can have been proposed to them in a lower
+  /// ballot. Any other node must win an election in the children.
   public boolean inherits(Value.Split split) {
     return role instanceof Leader && split.first().equals(acceptor.promised());
   }
 
-  /// Leads a child that begins, in the ballot with which it does: see [#inherits]. Nothing where it
-  /// has promised another meanwhile.
+  /// Starts leading a new child group in its initial ballot; see [#inherits]. Does nothing if the
+  /// child has since promised another node's ballot.
   public void inherit(long now) {
     if (role instanceof Follower && acceptor.promised().node() == self) {
       lead(
@@ -233,57 +234,61 @@ public final class Participant {
     }
   }
 
-  /// Lets a node hear of the log before it becomes a member.
+  /// Starts replicating the log to a node before it becomes a member.
   public void join(long node, long now) {
     if (role instanceof Leader leader) {
       leader.join(node, now);
     }
   }
 
-  /// A node that hears of the log and is no member may forget it: what it said counts no more.
+  /// Stops replicating to a joining node that has not become a member. The node may delete its log,
+  /// so its earlier reports are discarded.
   public void part(long node) {
     if (role instanceof Leader leader) {
       leader.part(node);
     }
   }
 
-  /// How many slots a node that hears of the log still lacks; −1 when it has not answered.
+  /// Returns the number of slots by which a member or joining node lags, or −1 if it has not
+  /// responded.
   public long lag(long node) {
     Progress progress = role instanceof Leader leader ? leader.progress(node) : null;
     return progress == null || !progress.heard ? -1 : log.last() - progress.match;
   }
 
-  /// Hands leadership over, once that member has everything; within a lease, or not at all.
+  /// Transfers leadership to a member once it has caught up. The transfer is abandoned after one
+  /// lease duration.
   ///
-  /// @return whether that has begun
+  /// @return whether the transfer has started
   public boolean transfer(long node, long now) {
     boolean begun = role instanceof Leader leader && leader.transferTo(node, now);
     flush(now);
     return begun;
   }
 
-  /// Gives leadership up, for instance since this node's disk takes no writes.
+  /// Steps down as leader, for example because the local disk rejects writes.
   public void resign(long now) {
     if (role instanceof Leader) {
       resign(0, now);
     }
   }
 
-  /// Everything up to this slot is durable in this node's store.
+  /// Reports that all slots up to `slot` are durable in the local store.
   public void stored(long slot) {
     stored = Math.max(stored, slot);
   }
 
-  /// The same, and the leader is told.
+  /// Reports that all slots up to `slot` are durable in the local store, and notifies the leader.
   public void stored(long slot, long now) {
     stored(slot);
     report(now);
   }
 
-  /// How this node's disks are. Where they let it lead no more a leader resigns if others can lead;
-  /// else it stays, for its reads.
+  /// Reports the state of the local disks. A leader that is no longer able to lead resigns if
+  /// another member can take over. Otherwise it stays leader so that it can serve reads.
   ///
-  /// @param mayLead whether it could lead, as far as this node knows: not without room, for one
+  /// @param mayLead whether this node is able to lead; false, for example, when it is out of disk
+  ///     space
   public void able(boolean mayLead, boolean room, long now) {
     ability.become(mayLead, room, now);
     if (role instanceof Leader && ability.shouldResign(now)) {
@@ -293,30 +298,31 @@ public final class Participant {
     }
   }
 
-  /// Whether disks are so full that nothing more can be chosen, whoever leads: members that are
-  /// silent do not help.
+  /// Whether full disks prevent any leader from getting further entries chosen. Unreachable members
+  /// do not count toward a quorum.
   public boolean isBlocked(long now) {
     return ability.isBlocked(now);
   }
 
-  /// The log that may be passed on to others begins behind this slot.
+  /// Returns the slot after which this member can serve log entries to others.
   public long truncated() {
     return log.truncated();
   }
 
-  /// The log on disk forgets what is up to this slot.
+  /// Reports that the log on disk is being truncated up to `slot`.
   public void truncate(long slot) {
     log.truncate(Math.min(slot, learner.chosen()));
   }
 
-  /// The store has everything from the newest base on, or more: the leader is told.
+  /// Reports that the store has been restored to the latest base or beyond, and notifies the
+  /// leader.
   public void restored(long now) {
     restoring = false;
     effects.changed();
     report(now);
   }
 
-  /// Tells the leader how far this member is, unasked.
+  /// Sends the leader an unsolicited progress report.
   private void report(long now) {
     if (role instanceof Follower follower && follower.leader() != 0) {
       acceptor.report();
@@ -324,32 +330,34 @@ public final class Participant {
     flush(now);
   }
 
-  // What is known.
+  // Queries.
 
-  /// Where the log of a node that joins may begin; the configuration in force there is the current
-  /// one.
+  /// Returns the slot after which a joining node's log may start. The current configuration is in
+  /// effect there.
   public long joinBase() {
     return Math.max(log.truncated(), configurations.slot());
   }
 
-  /// Whether a quorum of the current configuration holds, in log and store, all up to the entry
-  /// that brought it: only then may a member that it took out forget what it has.
+  /// Whether a quorum of the current configuration has a store and all entries up to the one that
+  /// introduced the configuration. Only then may a removed member delete its data.
   public boolean isSettled() {
     return role instanceof Leader leader && leader.isSettled();
   }
 
-  /// What a member says is durable in its store; 0 while it has none, or has not answered.
+  /// Returns the slot that a member has reported as durable in its store, or 0 if it has no store
+  /// or has not responded.
   public long storedBy(long node) {
     Progress progress = role instanceof Leader leader ? leader.progress(node) : null;
     return progress == null ? 0 : progress.stored;
   }
 
-  /// The right to answer alone; null while this node has none. Check what it says each time.
+  /// Returns this node's lease, or null if it has none. Callers must check that the lease holds on
+  /// every use.
   public @Nullable Lease lease() {
     return lease;
   }
 
-  /// Who leads, as far as is known: itself included; 0 for nobody.
+  /// Returns the identity of the known leader, which may be this node, or 0 if there is none.
   public long leaderNode() {
     return leaderNode;
   }
@@ -358,18 +366,18 @@ public final class Participant {
     return role instanceof Leader;
   }
 
-  /// Whether a proposal would be taken.
+  /// Whether this node can propose a command now.
   public boolean mayPropose() {
     return role instanceof Leader leader && leader.mayPropose();
   }
 
-  /// Whether this node leads, and no request is to be begun before some of what is open is chosen:
-  /// [Options#openBytes].
+  /// Whether this node is the leader and must wait for open entries to be chosen before it starts
+  /// another request. See [Options#openBytes].
   public boolean isCrowded() {
     return role instanceof Leader leader && !leader.hasRoom();
   }
 
-  /// The newest ballot that this member promised.
+  /// Returns the highest ballot that this member has promised.
   public Ballot ballot() {
     return acceptor.promised();
   }
@@ -378,7 +386,7 @@ public final class Participant {
     return learner.chosen();
   }
 
-  /// Whether a split is chosen, as far as this member knows.
+  /// Whether this member knows that a split has been chosen.
   public boolean hasEnded() {
     return learner.hasEnded();
   }
@@ -399,23 +407,24 @@ public final class Participant {
     return restoring;
   }
 
-  /// What every storage replica holds durably in its store: a log replica may forget it.
+  /// Returns the slot that every storage replica holds durably in its store. A log replica may
+  /// truncate up to it.
   public long storedEverywhere() {
     return role instanceof Leader leader ? leader.storedByAll() : storedEverywhere;
   }
 
-  /// What so many members hold durably in their stores that they make a quorum: the log may forget
-  /// no more, however long it is.
+  /// Returns the slot that a quorum of members holds durably in their stores. The log must not be
+  /// truncated beyond it, however large it grows.
   public long storedByQuorum() {
     return role instanceof Leader leader ? leader.storedByQuorum() : storedByQuorum;
   }
 
-  /// Slots that are accepted and not known as chosen, for whoever looks at the protocol.
+  /// Returns the number of slots that are accepted but not known to be chosen. For diagnostics.
   public long open() {
     return log.last() - learner.chosen();
   }
 
-  // For the parts.
+  // Used by the roles and the acceptor.
 
   Role role() {
     return role;
@@ -453,14 +462,15 @@ public final class Participant {
     effects.changed();
   }
 
-  /// A spread-out pause before a candidacy: members take turns, by group, so that leaders spread.
+  /// Returns the delay before a campaign. Members take turns in an order that depends on the group,
+  /// which spreads leaders across nodes.
   long staggerNanos() {
     long stagger = options.stagger().toNanos();
     long turn = configurations.turn(self, acceptor.promised().node(), group);
     return 3 * turn * stagger + random.nextLong(stagger);
   }
 
-  /// A leader has spoken, or (0) somebody else is to become it.
+  /// Becomes a follower of `leader`. If `leader` is 0, waits for another node to be elected.
   void follow(long leader, long now) {
     if (role instanceof Follower follower && follower.leader() == leader) {
       return;
@@ -478,7 +488,7 @@ public final class Participant {
 
   private void campaign(@Nullable Ballot released, long now) {
     if (acceptor.isBound(self, released, now)) {
-      throw new AssertionError("a campaign of " + self + " against its support for the leader");
+      throw new AssertionError("node " + self + " campaigned while it still supports the leader");
     }
     Ballot ballot = new Ballot(Math.max(round, acceptor.promised().round()) + 1, self);
     round = ballot.round();
@@ -495,7 +505,7 @@ public final class Participant {
     }
   }
 
-  /// Gives up this node's own ballot, for good: from here on no lease of it counts.
+  /// Releases this node's ballot permanently, which invalidates every lease based on it.
   void resign(long successor, long now) {
     long pause = options.lease().toNanos() / 4 + random.nextLong(options.lease().toNanos() / 2);
     resign(successor, pause, now);
@@ -512,19 +522,19 @@ public final class Participant {
     if (ballot.node() == self) {
       acceptor.release(ballot);
     }
-    // A ballot that is not durable was told to nobody, and may be used once more after a crash:
-    // that it was given up before must not be heard then.
+    // A ballot that is not durable was never announced and may be reused after a crash. A delayed
+    // Resign must not arrive then, so none is sent.
     if (ballot.node() == self && acceptor.isPromiseDurable()) {
       hearers.forEach(node -> effects.send(node, new Message.Resign(ballot, successor)));
     }
   }
 
-  /// A candidate without a chance leaves it to one that has what it lacks.
+  /// Abandons a campaign in favor of a member that has the entries this candidate is missing.
   void leaveTo(long to, long now) {
     resign(to, options.lease().toNanos() + staggerNanos(), now);
   }
 
-  /// A configuration came into force at a member that does not lead.
+  /// Handles a configuration change on a member that is not the leader.
   void reconfigured(long now) {
     if (role instanceof Candidate && !isEligible()) {
       resign(0, now);
@@ -533,14 +543,14 @@ public final class Participant {
   }
 
   void based(long slot, Configuration configuration) {
-    // Whatever this member is now, it may become a storage replica later. What its store held is
-    // void, and what a snapshot brings is durable only once it is flushed.
+    // Even a log replica may become a storage replica later. The store's contents are now invalid,
+    // and a snapshot is durable only after it has been flushed.
     restoring = true;
     stored = 0;
     effects.based(slot, configuration);
   }
 
-  /// Forgets in memory what is chosen and needed by no member that keeps up.
+  /// Evicts chosen entries from memory unless a member that is keeping up still needs them.
   void evict() {
     long chosen = learner.chosen();
     log.evict(role instanceof Leader leader ? Math.min(chosen, leader.matchedByAll()) : chosen, 0);

@@ -1,49 +1,49 @@
 package dev.evenkeel.paxos;
 
-/// How far one member has come in a leader's ballot.
+/// The leader's view of one member's replication progress in the current ballot.
 final class Progress {
   final long node;
 
-  /// Everything up to this is durably accepted there, or known as chosen.
+  /// The member has durably accepted every slot up to this one, or knows it to be chosen.
   long match;
 
   /// The slot to send next.
   long next;
 
-  /// The newest chosen slot that the member was told of, by a message that may be lost.
+  /// The highest chosen slot sent to the member. The message may have been lost.
   long chosenSent;
 
-  /// Every slot up to this is known as chosen to the member.
+  /// The member knows every slot up to this one to be chosen.
   long chosen;
 
-  /// The epoch under which the member took the ballot; −1 while it has not.
+  /// The support epoch in which the member adopted the ballot, or −1 if it has not.
   long epoch = -1;
 
-  /// Everything up to this is durable in the member's store.
+  /// Slots up to this one are durable in the member's store.
   long stored;
 
-  /// What the member was told last of all stores, by a message that may be lost: both its slots in
-  /// one sum, which grows when either does.
+  /// The sum of the two stored slots (by all and by a quorum) last sent to the member, which grows
+  /// whenever either does. The message may have been lost.
   long storesSent;
 
-  /// Whether the member has answered in this ballot: only then are entries sent.
+  /// Whether the member has responded in this ballot. Entries are sent only after it has.
   boolean heard;
 
-  /// Whether entries for it are being read from the disk.
+  /// Whether entries for the member are being read from disk.
   boolean fetching;
 
-  /// When an acceptance last came, or a message went out for the first time.
+  /// When the member last acknowledged new entries, or when sending to it started or resumed.
   long progressed;
 
-  /// When it was last asked for an answer.
+  /// When a response was last requested from the member.
   long asked;
 
-  /// Last slots of the messages that are on their way, the oldest first.
+  /// The last slot of each in-flight message, oldest first.
   private final long[] window;
 
   private int inWindow;
 
-  /// Where sending began again when something was missing; 0 once that has come through.
+  /// The slot at which sending resumed after a gap, or 0 once the resent entries are acknowledged.
   private long resumedFrom;
 
   Progress(long node, int windowMax, long next, long now) {
@@ -62,7 +62,7 @@ final class Progress {
     return inWindow == 0;
   }
 
-  /// A message goes out whose last slot is this one.
+  /// Records a sent message that ends at slot `last`.
   void sent(long last, long now) {
     if (inWindow == 0) {
       progressed = now;
@@ -88,10 +88,10 @@ final class Progress {
     }
   }
 
-  /// The member expects that slot, and something behind it came. After a restart that may be below
-  /// `match`, where the member forgot that it knew slots as chosen.
+  /// Handles a gap: the member expected `slot` but received a later one. After a restart, `slot`
+  /// may be below `match` if the member has forgotten that slots were chosen.
   ///
-  /// Each message that came too early says so; only the first one makes a difference.
+  /// Every out-of-order message triggers such a report, but only the first has an effect.
   void missing(long slot, long now) {
     if (inWindow == 0 || resumedFrom != slot) {
       resume(slot, now);
@@ -99,7 +99,7 @@ final class Progress {
     }
   }
 
-  /// What is on its way is taken for lost: goes on from there.
+  /// Treats all in-flight messages as lost and resumes sending at `slot`.
   void resume(long slot, long now) {
     inWindow = 0;
     resumedFrom = 0;

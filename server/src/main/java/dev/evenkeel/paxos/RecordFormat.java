@@ -3,24 +3,23 @@ package dev.evenkeel.paxos;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// An acceptor's records as bytes, complete in themselves: version, kind, fields in the order in
-/// which [AcceptorRecord] declares them (see [FormatWriter] for the parts).
+/// Binary encoding of acceptor records. Each record is self-contained: version, kind, and the
+/// fields in the order declared in [AcceptorRecord]. See [FormatWriter] for the field encodings.
 ///
 /// ```
 /// | version 1 | kind 1 | fields |
-///
 /// 1 Promised   ballot
 /// 2 Accepted   number slot · ballot · value · number chosen
 /// 3 Based      number slot · configuration
 /// ```
 ///
-/// The log around it has checksums. Any thread.
+/// The write-ahead log adds the checksums. Thread-safe.
 public final class RecordFormat {
   private static final byte PROMISED = 1;
   private static final byte ACCEPTED = 2;
   private static final byte BASED = 3;
 
-  /// What a record takes besides its value, at most.
+  /// Maximum size of a record, excluding its value.
   private static final int SIZE_GUESS = 48;
 
   private RecordFormat() {}
@@ -41,9 +40,9 @@ public final class RecordFormat {
     };
   }
 
-  /// Reads one record from what remains in the buffer, whose position and limit are not touched.
+  /// Decodes one record from the buffer's remaining bytes without changing its position or limit.
   ///
-  /// @throws IOException when the bytes are not one record of a known version
+  /// @throws IOException if the bytes are not exactly one record of a known version
   public static AcceptorRecord decode(ByteBuffer bytes) throws IOException {
     FormatReader in = new FormatReader(bytes);
     AcceptorRecord record =
@@ -59,7 +58,7 @@ public final class RecordFormat {
     return in.end(record);
   }
 
-  /// As the other, for a whole array.
+  /// Decodes one record from an entire array.
   public static AcceptorRecord decode(byte[] bytes) throws IOException {
     return decode(ByteBuffer.wrap(bytes));
   }

@@ -2,21 +2,22 @@ package dev.evenkeel.paxos;
 
 import java.util.List;
 
-/// What a replica found of itself at a start.
+/// The state that a replica recovered from disk at startup.
 ///
-/// @param promised the newest ballot that it promised or accepted
-/// @param applied its store has applied everything up to this slot; for a log replica where its log
-///   begins
-/// @param configurationSlot slot of the entry that brought `configuration`; 0 for a group's first
-/// @param configuration in force behind `applied`
-/// @param chosen every slot up to this was known as chosen; not below `applied`
-/// @param accepted entries above `applied`, in slot order, without gaps
-/// @param truncated the log on disk begins behind this slot. It is `applied` when the log does not
-///   prove that its entries up to there are the chosen ones: neither do its records know `applied`
-///   as chosen, nor is its entry there of the ballot in which it was applied (the store may have
-///   been durable before the log, or come in a snapshot)
-/// @param restoring whether the store waits for a snapshot
-/// @param stage where the group is in its life
+/// @param promised the highest ballot in which it promised or accepted
+/// @param applied the store has applied every slot up to this one; for a log replica, the slot
+///     after which its log starts
+/// @param configurationSlot the slot of the entry that introduced `configuration`; 0 for a group's
+///     initial configuration
+/// @param configuration the configuration in effect after `applied`
+/// @param chosen every slot up to this one was known to be chosen; at least `applied`
+/// @param accepted the entries after `applied`, in slot order and without gaps
+/// @param truncated the log on disk starts after this slot. Must equal `applied` unless the log
+///     proves that its entries up to there are the chosen ones, either by recording `applied` as
+///     chosen or by holding that entry in the ballot in which it was applied. The proof can be
+///     missing because the store may become durable before the log or come from a snapshot.
+/// @param restoring whether the store is waiting for a snapshot
+/// @param stage the group's lifecycle stage
 public record Recovered(
     Ballot promised,
     long applied,
@@ -27,13 +28,13 @@ public record Recovered(
     long truncated,
     boolean restoring,
     Stage stage) {
-  /// The life of a group.
+  /// The lifecycle stages of a group.
   public enum Stage {
-    /// It begins now, as a child of another (R9): what it has promised is durable when the first
-    /// record is that the host appends for it.
+    /// The group is starting as the child of a split (R9). Its promise becomes durable with the
+    /// first record that the host appends for it.
     BORN,
     ALIVE,
-    /// A split is among what is applied.
+    /// The group has applied a split.
     ENDED
   }
 
@@ -62,7 +63,7 @@ public record Recovered(
         Stage.ALIVE);
   }
 
-  /// A group that has never done anything.
+  /// Returns the state of a new, empty group.
   public static Recovered fresh(Configuration first) {
     return new Recovered(Ballot.NONE, 0, 0, first, 0, List.of(), 0, false);
   }

@@ -2,22 +2,23 @@ package dev.evenkeel.paxos;
 
 import java.util.Set;
 
-/// What a participant is at the moment: each state holds only what is valid in it.
+/// A participant's current role. Each implementation holds only the state that is valid in that
+/// role.
 sealed interface Role permits Follower, Candidate, Leader {
-  /// Time has passed.
+  /// Runs the role's timeouts.
   void tick(long now);
 
-  /// Whether [#tick] has anything to do, now or later.
+  /// Whether [#tick] has work to do, now or later.
   boolean isBusy(long now);
 
-  /// More of this node's own records are durable.
+  /// Called when more of this node's records have become durable.
   default void durable(long now) {}
 
-  /// Nodes besides the members that have heard of this node's ballot.
+  /// Returns the nodes that have seen this node's ballot, which may include non-members.
   default Set<Long> contacts() {
     return Set.of();
   }
 
-  /// Every event ends with this: what has gathered is sent.
+  /// Sends pending messages. Called at the end of every event.
   default void flush(long now) {}
 }

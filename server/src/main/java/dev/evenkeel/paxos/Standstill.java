@@ -2,38 +2,42 @@ package dev.evenkeel.paxos;
 
 import org.jspecify.annotations.Nullable;
 
-/// Tells by the heartbeats of one other node that this node's clock has stood still, as that of a
-/// virtual machine does while its host holds it: no clock of its own shows that.
+/// Uses one peer's heartbeats to detect that the local clock has stalled. This happens when a
+/// hypervisor pauses a virtual machine, and no local clock reveals it.
 ///
-/// What this clock shows when a heartbeat comes, less what the other's showed when it was sent, is
-/// the difference of the two clocks and the time on the way. A message that is late makes it
-/// larger. Smaller than with one that was prompt it is only by what this clock has lost since.
+/// A heartbeat's offset is its local arrival time minus the sender's timestamp, which equals the
+/// clock difference plus the network delay. A delayed message increases the offset. The offset can
+/// fall below that of a promptly delivered heartbeat only if the local clock has lost time since.
 ///
-/// Larger for good it is when the other's clock has stood still, as where a host holds its machines
-/// one after the other. So where messages are late by the same for a lease, that is prompt from
-/// then on. (Where the network was slow for so long, or clocks drift as far as they may, the next
-/// may pass for a loss: that costs a round of heartbeats.) One thread at a time.
+/// The offset increases permanently if the peer's clock stalls, for example when a hypervisor
+/// pauses its machines one after another. An offset that stays equally high for one lease duration
+/// therefore becomes the new baseline. A long period of network delay or maximum clock drift can
+/// then cause a false positive, which costs one round of heartbeats.
+///
+/// Not thread-safe.
 final class Standstill {
-  /// Of the time that passes, what the slowest clock falls behind the fastest: a ninth at most.
+  /// The slowest permitted clock falls behind the fastest by at most the elapsed time divided by
+  /// this value (one ninth).
   private static final int DRIFT_DIVISOR =
       (100 - Options.DRIFT_PERCENT) / (2 * Options.DRIFT_PERCENT);
 
-  /// Of the time that passes, what may have been added to the way for good, or by a faster clock.
+  /// The baseline may rise by the elapsed time divided by this value, to allow for a slower network
+  /// path or a faster clock.
   private static final int RISE_DIVISOR = 100;
 
-  /// What a clock within its bound may lose in a lease.
+  /// The most time that a clock within the drift bound can lose during one lease.
   private final long lossMax;
 
   private final long lease;
 
-  /// The last heartbeat that was prompt; null before the first one.
+  /// The latest promptly delivered heartbeat, or null before the first one.
   private @Nullable Heard prompt;
 
-  /// Of those since then, which were all late, one that others may turn out to be as late as; null
-  /// where there is none.
+  /// A late heartbeat that becomes the baseline if the following ones are equally late, or null if
+  /// the latest heartbeat was prompt.
   private @Nullable Heard late;
 
-  /// A heartbeat: when it came, and the difference then.
+  /// A heartbeat's arrival time and offset.
   private record Heard(long at, long difference) {
     long after(Heard other) {
       return at - other.at;
@@ -49,9 +53,10 @@ final class Standstill {
     this.lease = options.lease().toNanos();
   }
 
-  /// @param sent on the other's clock
-  /// @param now on this node's
-  /// @return whether this clock has lost more since the heartbeats before than the bound allows
+  /// @param sent the send time on the peer's clock
+  /// @param now the arrival time on the local clock
+  /// @return whether the local clock has lost more time since earlier heartbeats than the drift
+  ///     bound allows
   boolean isSeen(long sent, long now) {
     Heard heard = new Heard(now, now - sent);
     Heard before = prompt;
@@ -85,7 +90,8 @@ final class Standstill {
     }
   }
 
-  /// What two clocks within their bounds may differ by more, or less, after that time.
+  /// Returns how much the offset between two clocks within the drift bound can change between two
+  /// samples.
   private long boundBetween(Heard one, Heard next) {
     return next.after(one) / DRIFT_DIVISOR + lossMax;
   }

@@ -7,30 +7,30 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// The support that this node and each other node give to one another: the leases of all groups
-/// between two nodes stand on it, so idle groups cost nothing.
+/// Tracks the support that this node and each peer grant each other. The leases of all groups
+/// shared by two nodes are built on this support, so idle groups cost nothing.
 ///
-/// Support is given in epochs. While the support of B for A stands, B promises no ballot of another
-/// node to any group whose newest promise is A's. Once it has lapsed it is never revived under its
-/// epoch; the next heartbeat begins a new one. Epochs are unique across restarts, since they begin
-/// with the life's number.
+/// Support is granted in epochs. While B supports A, B promises no other node's ballot in any group
+/// whose latest promise is to A. Lapsed support is never revived in the same epoch; the next
+/// heartbeat starts a new one. Epochs are unique across restarts because their high bits hold the
+/// node's incarnation number.
 ///
-/// Any thread.
+/// Thread-safe.
 public final class Support {
-  /// Epochs of one life of a node at most.
+  /// The number of low bits of an epoch that count epochs within one incarnation.
   private static final int LIFE_SHIFT = 32;
 
   private final Options options;
   private final long life;
 
-  /// An answer to a heartbeat that was sent before this counts for nothing: it was meant for a
-  /// former life, whose clock may have shown another time, or this clock has stood still since.
-  /// Guarded by `lock`, as is the next.
+  /// Responses to heartbeats sent before this time are ignored. They belong to a previous
+  /// incarnation, whose clock may have differed, or predate a clock stall. This field and
+  /// `lastSent` are guarded by `lock`.
   private long countsFrom;
 
   private long lastSent;
 
-  /// Whether nothing counts that others have said, and they are to be asked again at once.
+  /// Whether all held support has been invalidated and must be requested again immediately.
   private volatile boolean inDoubt;
 
   private final long mayPromiseFrom;
@@ -38,23 +38,23 @@ public final class Support {
   private final Disks disks = new Disks(this);
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// In the order of identities. Guarded by `lock`; peers are never taken out.
+  /// Sorted by node identity. Guarded by `lock`. Peers are never removed.
   private final Map<Long, Peer> peers = new TreeMap<>();
 
-  /// Asks for support.
+  /// A request for support.
   ///
-  /// @param sent the sender's monotonic clock
-  /// @param life the sender's life
+  /// @param sent the send time on the sender's monotonic clock
+  /// @param life the sender's incarnation
   public record Heartbeat(long sent, long life) {}
 
-  /// Gives it.
+  /// The response to a heartbeat, which grants support.
   ///
-  /// @param sent as in the heartbeat
+  /// @param sent copied from the heartbeat
   public record Supported(long sent, long epoch) {}
 
-  /// Support that this node has from another.
+  /// Support that this node holds from a peer.
   ///
-  /// @param until on this node's clock
+  /// @param until the expiry time on this node's clock
   record Held(long epoch, long until) {
     static final Held NOTHING = new Held(-1, Long.MIN_VALUE);
 
@@ -67,7 +67,7 @@ public final class Support {
     }
   }
 
-  /// One other node.
+  /// The support state for one peer, in both directions.
   static final class Peer {
     private final long node;
     private volatile Held held = Held.NOTHING;
@@ -77,7 +77,7 @@ public final class Support {
     private long life = -1;
     private Standstill standstill;
 
-    /// As at the last call of [Support#lapsed].
+    /// The state observed by the last call to [Support#lapsed].
     private long lookedEpoch;
 
     private boolean lookedStands;
@@ -96,8 +96,8 @@ public final class Support {
     }
   }
 
-  /// @param life how often this node's directory was started
-  /// @param waits whether support given in a former life may still stand
+  /// @param life the number of times this node's data directory has been started
+  /// @param waits whether support granted by a previous incarnation may still be active
   public Support(Options options, long life, boolean waits, long now) {
     this.options = options;
     this.life = life;
@@ -107,12 +107,12 @@ public final class Support {
     this.mayPromiseFrom = now + options.restartWaitNanos();
   }
 
-  /// What the heartbeats of others say beside.
+  /// Returns the disk state that peers report with their heartbeats.
   public Disks disks() {
     return disks;
   }
 
-  /// Whether what was promised in a former life has been waited out (R1).
+  /// Whether any support granted by a previous incarnation has expired (R1).
   public boolean mayPromise(long now) {
     return !waits || now - mayPromiseFrom >= 0;
   }
@@ -121,7 +121,7 @@ public final class Support {
     lock.lock();
     try {
       inDoubt = false;
-      // Another thread may have asked meanwhile, with a later time.
+      // Another thread may have sent a heartbeat with a later timestamp in the meantime.
       lastSent = Math.max(now, Math.max(lastSent, countsFrom));
       return new Heartbeat(lastSent, life);
     } finally {
@@ -129,9 +129,9 @@ public final class Support {
     }
   }
 
-  /// This node's clock may have stood still while those of others went on: what they gave may have
-  /// lapsed long ago, though it seems to last. Nothing of it counts until a heartbeat that is sent
-  /// from now on is answered; under the same epoch, if the support has stood all the while.
+  /// Invalidates all held support because the local clock may have stalled, so support that appears
+  /// valid may have lapsed long ago. A peer's support counts again once it responds to a heartbeat
+  /// sent after this call. The epoch stays the same if the support never lapsed.
   public void doubt() {
     lock.lock();
     try {
@@ -148,19 +148,19 @@ public final class Support {
     peers.values().forEach(peer -> peer.held = peer.held.endedAt(longAgo));
   }
 
-  /// Whether others are to be asked for their support at once.
+  /// Whether heartbeats must be sent immediately to regain support.
   public boolean isInDoubt() {
     return inDoubt;
   }
 
-  /// A heartbeat came: gives support, or renews it.
+  /// Handles a heartbeat by granting or renewing support for its sender.
   public Supported heard(long from, Heartbeat heartbeat, long now) {
     lock.lock();
     try {
       Peer peer = locked(from);
       if (peer.life != heartbeat.life) {
-        // The process that held the support is dead, and its leases with it; unless this is a
-        // straggler of an older life, which gets nothing.
+        // The process that held the support is dead, and so are its leases. A delayed heartbeat
+        // from an older incarnation gets no support.
         if (heartbeat.life < peer.life) {
           return new Supported(heartbeat.sent, -1);
         }
@@ -182,10 +182,10 @@ public final class Support {
     }
   }
 
-  /// Support came.
+  /// Records support granted by a peer.
   ///
-  /// @return whether its epoch is another one than before, or this node had to do without: groups
-  ///   that it leads may have had reason to fall silent towards that node
+  /// @return whether the epoch changed or the support resumed after a lapse. Groups led by this
+  ///     node may have stopped sending to that peer in the meantime.
   public boolean received(long from, Supported supported, long now) {
     lock.lock();
     try {
@@ -210,7 +210,7 @@ public final class Support {
     return supported.sent - countsFrom >= 0 && supported.sent - lastSent <= 0;
   }
 
-  /// Whether this node's support for that one, given under that epoch, stands. A no is for good.
+  /// Whether this node's support for `node` is still active in `epoch`. Once false, it stays false.
   boolean stands(long node, long epoch, long now) {
     lock.lock();
     try {
@@ -221,7 +221,7 @@ public final class Support {
     }
   }
 
-  /// The epoch under which that node has, or had last, this node's support.
+  /// Returns the current or most recent epoch of this node's support for `node`.
   long epochFor(long node) {
     lock.lock();
     try {
@@ -231,7 +231,7 @@ public final class Support {
     }
   }
 
-  /// That node says that it holds no lease any more, or is known to be dead.
+  /// Withdraws support from a node that has released all its leases or is known to be dead.
   public void withdraw(long node) {
     lock.lock();
     try {
@@ -241,7 +241,8 @@ public final class Support {
     }
   }
 
-  /// The nodes whose support has lapsed since the last look, though another epoch may have begun.
+  /// Returns the nodes for which this node's support has lapsed since the previous call, even if a
+  /// new epoch has started since.
   public List<Long> lapsed(long now) {
     List<Long> lapsed = new ArrayList<>();
     lock.lock();
@@ -259,8 +260,8 @@ public final class Support {
     return lapsed;
   }
 
-  /// Nanoseconds until [#lapsed] has a node to name, unless that one is heard before: 0 when it has
-  /// one now, [Long#MAX_VALUE] when no support stands.
+  /// Returns the nanoseconds until [#lapsed] will report a node, assuming no further heartbeats.
+  /// Returns 0 if it would report one now, and [Long#MAX_VALUE] if no support is active.
   public long untilLapse(long now) {
     long until = Long.MAX_VALUE;
     lock.lock();
@@ -282,12 +283,12 @@ public final class Support {
   private static boolean hasLapsedLocked(Peer peer, long now) {
     boolean stands = standsLocked(peer, now);
     boolean isAnother = peer.epoch != peer.lookedEpoch;
-    // One that began since the last look may have lapsed already: this process was stopped.
+    // If this process was paused, an epoch may have both started and lapsed since the last check.
     return peer.lookedStands ? isAnother || !stands : isAnother && !stands;
   }
 
-  /// Whether this node supports that one at this moment, under whatever epoch: it was heard within
-  /// a lease.
+  /// Whether this node currently supports `node` in any epoch, that is, received its heartbeat
+  /// within the last lease duration.
   public boolean isGiven(long node, long now) {
     lock.lock();
     try {
@@ -297,7 +298,7 @@ public final class Support {
     }
   }
 
-  /// Whether that node supports this one at this moment, under whatever epoch.
+  /// Whether `node` currently supports this node in any epoch.
   public boolean isHeld(long node, long now) {
     return peer(node).held.isHeld(now);
   }

@@ -3,16 +3,15 @@ package dev.evenkeel.paxos;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// What nodes say of support, as bytes (see [FormatWriter] for the parts).
+/// Binary encoding of heartbeats and their responses. See [FormatWriter] for the field encodings.
 ///
 /// ```
 /// | version 1 | kind 1 | sent 8 | fields |
-///
-/// 1 Heartbeat   number life
+/// 1 Heartbeat   number incarnation
 /// 2 Supported   signed epoch
 /// ```
 ///
-/// Any thread.
+/// Thread-safe.
 public final class SupportFormat {
   private static final byte HEARTBEAT = 1;
   private static final byte SUPPORTED = 2;
@@ -34,17 +33,18 @@ public final class SupportFormat {
         .toBytes();
   }
 
-  /// Reads a heartbeat from what remains in the buffer, whose position and limit are not touched.
+  /// Decodes a heartbeat from the buffer's remaining bytes without changing its position or limit.
   ///
-  /// @throws IOException when the bytes are not one heartbeat of a known version
+  /// @throws IOException if the bytes are not exactly one heartbeat of a known version
   public static Support.Heartbeat decodeHeartbeat(ByteBuffer bytes) throws IOException {
     FormatReader in = reader(bytes, HEARTBEAT);
     return in.end(new Support.Heartbeat(in.identity(), in.number()));
   }
 
-  /// The same for the answer.
+  /// Decodes a heartbeat response from the buffer's remaining bytes without changing its position
+  /// or limit.
   ///
-  /// @throws IOException when the bytes are not one answer of a known version
+  /// @throws IOException if the bytes are not exactly one response of a known version
   public static Support.Supported decodeSupported(ByteBuffer bytes) throws IOException {
     FormatReader in = reader(bytes, SUPPORTED);
     return in.end(new Support.Supported(in.identity(), in.signed()));

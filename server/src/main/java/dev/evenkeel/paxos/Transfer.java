@@ -3,12 +3,12 @@ package dev.evenkeel.paxos;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A graceful hand-over: the leader takes no proposals any more, waits until all is chosen and the
-/// successor has it, gives its ballot up and names the successor.
+/// A graceful leadership transfer. The leader stops taking proposals and waits until all entries
+/// are chosen and the successor has them. It then releases its ballot and names the successor.
 final class Transfer {
   private final Participant me;
 
-  /// 0 while none is under way.
+  /// The target node, or 0 if no transfer is in progress.
   private long successor;
 
   private long since;
@@ -21,8 +21,8 @@ final class Transfer {
     return successor != 0;
   }
 
-  /// @param to the successor's progress; null where it is unknown
-  /// @return whether the hand-over has begun
+  /// @param to the successor's progress, or null if it is unknown
+  /// @return whether the transfer has started
   boolean begin(@Nullable Progress to, long now) {
     if (to == null || !to.heard || !me.configurations.current().isStorage(to.node)) {
       return false;

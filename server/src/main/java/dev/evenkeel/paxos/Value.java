@@ -2,12 +2,12 @@ package dev.evenkeel.paxos;
 
 import java.util.Arrays;
 
-/// What is agreed on for a slot.
+/// The value that the group agrees on for a slot.
 public sealed interface Value {
-  /// Nothing: fills a hole, or is a new leader's barrier.
+  /// A no-op, used to fill a hole or as a new leader's barrier.
   record Noop() implements Value {}
 
-  /// The owner's own bytes; never changed after they were handed over.
+  /// An opaque command from the host. The array must not be modified after it is passed in.
   @SuppressWarnings("ArrayRecordComponent")
   record Command(byte[] bytes) implements Value {
     @Override
@@ -26,14 +26,16 @@ public sealed interface Value {
     }
   }
 
-  /// The configuration that is in force from the next slot on, once this is chosen (R6).
+  /// A configuration change. Once chosen, it takes effect at the next slot (R6).
   record Reconfigure(Configuration next) implements Value {}
 
-  /// The group ends: behind this are only no-ops and configurations, and two others go on in its
-  /// place (R9).
+  /// Ends the group and replaces it with two child groups (R9). Only no-ops and configurations may
+  /// follow.
   ///
-  /// @param first the ballot in which this was proposed first; whoever proposes it again keeps it
-  /// @param children what the owner knows of them; never changed after it was handed over
+  /// @param first the ballot in which the split was first proposed; unchanged when it is
+  ///     re-proposed
+  /// @param children the host's description of the children; must not be modified after it is
+  ///     passed in
   @SuppressWarnings("ArrayRecordComponent")
   record Split(Ballot first, byte[] children) implements Value {
     @Override
@@ -54,7 +56,7 @@ public sealed interface Value {
     }
   }
 
-  /// About what it takes in memory and in a message.
+  /// Returns the approximate size in bytes, in memory or in a message.
   default int size() {
     return switch (this) {
       case Noop _ -> 16;

@@ -1,77 +1,93 @@
-/// Multi-Paxos for one replication group, as a pure function: an event and the time come in,
-/// messages, log records and chosen entries go out to [Effects]. No threads, clocks, files,
-/// sockets. The argument why it is safe, and its sources, stand in `docs/consensus.md`; laws R1 to
-/// R9 there.
+/// Multi-Paxos for one replication group, written as a pure state machine. The inputs are an event
+/// and the current time. The outputs are messages, log records and chosen entries, which go to
+/// [Effects]. This package uses no threads, clocks, files or sockets. For the safety argument, its
+/// sources and rules R1 to R9, see `docs/internals/consensus.md`.
 ///
 /// ```
-/// Message                          to            answered by
-///   Prepare   phase 1a             members       Promise (in pieces), Reject
-///   Accept    phase 2a, chosen     members,      Accepted when durable (gap: what is expected next), Reject
-///             slots; empty: a question  joiners
-///   Base      log begins there     laggards      Accepted, Reject; then the host fetches a snapshot
-///   Resign    a ballot is given up whoever heard of it; its successor campaigns at once
-///   Hears     do you hear it?      members       Heard; from the ballot's owner Resign if it gave it up
-/// Support   Heartbeat ─▶ Supported    between nodes, for all groups at once
+/// Message      Purpose                    Sent to            Response
+/// Prepare      phase 1a                   members            Promise (in chunks), Reject
+/// Accept       phase 2a, chosen slots;    members, joiners   Accepted once durable (after a gap:
+///              empty: status request                         the slot expected next), Reject
+/// Base         restart the log at a slot  lagging members    Accepted, Reject; the host then
+///                                                            fetches a snapshot
+/// Resign       release a ballot           nodes that saw it  none; the successor campaigns
+/// LeaderProbe  is the leader reachable?   members            LeaderProbeReply; Resign from an
+///                                                            owner that released the ballot
+/// Heartbeat    request support            every node         Supported; covers all groups
 /// ```
 ///
 /// ```
-/// Follower ──its support for the leader lapsed, nobody hears it──▶ Candidate ──quorums──▶ Leader
-///     ▲        or a leader resigned in its favour                     │                    │
-///     └── higher ballot, no quorum, lags behind a log (R4) ───────────┘                    │
-///     └── higher ballot, resigned, handed over, stalled, disk full, no storage replica ────┘
+/// Follower ──support lapsed and no member reaches the leader──▶ Candidate ──quorums──▶ Leader
+///    ▲       or the leader named it as successor                    │                    │
+///    ├── higher ballot, no quorum, behind a truncated log (R4) ─────┘                    │
+///    └── higher ballot, resigned, transferred, stalled, disk full, no storage replica ───┘
 /// ```
 ///
-/// A leader whose lease holds when it hears of a higher ballot is a candidate again at once.
+/// A leader that learns of a higher ballot while its lease holds campaigns again immediately. A
+/// leader that is stalled or has a full disk stays in place if [Disks] shows that no other member
+/// could do better. In every role, a participant is also an [Acceptor] and a [Learner].
+/// [Configurations] tracks the latest chosen configuration.
 ///
-/// Stalled, or with a full disk, it stays where [Disks] say that others could do no better.
+/// ## Invariants
 ///
-/// Every role is an [Acceptor] and a [Learner]; [Configurations] is the newest chosen one.
-///
-/// Invariants
-/// * A ballot is used once: its owner asks nobody before its own promise is durable.
-/// * Nothing is told before it is durable: promises, acceptances, bases. Records are durable in
-///   order.
-/// * An acceptor accepts in slot order from the first slot it does not know as chosen.
-/// * A leader re-proposes what its phase 1 reported, fills holes, puts a no-op barrier above; it
-///   has no lease before the barrier is chosen (R2). A lease ends with the office and is made anew
-///   with each configuration (R3); support counts only in the epoch in which the member took the
+/// * A ballot is used only once: its owner sends no Prepare until its own promise is durable.
+/// * Promises, acceptances and bases are reported only once they are durable. Records become
+///   durable in order.
+/// * An acceptor accepts in slot order, starting at the first slot that it does not know to be
+///   chosen.
+/// * A leader re-proposes the entries reported in phase 1, fills holes, and then proposes a no-op
+///   barrier. It has no lease until the barrier is chosen (R2). A lease ends with leadership and is
+///   replaced on every configuration change (R3). A member's support counts only in the epoch in
+///   which the member adopted the ballot.
+/// * Open entries are bounded: a leader starts no new request once they reach [Options#openBytes],
+///   and it has at most [Options#window] unacknowledged messages per member.
+/// * While a member's support for a ballot's owner is active (or may be, after a restart: R1), the
+///   member adopts no ballot of any other node, including itself, unless the owner has released its
 ///   ballot.
-/// * What is open is bounded: a leader begins no request at [Options#openBytes], and sends a member
-///   no more than [Options#window] messages before it answers.
-/// * While support for a ballot's owner stands (or may, after a restart: R1) a member takes no
-///   third node's ballot, its own included, except one that the owner gave up.
-/// * A configuration entry is proposed when all below it is chosen (R7) and who joins has promised
-///   the ballot (R8), and nothing past it before it is chosen (R6). It keeps its leader, and gives
-///   no store to a member that has stored nothing durably, or lacks what log replicas may have
-///   forgotten. Log replicas never campaign.
-/// * A split is the last entry of its group (R9): [Participant#split], [Participant#inherits]. What
-///   has ended still elects leaders, who bring members up to date, and has no lease.
+/// * A configuration entry is proposed only when all earlier slots are chosen (R7) and any joining
+///   member has promised the ballot (R8). Nothing is proposed after it until it is chosen (R6). It
+///   must retain the leader. It must not make a storage replica of a member that has no durable
+///   state, or that is missing entries that log replicas may have discarded. Log replicas never
+///   campaign.
+/// * A split is the last entry of its group (R9); see [Participant#split] and
+///   [Participant#inherits]. A group that has ended still elects leaders, which bring members up to
+///   date but hold no lease.
 ///
-/// What the host owes
-/// * Ticks while [Participant#isBusy], and once for participants whose ballot is of a node in
-///   [Support#lapsed]; heartbeats to every node; [Participant#supportChanged] when
-///   [Support#received] says so. [Disks#heard] and [Participant#able] of disks. Messages of a
-///   node's former life must not reach the next one.
-/// * [Support#doubt] when its clock may have stood still, and heartbeats at once while
-///   [Support#isInDoubt].
-/// * A replica without a store says `restoring`, log replicas too, until [Participant#restored].
-///   Its store then holds at least what its log has forgotten, durably only once it is flushed:
-///   [Participant#stored] says so.
-/// * [Recovered#truncated] is honest: see there. A store may be durable before the log is.
-/// * The log forgets no more than [Participant#storedByQuorum]: a member that lags gets a base
-///   then, which voids what it has voted for.
-/// * A node that has no replica of a group answers [Message.Hears] about a ballot of its own with
-///   [Message.Resign]: else it binds who took it for as long as the node is well.
-/// * A removed member keeps promise and base when it empties its disk (as `promised` and
-///   `truncated`, `restoring`), and does so only when a quorum that replaced it has its removal and
-///   no leader streams to it (R7b). A lost disk is a new identity (R5).
-/// * [Participant#reconfigure] may say 0 more than once: a joiner with a store must have told that
-///   what it stored is as new as the others' stores; it is asked each time.
+/// ## Requirements on the host
 ///
-/// Formats: [MessageFormat], [SupportFormat], [RecordFormat]; parts in [FormatWriter], version 1.
-/// Threads: one at a time per participant; [Participant#lease], [Participant#leaderNode], [Lease],
-/// [Support] and [Disks] any. Failure: a broken invariant throws an [AssertionError], and the node
-/// must stop.
+/// * Tick a participant while [Participant#isBusy], and once when the owner of its ballot appears
+///   in [Support#lapsed]. Send heartbeats to every node. Call [Participant#supportChanged] when
+///   [Support#received] returns true. Report disk state through [Disks#heard] and
+///   [Participant#able]. Never deliver messages from one incarnation of a node to the next.
+/// * Call [Support#doubt] when the local clock may have stalled, and send heartbeats immediately
+///   while [Support#isInDoubt].
+/// * Mark a replica without a store, including a log replica, as `restoring` until
+///   [Participant#restored]. From then on its store holds at least the entries that its log has
+///   discarded. They are durable only after a flush, which the host reports through
+///   [Participant#stored].
+/// * Compute [Recovered#truncated] exactly as documented, because the store may become durable
+///   before the log.
+/// * Truncate the log no further than [Participant#storedByQuorum]. A lagging member then receives
+///   a base, which voids its earlier votes.
+/// * On a node that has no replica of a group, respond to a [Message.Hears] about one of the node's
+///   own ballots with [Message.Resign]. Otherwise the members that adopted the ballot stay bound
+///   for as long as the node is up.
+/// * When a removed member deletes its data, keep its promise and base (as `promised`, `truncated`
+///   and `restoring`). Delete the data only after a quorum of the new configuration has the removal
+///   and no leader is streaming to the member (R7b). A node that loses its disk gets a new identity
+///   (R5).
+/// * Retry [Participant#reconfigure], which may return 0 several times. A joining storage replica
+///   must first report that its store is as recent as the other stores, and each call requests that
+///   report.
+///
+/// ## Formats, threading and failures
+///
+/// See [MessageFormat], [SupportFormat] and [RecordFormat] for the formats, and [FormatWriter] for
+/// their field encodings (version 1).
+///
+/// A participant must be used by one thread at a time. [Participant#lease],
+/// [Participant#leaderNode], [Lease], [Support] and [Disks] are thread-safe. A violated invariant
+/// throws an [AssertionError], and the node must then stop.
 @NullMarked
 package dev.evenkeel.paxos;
 

@@ -8,11 +8,11 @@ import java.util.Collection;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/// Whose certificates are believed, in the place of those that the JDK knows.
+/// Builds trust managers for a custom set of CAs that replaces the JDK's default trust store.
 public final class Authorities {
   private Authorities() {}
 
-  /// Judges as the JDK does, by these certificates alone.
+  /// Returns standard JDK trust managers that trust only these certificates.
   public static TrustManager[] judges(Collection<X509Certificate> authorities)
       throws GeneralSecurityException {
     try {

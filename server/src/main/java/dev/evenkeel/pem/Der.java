@@ -6,13 +6,12 @@ import java.nio.ByteBuffer;
 import java.security.spec.InvalidKeySpecException;
 import java.util.HexFormat;
 
-/// As much of ASN.1's encoding as it takes to bring a private key of an older form into PKCS #8,
-/// which has that form inside:
+/// Just enough ASN.1 DER to convert a private key in a legacy format to PKCS #8, which wraps it:
 ///
 /// ```
-/// SEQUENCE { INTEGER 0, SEQUENCE { kind of key, its parameters }, OCTET STRING { older form } }
+/// SEQUENCE { INTEGER 0, SEQUENCE { algorithm, parameters }, OCTET STRING { legacy key } }
 /// RSAPrivateKey (PKCS #1)   SEQUENCE { 0, modulus, … }
-/// ECPrivateKey (SEC 1)      SEQUENCE { 1, OCTET STRING, [0] { name of the curve }, [1] { … } }
+/// ECPrivateKey (SEC 1)      SEQUENCE { 1, OCTET STRING, [0] { curve name }, [1] { … } }
 /// ```
 final class Der {
   private static final int INTEGER = 0x02;
@@ -34,7 +33,7 @@ final class Der {
     return element(SEQUENCE, VERSION, element(SEQUENCE, RSA), element(OCTET_STRING, key));
   }
 
-  /// @throws InvalidKeySpecException when the key does not name its curve
+  /// @throws InvalidKeySpecException if the key does not use a named curve
   static byte[] fromSec1(byte[] key) throws InvalidKeySpecException {
     try {
       ByteBuffer fields = content(ByteBuffer.wrap(key), SEQUENCE);
@@ -47,10 +46,10 @@ final class Der {
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw new InvalidKeySpecException("the key is damaged, or does not name its curve", e);
     }
-    throw new InvalidKeySpecException("the key describes its curve instead of naming it");
+    throw new InvalidKeySpecException("the key has explicit curve parameters instead of a named curve");
   }
 
-  /// What a file is that has no PEM in it.
+  /// Detects the format of a file that contains no PEM blocks.
   static PemFile.Form form(byte[] file) {
     try {
       ByteBuffer fields = content(ByteBuffer.wrap(file), SEQUENCE);
@@ -63,7 +62,7 @@ final class Der {
     }
   }
 
-  /// Steps over the next element.
+  /// Consumes the next element and returns its content.
   private static ByteBuffer content(ByteBuffer from, int tag) {
     int found = Byte.toUnsignedInt(from.get());
     int length = Byte.toUnsignedInt(from.get());
@@ -75,7 +74,7 @@ final class Der {
       }
     }
     if (found != tag || length < 0 || length > from.remaining()) {
-      throw new IllegalArgumentException("no element " + tag + " but " + found);
+      throw new IllegalArgumentException("expected DER tag " + tag + " but found " + found);
     }
     ByteBuffer content = from.slice(from.position(), length);
     from.position(from.position() + length);
@@ -95,7 +94,7 @@ final class Der {
     }
     ByteArrayOutputStream element = new ByteArrayOutputStream();
     element.write(tag);
-    // Two bytes of length do for every key.
+    // A two-byte length is enough for any key.
     element.write(LONG_FORM + 2);
     element.write(content.size() >>> Byte.SIZE);
     element.write(content.size());

@@ -8,25 +8,24 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// What a server shows of itself, and the key that proves it.
+/// A server's certificate chain and private key.
 ///
-/// @param chain its certificate first, then those that lead to the authority
+/// @param chain the server's certificate, followed by the chain up to the CA
 public record OwnCertificate(PrivateKey key, List<X509Certificate> chain) {
   public OwnCertificate {
     chain = List.copyOf(chain);
   }
 
-  /// @param certificates in any order; the file may hold others, too
-  /// @param key may be the same file
-  /// @throws GeneralSecurityException that says why they are of no use
+  /// @param certificates a file with the chain in any order; it may contain unrelated certificates
+  /// @param key the private key file; may be the same file
+  /// @throws GeneralSecurityException if the files are unusable; the message explains why
   public static OwnCertificate read(Path certificates, Path key)
       throws IOException, GeneralSecurityException {
     PrivateKey own = PemKey.read(key);
     List<X509Certificate> chain = PemCertificates.chain(PemCertificates.read(certificates), own);
     if (chain.isEmpty()) {
       throw new CertificateException(
-          "the key is not that of the certificate; where they belong together, these print the"
-              + " same: openssl x509 -noout -pubkey -in "
+          "the key does not match the certificate; for a matching pair, these commands print the" + " same output: openssl x509 -noout -pubkey -in "
               + PemFile.quoted(certificates)
               + "; openssl pkey -pubout -in "
               + PemFile.quoted(key));
@@ -38,7 +37,7 @@ public record OwnCertificate(PrivateKey key, List<X509Certificate> chain) {
     return chain.getFirst();
   }
 
-  /// As libraries take it.
+  /// Returns the chain as an array, as TLS libraries expect.
   public X509Certificate[] shown() {
     return chain.toArray(X509Certificate[]::new);
   }

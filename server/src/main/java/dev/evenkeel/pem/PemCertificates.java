@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Certificates in files, among whatever else these hold.
+/// Reads certificates from files, ignoring any other content.
 public final class PemCertificates {
   private static final Set<String> LABELS = Set.of("CERTIFICATE", "X509 CERTIFICATE", "PKCS7");
 
   private PemCertificates() {}
 
-  /// All that a file holds, one at least.
+  /// Returns all certificates in a file; never empty.
   ///
-  /// @throws GeneralSecurityException that says what the file is instead, and the command that
-  ///   converts it where there is one
+  /// @throws GeneralSecurityException if there are none; the message names the file's actual format
+  ///     and, if possible, a command that converts it
   public static List<X509Certificate> read(Path path) throws IOException, GeneralSecurityException {
     PemFile file = PemFile.read(path);
     List<X509Certificate> all = new ArrayList<>();
@@ -66,10 +66,10 @@ public final class PemCertificates {
     return file.form() == PemFile.Form.PKCS12 ? ": " + file.converted("pkcs12 -nokeys") : "";
   }
 
-  /// The certificate of that key and those that lead from it to the authority, in the order in
-  /// which TLS shows them, whatever order they have here.
+  /// Builds the chain from the key's certificate up to the CA, in the order that TLS requires. The
+  /// input may be in any order.
   ///
-  /// @return empty when the key is that of none
+  /// @return the chain, or an empty list if no certificate matches the key
   static List<X509Certificate> chain(List<X509Certificate> certificates, PrivateKey key)
       throws GeneralSecurityException {
     List<X509Certificate> left = new ArrayList<>(certificates);
@@ -92,7 +92,7 @@ public final class PemCertificates {
     return chain;
   }
 
-  /// Whether what the key signs verifies with the certificate.
+  /// Whether the certificate verifies a signature made with the key.
   private static boolean fits(X509Certificate certificate, PrivateKey key)
       throws GeneralSecurityException {
     String algorithm =

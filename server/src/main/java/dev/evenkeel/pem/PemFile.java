@@ -15,20 +15,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// What a file of keys and certificates holds, whichever way it was saved.
+/// The parsed contents of a key or certificate file, in any text encoding.
 ///
-/// @param blocks in PEM form; none where the file has another
-/// @param form of the whole file
+/// @param blocks the PEM blocks; empty if the file has another format
+/// @param form the format of the file
 record PemFile(Path path, List<Block> blocks, Form form) {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)(-----END \\1-----|\\z)", Pattern.DOTALL);
 
-  /// `Proc-Type: 4,ENCRYPTED` and the like.
+  /// Matches header lines such as `Proc-Type: 4,ENCRYPTED`.
   private static final Pattern HEADER = Pattern.compile("(?m)^\\s*[A-Za-z-]+:.*$");
 
   private static final Pattern PLAIN = Pattern.compile("[\\w./+-]+");
 
-  /// Forms that openssl reads and this program does not.
+  /// File formats, including those that OpenSSL can read but Evenkeel cannot.
   enum Form {
     PEM,
     DER,
@@ -38,8 +38,8 @@ record PemFile(Path path, List<Block> blocks, Form form) {
 
   /// One key or certificate.
   ///
-  /// @param label as `EC PRIVATE KEY`
-  /// @param content what stands between its first and its last line
+  /// @param label the block's label, such as `EC PRIVATE KEY`
+  /// @param content the text between the BEGIN and END lines
   record Block(String label, String content) {
     boolean isKey() {
       return label.endsWith("PRIVATE KEY");
@@ -63,32 +63,32 @@ record PemFile(Path path, List<Block> blocks, Form form) {
     try {
       content = Files.readAllBytes(path);
     } catch (NoSuchFileException e) {
-      throw new IOException("there is no file " + path, e);
+      throw new IOException("file not found: " + path, e);
     } catch (AccessDeniedException e) {
-      throw new IOException("this user may not read " + path, e);
+      throw new IOException("no permission to read " + path, e);
     }
-    // Out of a JSON file, line ends come as two letters.
+    // Text copied from a JSON file has escaped line breaks.
     String text = SavedText.of(content).text().replace("\\r", "").replace("\\n", "\n");
     List<Block> blocks = new ArrayList<>();
     Matcher matcher = BLOCK.matcher(text);
     while (matcher.find()) {
       if (matcher.group(3).isEmpty()) {
         throw new InvalidKeySpecException(
-            path + " is cut off: it has no line -----END " + matcher.group(1) + "-----");
+            path + " is truncated: missing the line -----END " + matcher.group(1) + "-----");
       }
       blocks.add(new Block(matcher.group(1), matcher.group(2)));
     }
     return new PemFile(path, blocks, blocks.isEmpty() ? Der.form(content) : Form.PEM);
   }
 
-  /// For people: that what was looked for is not here, and what is.
+  /// Returns an error message that says what is missing and what the file contains instead.
   String lacks(String what) {
     return path
         + switch (form) {
-          case PEM -> " holds no " + what + ", only " + labels();
-          case DER -> " is in the form DER, not PEM";
-          case PKCS12 -> " is in the form PKCS #12, not PEM";
-          case OTHER -> " holds nothing in PEM form";
+          case PEM -> " contains no " + what + ", only " + labels();
+          case DER -> " is in DER format, not PEM";
+          case PKCS12 -> " is in PKCS #12 format, not PEM";
+          case OTHER -> " contains no PEM data";
         };
   }
 
@@ -96,9 +96,9 @@ record PemFile(Path path, List<Block> blocks, Form form) {
     return blocks.stream().map(Block::label).distinct().collect(Collectors.joining(" and "));
   }
 
-  /// The command that writes what is needed to a file beside this one, which then is to be named.
+  /// Returns advice with the OpenSSL command that writes a usable copy next to this file.
   ///
-  /// @param openssl what openssl is told to do
+  /// @param openssl the OpenSSL subcommand and its options
   String converted(String openssl) {
     String name = path.toString();
     int dot = name.lastIndexOf('.');
@@ -106,14 +106,14 @@ record PemFile(Path path, List<Block> blocks, Form form) {
     String plain = stem + "-plain.pem";
     return String.format(
         Locale.ROOT,
-        "name %s after this command: openssl %s -in %s -out %s",
+        "use %s instead, after running: openssl %s -in %s -out %s",
         plain,
         openssl,
         quoted(path),
         quoted(Path.of(plain)));
   }
 
-  /// As a shell takes it.
+  /// Quotes a path for the shell if necessary.
   static String quoted(Path path) {
     String name = path.toString();
     return PLAIN.matcher(name).matches() ? name : "'" + name.replace("'", "'\\''") + "'";

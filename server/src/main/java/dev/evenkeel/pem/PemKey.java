@@ -11,14 +11,14 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
 import java.util.Optional;
 
-/// A private key in a file of PEM form: PKCS #8, PKCS #1 or SEC 1, without a password.
+/// Reads an unencrypted private key from a PEM file in PKCS #8, PKCS #1 or SEC 1 format.
 final class PemKey {
   private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
 
   private PemKey() {}
 
-  /// @throws GeneralSecurityException that says what the file is instead, and the command that
-  ///   converts it where there is one
+  /// @throws GeneralSecurityException if there is no usable key; the message names the file's
+  ///     actual format and, if possible, a command that converts it
   static PrivateKey read(Path path) throws IOException, GeneralSecurityException {
     PemFile file = PemFile.read(path);
     Optional<Block> key = file.blocks().stream().filter(Block::isKey).findFirst();
@@ -27,18 +27,18 @@ final class PemKey {
     }
     if (key.get().isEncrypted()) {
       throw new InvalidKeySpecException(
-          "the key in " + path + " has a password: " + file.converted("pkey"));
+          "the key in " + path + " is password-protected: " + file.converted("pkey"));
     }
     PKCS8EncodedKeySpec encoded = new PKCS8EncodedKeySpec(pkcs8(key.get()));
     for (String algorithm : ALGORITHMS) {
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
       } catch (InvalidKeySpecException _) {
-        // Of another algorithm.
+        // Try the next algorithm.
       }
     }
     throw new InvalidKeySpecException(
-        "the key in " + path + " is damaged, or of none of the kinds " + ALGORITHMS);
+        "the key in " + path + " is damaged, or its algorithm is not one of " + ALGORITHMS);
   }
 
   private static byte[] pkcs8(Block key) throws InvalidKeySpecException {

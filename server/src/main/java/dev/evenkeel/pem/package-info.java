@@ -1,15 +1,15 @@
-/// Keys and certificates in files, however people saved them.
+/// Reads private keys and certificates from files, tolerating common variations in how they were
+/// saved.
 ///
 /// ```
-/// PemFile ─▶ PemKey           PKCS #8, PKCS #1 or SEC 1 (Der), without a password
-///        └─▶ PemCertificates  all that a file holds
-///            OwnCertificate   the certificate of a key, and those that lead from it to the authority
+/// PemFile ─┬▶ PemKey           unencrypted PKCS #8, PKCS #1 or SEC 1 (see Der)
+///          └▶ PemCertificates  all certificates in a file
+/// OwnCertificate               a key with its certificate chain
 /// ```
 ///
-/// What cannot be read is refused with what the file is instead, and the command that converts it.
+/// If a file is unusable, the error names its actual format and gives the command that converts it.
 ///
-/// Not here: who is trusted (`runtime` for nodes, `client` for servers); [Authorities] judges by
-/// the certificates that they name.
+/// Callers decide which CAs to trust. [Authorities] builds trust managers from their certificates.
 @NullMarked
 package dev.evenkeel.pem;
 

@@ -9,8 +9,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
 
-/// Appends an acceptor's records to the node's log, in order and without losing one: what the log
-/// does not take for now waits here. Serial executor only.
+/// Appends an acceptor's records to the node's log, in order and without loss. Records that the log
+/// temporarily rejects are queued and retried. Accessed only on the serial executor.
 final class AcceptorLog {
   private static final Duration AGAIN_AFTER = Duration.ofMillis(20);
 
@@ -29,12 +29,12 @@ final class AcceptorLog {
     append(LogRecords.line(record, newestSlot));
   }
 
-  /// The first record of a new replica.
+  /// Appends the first record of a new replica.
   void begin(Partition partition, AcceptorRecord.Based base) {
     append(LogRecords.first(partition, base));
   }
 
-  /// The first record of a child of a split.
+  /// Appends the first record of a split child.
   void begin(LogRecords.Birth birth) {
     append(LogRecords.born(birth));
   }
@@ -48,7 +48,7 @@ final class AcceptorLog {
     }
   }
 
-  /// Whether all that was given is with the log.
+  /// Whether every record has been handed to the log.
   boolean isClear() {
     return waiting.isEmpty();
   }
@@ -57,7 +57,7 @@ final class AcceptorLog {
     return switch (line.appendTo(log)) {
       case ACCEPTED -> true;
       case DISK_FULL, OVERLOADED -> false;
-      // Nothing will be durable any more, and the listener hears of it.
+      // Nothing can become durable any more. The listener is notified separately.
       case FAILED, CLOSED -> true;
     };
   }

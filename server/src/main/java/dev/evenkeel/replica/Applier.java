@@ -30,13 +30,15 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// Applies chosen entries to the ordered store, in slot order, as one batch with the replica's own
-/// state; then ends the proposals that they were. Serial executor only, except [#state].
+/// Applies chosen entries to the ordered store in slot order, atomically with the replica's own
+/// state, and then completes the corresponding proposals. Accessed only on the serial executor,
+/// except for methods marked thread-safe.
 final class Applier implements ChosenEntry.Follower {
-  /// Entries in one batch of the store.
+  /// The maximum number of entries in one store batch.
   private static final int BATCH_ENTRIES_MAX = 1_024;
 
-  /// Of commands in one batch, but for the last: a store that is behind takes small batches sooner.
+  /// The size limit for the commands in one batch, not counting the last. A stalled store accepts
+  /// small batches sooner.
   private static final long BATCH_BYTES_MAX = 1 << 20;
 
   private final ItemStore store;
@@ -46,13 +48,13 @@ final class Applier implements ChosenEntry.Follower {
   private final NewestState newest;
   private final Births births;
 
-  /// Chosen and not applied, in slot order.
+  /// Entries that are chosen but not yet applied, in slot order.
   private final Deque<Entry> chosen = new ArrayDeque<>(0);
 
-  /// Proposals of a time in which this replica led; by slot.
+  /// Undecided proposals from an earlier leadership of this replica, in slot order.
   private final Deque<Proposal> orphans = new ArrayDeque<>(0);
 
-  /// Slots of the present batch whose commands change nothing: [ReplicaState#takes].
+  /// Slots in the current batch whose commands have no effect; see [ReplicaState#takes].
   private final Set<Long> voided = new HashSet<>(0);
 
   private volatile ReplicaState state;
@@ -61,39 +63,39 @@ final class Applier implements ChosenEntry.Follower {
   private Locks locks = new Locks();
   private volatile boolean hasUnsettled;
 
-  /// Null where the partition has not ended.
+  /// Null unless the partition has been split.
   private volatile @Nullable Ending ending;
 
   private volatile @Nullable Origin origin;
 
-  /// Of the present batch.
+  /// The split children created by the current batch.
   private final List<ReplicaState> born = new ArrayList<>(0);
 
-  /// What changed of late, once somebody has asked.
+  /// Recent changes for validating transactional reads. Created on first use.
   private @Nullable RecentChanges recent;
 
-  /// Which items changed of late, once somebody follows them.
+  /// Recently changed items for cache refreshes. Created on first use.
   private @Nullable ChangedKeys followed;
 
   private volatile boolean isFollowed;
 
-  /// What of the present batch is followed in memory.
+  /// The commands in the current batch that affect in-memory state.
   private final List<Noticed> noticed = new ArrayList<>(0);
 
-  /// A command that is followed in memory once it is in the store.
+  /// A command that updates in-memory state once it is in the store.
   private record Noticed(long slot, Command command) {}
 
-  /// Why the store is told nothing any more; null while the replica takes part in its group.
+  /// Why the replica stopped writing to the store; null while it participates in its group.
   private @Nullable String ended;
 
-  /// Whether change records were applied since [#takeRecorded].
+  /// Whether change records were applied since the last call to [#takeRecorded].
   private boolean recorded;
 
   /// See [#takeHalves].
   private long halves;
 
-  /// Told of the children of a split when the store has them, and before anybody sees that the
-  /// group has ended.
+  /// Notified of a split's children after the store has them, but before the split becomes visible
+  /// to other threads.
   @FunctionalInterface
   interface Births {
     void born(List<ReplicaState> children);
@@ -109,42 +111,44 @@ final class Applier implements ChosenEntry.Follower {
     this.births = births;
   }
 
-  /// What the store holds, as of now. Any thread.
+  /// Returns the current applied state. Thread-safe.
   ReplicaState state() {
     return state;
   }
 
-  /// What the partition does with changes, as of now. Any thread.
+  /// Returns the current applied schema. Thread-safe.
   PartitionSchema schema() {
     return schema;
   }
 
-  /// Where the partition comes from, if a split has made it. Any thread.
+  /// Returns the parent record, or null if the partition was not created by a split. Thread-safe.
   @Nullable Origin origin() {
     return origin;
   }
 
-  /// How the partition has ended, or null. Any thread.
+  /// Returns the split record, or null if the partition has not been split. Thread-safe.
   @Nullable Ending ending() {
     return ending;
   }
 
-  /// What transactions have left, as of what is applied. Serial executor only.
+  /// Returns the applied transaction state. Call only on the serial executor.
   Locks locks() {
     return locks;
   }
 
-  /// Whether transactions have left anything. Any thread.
+  /// Whether the partition has pending transactions. Thread-safe.
   boolean hasUnsettled() {
     return hasUnsettled;
   }
 
-  /// What transactions have left up to that time. Serial executor only, unless it is nothing.
+  /// Returns the transactions that have been pending since the given time or earlier. Call only on
+  /// the serial executor, unless there are none.
   List<Unsettled> unsettled(long micros) {
     return hasUnsettled ? locks.before(micros) : List.of();
   }
 
-  /// What changed since which applied slot. Serial executor only.
+  /// Returns the tracker of recent changes, starting it if necessary. Call only on the serial
+  /// executor.
   RecentChanges recent() {
     if (recent == null) {
       recent = new RecentChanges(state.appliedSlot());
@@ -152,7 +156,7 @@ final class Applier implements ChosenEntry.Follower {
     return recent;
   }
 
-  /// Begins to know that soon, once. Any thread.
+  /// Starts tracking changed keys asynchronously. Idempotent and thread-safe.
   void follow(Executor serial) {
     if (!isFollowed) {
       isFollowed = true;
@@ -160,7 +164,8 @@ final class Applier implements ChosenEntry.Follower {
     }
   }
 
-  /// Which items changed behind which applied slot. Serial executor only.
+  /// Returns the tracker of changed keys, starting it if necessary. Call only on the serial
+  /// executor.
   ChangedKeys followed() {
     if (followed == null) {
       followed = new ChangedKeys(state.appliedSlot());
@@ -168,7 +173,8 @@ final class Applier implements ChosenEntry.Follower {
     return followed;
   }
 
-  /// Reads what the store holds besides items, after it was filled by other means than commands.
+  /// Reloads the in-memory state from the store, after the store was populated other than by
+  /// applying commands.
   void load() throws IOException {
     byte[] stored = store.get(schemaKey);
     schema = stored == null ? PartitionSchema.NONE : SchemaCodec.decodePartition(stored);
@@ -180,14 +186,14 @@ final class Applier implements ChosenEntry.Follower {
     ending = Ending.load(store, state.partition());
   }
 
-  /// Whether change records were applied since this was asked before.
+  /// Whether change records were applied since the last call.
   boolean takeRecorded() {
     boolean taken = recorded;
     recorded = false;
     return taken;
   }
 
-  /// About how many half units of writes were applied since this was asked before.
+  /// Returns the approximate half write units applied since the last call.
   long takeHalves() {
     long taken = halves;
     halves = 0;
@@ -230,7 +236,7 @@ final class Applier implements ChosenEntry.Follower {
     }
   }
 
-  /// Takes the entry that comes next: each is applied once, and none is left out.
+  /// Queues the next chosen entry. Entries must arrive exactly once and without gaps.
   void choose(Entry entry) {
     Entry last = chosen.peekLast();
     requireNext(entry, last == null ? state.appliedSlot() : last.slot());
@@ -243,20 +249,21 @@ final class Applier implements ChosenEntry.Follower {
     }
   }
 
-  /// What was chosen and is not applied; emptied by this call.
+  /// Removes and returns the entries that are chosen but not yet applied.
   List<Entry> takeChosen() {
     List<Entry> all = List.copyOf(chosen);
     chosen.clear();
     return all;
   }
 
-  /// This replica does not lead any more: what it proposed is chosen, or not, by others.
+  /// Orphans the proposals in flight when the replica loses leadership. A later leader decides
+  /// their outcome.
   void orphan() {
     orphans.addAll(newest.removeAll());
   }
 
-  /// The replica takes part in its group no more. What was under way must not bring back into the
-  /// store what is deleted from there.
+  /// Stops applying when the replica leaves its group, so that work in progress cannot write
+  /// deleted data back to the store.
   void end(String reason) {
     ended = reason;
     abandon(reason);
@@ -268,7 +275,7 @@ final class Applier implements ChosenEntry.Follower {
     }
   }
 
-  /// Nobody waits any longer for what is not decided.
+  /// Completes all undecided proposals with an unknown outcome.
   void abandon(String reason) {
     orphan();
     List<Proposal> all = List.copyOf(orphans);
@@ -276,7 +283,7 @@ final class Applier implements ChosenEntry.Follower {
     all.forEach(proposal -> proposal.lost(reason));
   }
 
-  /// Gives those orphans up that are still undecided.
+  /// Completes the given orphans with an unknown outcome, if they are still undecided.
   void abandon(Collection<Proposal> those, String reason) {
     for (Proposal proposal : those) {
       if (orphans.remove(proposal)) {
@@ -285,14 +292,14 @@ final class Applier implements ChosenEntry.Follower {
     }
   }
 
-  /// Answers those who have waited for too long for what is not decided.
+  /// Times out the requests that have waited too long for an undecided proposal.
   void expire(long now) {
-    String reason = "it was not decided in time";
+    String reason = "the write was not decided before its deadline";
     newest.inSlotOrder().forEach(proposal -> proposal.expire(now, reason));
     orphans.forEach(proposal -> proposal.expire(now, reason));
   }
 
-  /// Whether somebody waits for what another leader decides.
+  /// Whether any request is waiting for an orphaned proposal.
   boolean hasAwaitedOrphans() {
     return !orphans.isEmpty() && orphans.stream().anyMatch(Proposal::isAwaited);
   }
@@ -301,7 +308,9 @@ final class Applier implements ChosenEntry.Follower {
     return List.copyOf(orphans);
   }
 
-  /// @throws IOException when the store takes no writes; to be tried again
+  /// Applies all queued entries.
+  ///
+  /// @throws IOException if the store rejects writes; the caller should retry
   void apply() throws IOException {
     while (!chosen.isEmpty()) {
       List<Entry> entries = oldest();
@@ -318,7 +327,7 @@ final class Applier implements ChosenEntry.Follower {
     }
   }
 
-  /// What goes into the next batch.
+  /// Returns the entries for the next batch.
   private List<Entry> oldest() {
     List<Entry> entries = new ArrayList<>(Math.min(chosen.size(), BATCH_ENTRIES_MAX));
     long bytes = 0;
@@ -346,7 +355,7 @@ final class Applier implements ChosenEntry.Follower {
       for (Entry entry : entries) {
         requireNext(entry, next.appliedSlot());
         next = ChosenEntry.apply(entry, next, store, batch, this);
-        // By this a recovery tells whether what its log has is what was applied.
+        // Recovery uses the promise to tell whether the log holds the entries that were applied.
         next = entry.ballot().isAbove(next.promised()) ? next.withPromise(entry.ballot()) : next;
       }
       batch.put(stateKey, next.encode());
@@ -359,11 +368,11 @@ final class Applier implements ChosenEntry.Follower {
           new Ending(entries.getLast().slot(), born.stream().map(ReplicaState::partition).toList());
       births.born(List.copyOf(born));
     }
-    // Last: whoever sees that slot as applied sees the schema that goes with it.
+    // Publish the state last, so that a thread that sees the slot as applied also sees its schema.
     state = next;
   }
 
-  /// The proposer has its command decoded already: the very array that it proposed is chosen.
+  /// Skips decoding on the proposer, where the chosen array is the same instance that was proposed.
   @Override
   @SuppressWarnings("ReferenceEquality")
   public Command command(long slot, byte[] bytes) {
@@ -410,7 +419,7 @@ final class Applier implements ChosenEntry.Follower {
     if (voided.contains(entry.slot())) {
       proposal.displaced();
     } else if (proposal.slot < entry.slot()) {
-      proposal.lost("its slot was decided unseen");
+      proposal.lost("the write's slot was decided without this replica");
     } else if (entry.value() instanceof Value.Command(var bytes)
         && Arrays.equals(bytes, proposal.bytes)) {
       proposal.applied();
@@ -419,11 +428,11 @@ final class Applier implements ChosenEntry.Follower {
     }
   }
 
-  /// Puts another state in place of the present one, together with what the batch holds.
+  /// Replaces the replica's state, atomically with the contents of the batch.
   void replace(ReplicaState next, @Nullable Batch with) throws IOException {
     requirePart();
     if (!next.mayFollow(state)) {
-      throw new AssertionError("the state goes back from " + state + " to " + next);
+      throw new AssertionError("replica state regresses from " + state + " to " + next);
     }
     if (with == null) {
       try (Batch batch = store.batch()) {

@@ -6,19 +6,20 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// Applies what was chosen, and once more after a while what the store refused. Serial executor
-/// only.
+/// Applies chosen entries and retries when the store rejects them. Accessed only on the serial
+/// executor.
 ///
-/// A store that is behind is given a little more time with each refusal: it counts an attempt as if
-/// that had waited. It is a problem, for which others had better lead, when that goes on.
+/// Retries against a stalled store back off exponentially, because the store counts each attempt as
+/// a wait. If the stall persists, it is reported as a problem so that another member can take over
+/// leadership.
 final class Applying {
-  /// How long to wait before the store is asked again to take what it refused.
+  /// The delay before retrying a write that the store failed.
   private static final Duration AGAIN_AFTER = Duration.ofMillis(200);
 
   private static final Duration STALL_MIN = Duration.ofMillis(1);
   private static final Duration STALL_MAX = Duration.ofSeconds(1);
 
-  /// More than the clocks of two nodes differ.
+  /// A follower within this lag counts as caught up. It exceeds the clock skew between nodes.
   private static final long LEVEL_MICROS = 2_000_000;
 
   private final StorageReplica replica;
@@ -28,7 +29,7 @@ final class Applying {
   private @Nullable String problem;
   private boolean waits;
 
-  /// How long to wait when the store says next that it is behind.
+  /// The delay to use after the next stall.
   private Duration stall = STALL_MIN;
 
   Applying(StorageReplica replica, NodeParts node, Applier applier, Executor serial) {
@@ -56,17 +57,18 @@ final class Applying {
     } catch (StalledStoreException e) {
       node.probes().hit("replica.store-stalled");
       if (stall.compareTo(STALL_MAX) >= 0) {
-        problem("the store is behind: " + e.getMessage());
+        problem("the store is stalled: " + e.getMessage());
       }
       again(stall);
       stall = stall.compareTo(STALL_MAX) < 0 ? stall.multipliedBy(2) : stall;
     } catch (IOException e) {
-      problem("the store takes no writes: " + e.getMessage());
+      problem("the store rejects writes: " + e.getMessage());
       again(AGAIN_AFTER);
     }
   }
 
-  /// What a follower catches up on would not become less if its leader refused writes.
+  /// Whether the follower is caught up. Catch-up traffic does not count as load, because throttling
+  /// the leader would not reduce it.
   private boolean isLevel() {
     return node.clocks().wallMicros() - replica.state().newestCommit() < LEVEL_MICROS;
   }
@@ -81,12 +83,12 @@ final class Applying {
     apply();
   }
 
-  /// Why the store is behind; null when it is not.
+  /// Returns why entries cannot be applied, or null if they can.
   @Nullable String problem() {
     return problem;
   }
 
-  /// Nothing is applied any more.
+  /// Clears the reported problem when the replica stops.
   void end() {
     problem(null);
   }

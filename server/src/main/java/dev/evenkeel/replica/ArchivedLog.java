@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/// What the archive takes from a replica: its chosen entries, and its state as of one slot. The log
-/// keeps what is not archived yet.
+/// The archiver's view of a replica: its chosen entries and snapshots of its state. The log retains
+/// entries until they are archived.
 public final class ArchivedLog {
   private final StorageReplica replica;
   private final NodeParts node;
 
-  /// The log need not keep anything up to here for the archive.
+  /// The archive does not need the log up to this slot.
   private volatile long upTo;
 
   ArchivedLog(StorageReplica replica, NodeParts node) {
@@ -26,38 +26,38 @@ public final class ArchivedLog {
     this.upTo = node.isArchived() ? 0 : Long.MAX_VALUE;
   }
 
-  /// The archive has everything up to that slot, or does without it.
+  /// Records that the archive has, or does not need, all entries up to the slot.
   public void release(long slot) {
     upTo = slot;
   }
 
-  /// The archive needs the log from now on, if it did without it so far.
+  /// Starts retaining the log for the archive, if it was not already retained.
   public void retain() {
     if (upTo == Long.MAX_VALUE) {
       upTo = 0;
     }
   }
 
-  /// Whether the archive lacks something that is applied. Any thread.
+  /// Whether some applied entries are not archived yet. Thread-safe.
   public boolean isBehind() {
     return upTo < replica.state().appliedSlot();
   }
 
-  /// Up to where the archive needs nothing from the log any more.
+  /// Returns the slot up to which the archive no longer needs the log.
   public long released() {
     return upTo;
   }
 
-  /// Chosen entries, or that they are gone.
+  /// The result of reading chosen entries.
   ///
-  /// @param isGone whether the log does not reach back so far
-  /// @param entries from the slot on that was asked for, without gaps
+  /// @param isGone whether the requested entries have been truncated from the log
+  /// @param entries consecutive entries starting at the requested slot
   public record Part(boolean isGone, List<Entry> entries) {}
 
-  /// Entries from one slot to another. Blocks on the disk.
+  /// Reads the entries in a range of slots. Blocks on disk I/O.
   ///
-  /// @param bytesMax the entry that goes beyond it is the last
-  /// @param to at most the applied slot
+  /// @param bytesMax the entry that exceeds this size is the last one returned
+  /// @param to the last slot; at most the applied slot
   public Part read(long from, int bytesMax, long to) throws IOException {
     if (from <= begin()) {
       return new Part(true, List.of());
@@ -66,20 +66,20 @@ public final class ArchivedLog {
     return new Part(found.gone(), found.entries());
   }
 
-  /// The slot behind which the group began: that of the split which made it, or 0.
+  /// Returns the slot after which the group's log starts: that of the split that created it, or 0.
   public long birth() {
     @Nullable Origin origin = replica.applier().origin();
     return origin == null ? 0 : origin.slot();
   }
 
-  /// The log that can be passed on begins behind this slot.
+  /// Returns the slot after which the readable log begins.
   public long begin() {
     return onSerial(() -> replica.participant().truncated());
   }
 
-  /// All that the node stores of the partition, as of the applied slot of `state`.
+  /// All stored data of the partition, as of the applied slot of `state`.
   ///
-  /// @param parts to be read and closed, in the order of the keys
+  /// @param parts cursors in key order, which the caller must read and close
   public record Snapshot(ReplicaState state, List<Cursor> parts) implements AutoCloseable {
     @Override
     public void close() {
@@ -87,9 +87,9 @@ public final class ArchivedLog {
     }
   }
 
-  /// Costs the replica no more than opening a few cursors. Blocks.
+  /// Takes a snapshot, which costs the replica only a few open cursors. Blocks.
   ///
-  /// @throws IOException when it is being rebuilt, or the store cannot be read
+  /// @throws IOException if the replica is being rebuilt or the store cannot be read
   public Snapshot snapshot() throws IOException {
     try {
       return onSerial(this::cut);
@@ -98,11 +98,11 @@ public final class ArchivedLog {
     }
   }
 
-  /// Entries are applied on the serial executor only, so none comes between the cursors.
+  /// Runs on the serial executor, so no entry can be applied while the cursors are being opened.
   private Snapshot cut() throws IOException {
     ReplicaState state = replica.state();
     if (!state.keepsItems()) {
-      throw new IOException("this replica has not all items");
+      throw new IOException("this replica does not hold all items");
     }
     List<Cursor> parts = new ArrayList<>();
     boolean isWhole = false;

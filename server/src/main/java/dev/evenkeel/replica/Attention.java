@@ -1,15 +1,16 @@
 package dev.evenkeel.replica;
 
-/// What a replica needs of its node besides requests: ticks while time matters to it, and to be
-/// tended while there is more to do than requests. Serial executor only, but for [#isBusy].
+/// Tracks whether a replica is idle. A replica needs ticks while it has pending timeouts, and
+/// background maintenance while it has a schema, pending transactions or a split. Accessed only on
+/// the serial executor, except for [#isBusy].
 final class Attention {
   private final StorageReplica replica;
   private final NodeParts node;
 
-  /// Whether log and store take writes, as of the last tick.
+  /// Whether the log and the store accepted writes at the last tick.
   private boolean able = true;
 
-  /// What the node was told last: see [NodeParts.Watch#tended].
+  /// The value last reported to [NodeParts.Watch#tended].
   private boolean tended;
 
   private volatile boolean busy;
@@ -19,7 +20,7 @@ final class Attention {
     this.node = node;
   }
 
-  /// After each step.
+  /// Updates the replica's idle state. Called after each step.
   void settle(long now) {
     ReplicaState state = replica.state();
     boolean isTended =
@@ -35,7 +36,7 @@ final class Attention {
     }
   }
 
-  /// Time matters from now on, until a step finds that it does not.
+  /// Requests ticks until a later step finds the replica idle.
   void wake() {
     busy = true;
     node.watch(replica);
@@ -53,7 +54,7 @@ final class Attention {
     return replica.log().hasRoom() && replica.problem() == null;
   }
 
-  /// Time has passed.
+  /// Rechecks whether the log and the store accept writes.
   void tick() {
     able = takesWrites();
   }
@@ -62,7 +63,7 @@ final class Attention {
     return able;
   }
 
-  /// As of the last step. Any thread.
+  /// Whether the replica needed ticks after its last step. Thread-safe.
   boolean isBusy() {
     return busy;
   }

@@ -14,35 +14,37 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a chosen entry does to a replica: the only code that applies one.
+/// Applies a chosen entry to a replica's state. This is the only code that does so.
 final class ChosenEntry {
   private ChosenEntry() {}
 
-  /// Sees each command that is applied, and may have it decoded already.
+  /// Observes each applied command, and may supply it already decoded.
   interface Follower {
     default Command command(long slot, byte[] bytes) {
       return Command.decode(ByteBuffer.wrap(bytes));
     }
 
-    /// It is in the batch.
+    /// Called when the command has been added to the batch.
     default void taken(long slot, Command command) {}
 
-    /// It changes nothing: see [ReplicaState#takes].
+    /// Called when the command has no effect; see [ReplicaState#takes].
     default void voided(long slot) {}
 
-    /// The group ends, and these begin; their states are in the batch.
+    /// Called when the group splits. The children's states are in the batch.
     void born(List<ReplicaState> children);
   }
 
-  /// Whether an entry has to be applied alone: it goes by what the store holds.
+  /// Whether the entry must be applied in its own batch, because it reads from the store.
   static boolean isAlone(Entry entry) {
     return entry.value() instanceof Value.Split;
   }
 
-  /// @param store which holds all that came before, where the entry [#isAlone]
-  /// @param batch takes what it changes, but for the replica's own state
-  /// @param before the state up to the entry's slot
-  /// @return the state from there on
+  /// Applies one entry.
+  ///
+  /// @param store must contain all earlier entries if [#isAlone] is true for this one
+  /// @param batch receives all changes except the replica's own state
+  /// @param before the state before the entry
+  /// @return the state after the entry
   static ReplicaState apply(
       Entry entry, ReplicaState before, ItemStore store, Batch batch, Follower follower)
       throws IOException {

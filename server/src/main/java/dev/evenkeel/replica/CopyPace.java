@@ -5,11 +5,10 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// How fast the replicas of a node are rebuilt, all together: requests have the rest of the
-/// machine, and what comes at the same time fits into memory, however many replicas there are. Any
-/// thread.
+/// Limits the combined rate at which a node's replicas fetch snapshots. This leaves resources for
+/// requests and bounds memory use, regardless of the number of replicas. Thread-safe.
 public final class CopyPace {
-  /// Pieces that are on their way, or being stored.
+  /// The maximum number of chunks being transferred or stored at once.
   private static final int AT_ONCE = 8;
 
   private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -19,7 +18,7 @@ public final class CopyPace {
   private final Semaphore places = new Semaphore(AT_ONCE);
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// Until when what was copied takes up the pace. Guarded by `lock`.
+  /// The time until which earlier chunks have used up the rate. Guarded by `lock`.
   private long busyUntil;
 
   public CopyPace(Environment environment, long bytesPerSecond) {
@@ -28,16 +27,16 @@ public final class CopyPace {
     this.busyUntil = environment.clock().monotonicNanos();
   }
 
-  /// Copies a piece.
+  /// Copies one chunk.
   @FunctionalInterface
   interface Copying {
-    /// @return its bytes; negative where there was none
+    /// @return the chunk's size, or a negative value if no chunk was copied
     int run();
   }
 
-  /// Runs it when it is its turn, and returns when the next piece may come. Blocks.
+  /// Copies a chunk once a permit is available, then blocks until the rate allows the next one.
   ///
-  /// @return what it returned
+  /// @return the result of the copy
   int copy(Copying piece) throws InterruptedException {
     places.acquire();
     long begun = environment.clock().monotonicNanos();
@@ -54,8 +53,10 @@ public final class CopyPace {
     return bytes;
   }
 
-  /// @param begun when they began to come
-  /// @return how long to wait after that many bytes
+  /// Charges a chunk against the rate.
+  ///
+  /// @param begun when the transfer started
+  /// @return the time to wait, in nanoseconds
   private long take(int bytes, long begun) {
     lock.lock();
     try {

@@ -23,12 +23,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Looks at several items of a partition at one moment, at its leader. Serial executor only.
+/// Reads several items of a partition atomically, on its leader. Accessed only on the serial
+/// executor.
 ///
-/// What memory cannot tell is read beside the serial executor, which afterwards says whether
-/// anything has changed meanwhile.
+/// Items that are not in memory are read on another thread. The serial executor then checks that
+/// none of them has changed in the meantime.
 final class GroupReads {
-  /// Times that a look is taken again when an item has changed while it was read.
+  /// The maximum number of attempts when items change while being read.
   private static final int LOOKS_MAX = 4;
 
   private final StorageReplica replica;
@@ -51,7 +52,8 @@ final class GroupReads {
     }
   }
 
-  /// Like a transaction that writes, it is refused only where throughput is enforced.
+  /// Like transactional writes, these reads are throttled only where throughput limits are
+  /// enforced.
   private void admit(List<byte[]> keys, Consumer<TogetherOutcome> done) {
     keys.forEach(reads::remember);
     PartitionUse use = reads.use();
@@ -96,8 +98,8 @@ final class GroupReads {
   }
 
   /// Reads the changed items, oldest change first. A page ends only between two slots, because the
-  /// next page starts after a slot. An item may be newer than the page's slot; it is then reported
-  /// again. Blocks on the disk.
+  /// next page starts after a slot. An item may be newer than the page's slot, in which case it is
+  /// reported again. Blocks on disk I/O.
   private TogetherOutcome.News page(List<ChangedKeys.Change> changes, long appliedSlot)
       throws IOException {
     List<Bytes> keys = new ArrayList<>();
@@ -122,7 +124,7 @@ final class GroupReads {
       done.accept(refusal);
       return;
     }
-    // From here on changes are followed.
+    // Start tracking changes before reading.
     replica.applier().recent();
     long slot = replica.state().appliedSlot();
     List<@Nullable BinaryItem> items = new ArrayList<>(keys.size());
@@ -175,7 +177,7 @@ final class GroupReads {
         });
   }
 
-  /// Blocks on the disk.
+  /// Reads one item. Blocks on disk I/O.
   private @Nullable BinaryItem item(byte[] key) throws IOException {
     byte[] value = store.get(key);
     return value == null ? null : BinaryItem.wrap(value);
@@ -214,7 +216,7 @@ final class GroupReads {
     return null;
   }
 
-  /// The lease has to hold after the look, too.
+  /// Returns the outcome only if the lease is still held after the read.
   private TogetherOutcome held(TogetherOutcome outcome) {
     return replica.lease() == null ? replica.notLeader() : outcome;
   }

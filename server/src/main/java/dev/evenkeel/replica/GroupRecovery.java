@@ -24,10 +24,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out what the log and the store hold of each group, and brings the store up to what the log
-/// says is chosen.
+/// Recovers each group's state from the log and the store at startup, and applies the entries that
+/// the log shows as chosen.
 ///
-/// A node can leave a group and join it again. The log may then still hold the newest records of
+/// A node can leave a group and join it again. The log may then still hold the latest records of
 /// the earlier membership, followed by a [MembershipMarker], which discards them.
 public final class GroupRecovery implements LogReplay {
   private static final System.Logger LOGGER = System.getLogger(GroupRecovery.class.getName());
@@ -35,42 +35,43 @@ public final class GroupRecovery implements LogReplay {
   private final ItemStore store;
   private final NavigableMap<Long, Group> groups = new TreeMap<>();
 
-  /// Whether the record that was replayed last began a membership.
+  /// Whether the last replayed record started a new membership.
   private boolean beganMembership;
 
-  /// One group, as far as the log has been read.
+  /// The state of one group at the current point of the replay.
   private static final class Group {
     private @Nullable ReplicaState state;
     private Ballot promised = Ballot.NONE;
 
-    /// The state in the store. Unlike `state`, it includes nothing that only the log records.
+    /// The state in the store. Unlike `state`, it excludes changes that exist only in the log.
     private @Nullable ReplicaState stored;
 
     /// The last slot of a gap between the store and the chosen entries, or 0. A gap is an error
     /// only if no later membership discards those entries.
     private long missing;
 
-    /// Every slot up to this is known as chosen.
+    /// All slots up to this one are known to be chosen.
     private long chosen;
 
-    /// What the log's own records know as chosen: its entries up to there are the chosen ones.
+    /// The highest slot that the log's own records show as chosen. Its entries up to that slot are
+    /// the chosen ones.
     private long proven;
 
-    /// Of the entries above that: their ballots, by slot.
+    /// The ballots of the log's entries above `proven`, by slot.
     private final NavigableMap<Long, Ballot> unproven = new TreeMap<>();
 
-    /// The store's promise: nothing of a higher ballot was applied.
+    /// The promise in the store. No entry with a higher ballot has been applied.
     private Ballot applied = Ballot.NONE;
 
-    /// Whether the log has the first record of a child that a split made in this recovery.
+    /// False for a split child created during this recovery, until its first log record is found.
     private boolean begun = true;
 
     private boolean hasRecords;
 
-    /// Where the oldest entry in the log lies; 0 while none was seen.
+    /// The slot of the oldest entry in the log; 0 until one is seen.
     private long oldest;
 
-    /// Above what is applied; for a replica without state, above what is chosen.
+    /// The entries after the applied slot or, for a replica without state, after the chosen slot.
     private final NavigableMap<Long, Entry> entries = new TreeMap<>();
   }
 
@@ -98,7 +99,8 @@ public final class GroupRecovery implements LogReplay {
     return recovery;
   }
 
-  /// Where the protocol's knowledge begins: what the store has applied, or where the log begins.
+  /// Returns the slot from which Paxos resumes: the applied slot, or the log's base if the replica
+  /// has no state.
   private static long start(ReplicaState state) {
     return state.isServing() ? state.appliedSlot() : state.membership().base();
   }
@@ -128,9 +130,9 @@ public final class GroupRecovery implements LogReplay {
     return beganMembership;
   }
 
-  /// The child of a split has spoken: so its parent had ended, which the store may not know. Where
-  /// the store has fallen back to before it had all of the parent, the child keeps what its log
-  /// holds, and gets its items from others.
+  /// Handles the first record of a split child. The record proves that the parent was split, even
+  /// if the store does not reflect that. If the store has reverted to before it held all of the
+  /// parent, the child keeps its log and fetches its items from peers.
   private void begin(long number, LogRecords.Birth birth) throws IOException {
     Group child = groups.get(number);
     Group parent = groups.get(birth.parent());
@@ -151,8 +153,8 @@ public final class GroupRecovery implements LogReplay {
     child.hasRecords = true;
   }
 
-  /// What a split makes begins with what its states say. One that is there already has come
-  /// further.
+  /// Registers the children of a split with their initial states. A child that is already known has
+  /// newer state and is left alone.
   private void born(List<ReplicaState> children) {
     for (ReplicaState state : children) {
       Group child = new Group();
@@ -170,9 +172,10 @@ public final class GroupRecovery implements LogReplay {
     }
   }
 
-  /// A base below what the store has applied is older than the store.
+  /// Handles a base record. A base at or below the applied slot is older than the store and is
+  /// ignored.
   ///
-  /// @param partition of the replica, where this is its first record
+  /// @param partition the replica's partition, if this is its first record
   private void base(Group group, Partition partition, long slot, Configuration configuration)
       throws IOException {
     if (beginsMembership(group, slot)) {
@@ -183,7 +186,7 @@ public final class GroupRecovery implements LogReplay {
       dropKeepersOf(partition);
     }
     if (state == null) {
-      // The store never heard of this replica: it began with this record.
+      // The store has no state for this replica, so this is its first record.
       group.state =
           slot == 0
               ? ReplicaState.first(partition, configuration)
@@ -197,15 +200,16 @@ public final class GroupRecovery implements LogReplay {
     group.entries.headMap(group.chosen, true).clear();
   }
 
-  /// Older releases wrote no marker. In their logs, a base also begins a membership if it follows a
-  /// removal or lies below a chosen slot, because a member only ever moves its base forward.
+  /// Older releases wrote no marker. In their logs, a base also starts a membership if it follows a
+  /// removal or is below a chosen slot, because a member only ever moves its base forward.
   private static boolean beginsMembership(Group group, long base) {
     return base == MembershipMarker.SLOT
         || base < group.proven
         || (group.state != null && isRemoved(group.state));
   }
 
-  /// Resets the group to its state in the store. The promise is kept: no ballot is used twice.
+  /// Resets the group to its state in the store. The promise is kept, so that no ballot is used
+  /// twice.
   private void discardEarlierMembership(Group group) {
     ReplicaState stored = group.stored;
     if (stored == null) {
@@ -222,8 +226,9 @@ public final class GroupRecovery implements LogReplay {
     group.entries.clear();
   }
 
-  /// A replica joined its group here only after that of the partition was gone of which it comes,
-  /// and which had not ended here: the store has fallen back to before that.
+  /// Removes the replicas that overlap a joined partition. A node joins a child's group only after
+  /// removing its unsplit replica of the parent, so an overlap means that the store has reverted to
+  /// before that removal.
   private void dropKeepersOf(Partition joined) throws IOException {
     for (Group group : groups.values()) {
       ReplicaState state = group.state;
@@ -243,7 +248,7 @@ public final class GroupRecovery implements LogReplay {
     group.unproven.headMap(group.proven, true).clear();
     ReplicaState state = group.state;
     if (state == null) {
-      throw new IOException("the log has entries of group " + number + " and no beginning of it");
+      throw new IOException("the log has entries of group " + number + " but no initial record");
     }
     if (entry.slot() > group.chosen) {
       group.entries.put(entry.slot(), entry);
@@ -253,7 +258,8 @@ public final class GroupRecovery implements LogReplay {
     }
   }
 
-  /// Entries up to that slot are chosen: they are applied, or, where there is no state, passed.
+  /// Marks the entries up to the slot as chosen. They are applied or, if the replica has no state,
+  /// skipped.
   private void choose(long number, Group group, ReplicaState state, long upTo) throws IOException {
     NavigableMap<Long, Entry> chosen = group.entries.headMap(upTo, true);
     if (!chosen.isEmpty()) {
@@ -300,21 +306,23 @@ public final class GroupRecovery implements LogReplay {
     return state;
   }
 
-  /// What one replica starts with.
+  /// The recovered state of one replica.
   ///
-  /// @param begun whether the log has its first record
+  /// @param begun whether the log contains the replica's first record
   public record Found(ReplicaState state, Recovered recovered, boolean begun) {}
 
-  /// @param self identity of this node
+  /// Completes recovery and returns the replicas to open.
+  ///
+  /// @param self this node's ID
   public List<Found> found(long self) throws IOException {
-    // A split among what is chosen now makes groups more.
+    // Iterate over a copy, because applying a split adds groups.
     for (long number : List.copyOf(groups.keySet())) {
       Group group = groups.get(number);
       if (group != null && group.state != null && !isRemoved(group.state)) {
         group.state = chooseAlone(number, group, group.state, self);
         if (group.missing != 0) {
           throw new IOException(
-              "group " + number + " misses slots up to " + group.missing + " in the log");
+              "group " + number + " is missing slots up to " + group.missing + " in the log");
         }
       }
     }
@@ -330,7 +338,7 @@ public final class GroupRecovery implements LogReplay {
     return all;
   }
 
-  /// The removed groups that still have records in the log. Call it after [#found].
+  /// Returns the removed groups that still have records in the log. Call it after [#found].
   public List<Long> removedWithRecords() {
     return groups.entrySet().stream()
         .filter(each -> each.getValue().hasRecords)
@@ -339,9 +347,9 @@ public final class GroupRecovery implements LogReplay {
         .toList();
   }
 
-  /// An entry may be applied before the log has it, and a crash may leave the log with what that
-  /// slot held under a lower ballot. Such a log begins behind what is applied, for good: the next
-  /// record that it gets would vouch for all before.
+  /// An entry can be applied before the local log has it, so after a crash the log may still hold
+  /// that slot's value from a lower ballot. The base of such a log is moved to the applied slot
+  /// permanently, because the next record appended would mark all earlier ones as chosen.
   private void disownDoubtful() {
     List<Group> doubtful = groups.values().stream().filter(GroupRecovery::isDoubtful).toList();
     if (doubtful.isEmpty()) {
@@ -359,14 +367,14 @@ public final class GroupRecovery implements LogReplay {
       store.writeInTime(batch);
       store.flush();
     } catch (IOException e) {
-      // A node with a full disk starts all the same; the store is told with the next entry.
+      // A node with a full disk must still start. The base is stored with the next entry.
       LOGGER.log(
-          System.Logger.Level.WARNING, "where logs begin is not saved yet: " + e.getMessage());
+          System.Logger.Level.WARNING, "cannot save the log base positions yet: " + e.getMessage());
     }
   }
 
-  /// What is accepted under the ballot in which a slot was chosen, or a higher one, is what was
-  /// chosen.
+  /// Whether the log may hold a stale value for an applied slot. Only a value accepted in the
+  /// ballot that chose the slot, or in a higher one, is certain to be the chosen value.
   private static boolean isDoubtful(Group group) {
     ReplicaState state = group.state;
     return state != null
@@ -375,8 +383,8 @@ public final class GroupRecovery implements LogReplay {
             .anyMatch(ballot -> ballot.isBelow(group.applied));
   }
 
-  /// Of two replicas that keep the same items, the one of the larger partition was dropped before
-  /// the other came, though the log still has records of it.
+  /// If two replicas hold the same items, the one with the larger partition was dropped before the
+  /// other was created, even though the log still has its records. Removes it again.
   private void dropFormerKeepers() throws IOException {
     Comparator<Partition> order =
         Comparator.comparingLong(Partition::table)
@@ -397,14 +405,14 @@ public final class GroupRecovery implements LogReplay {
   }
 
   private static ReplicaState state(Group group) {
-    return Objects.requireNonNull(group.state, "a group that is known has a state");
+    return Objects.requireNonNull(group.state, "a known group must have a state");
   }
 
   private static boolean isKeeper(ReplicaState state) {
     return !isRemoved(state) && !state.hasEnded();
   }
 
-  /// Deletes what a replica kept here, but not what those keep that came out of its partition.
+  /// Deletes a replica's data, except for the ranges that belong to its descendants.
   private void remove(Group group) throws IOException {
     ReplicaState removed = state(group).withPromise(group.promised).removed();
     List<Partition> later =
@@ -426,7 +434,7 @@ public final class GroupRecovery implements LogReplay {
     return state.phase() == ReplicaState.Phase.REMOVED;
   }
 
-  /// What the only member of a group has accepted is chosen.
+  /// In a single-member group, every accepted entry is chosen.
   private ReplicaState chooseAlone(long number, Group group, ReplicaState before, long self)
       throws IOException {
     ReplicaState state = before;
@@ -449,7 +457,7 @@ public final class GroupRecovery implements LogReplay {
     return state.hasEnded() ? Recovered.Stage.ENDED : Recovered.Stage.ALIVE;
   }
 
-  /// A log that lacks the last of what is applied is passed on to nobody.
+  /// If the log is missing the last applied entry, none of it is offered to peers.
   private static Recovered recovered(Group group, ReplicaState state) {
     long start = Math.max(start(state), group.chosen);
     boolean reachesBack =

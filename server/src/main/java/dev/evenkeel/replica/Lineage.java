@@ -15,17 +15,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Where a replica's partition comes from, and what has taken its place: what splits have made of
-/// it. Any thread, except where it says otherwise.
+/// A partition's split history: its parent and its children. Thread-safe unless noted otherwise.
 public final class Lineage {
   private final StorageReplica replica;
   private final NodeParts node;
 
-  /// Members that have no replica any more of a group that has ended.
+  /// Members that no longer have a replica of this split group.
   private final Set<Long> without = ConcurrentHashMap.newKeySet(1);
 
-  /// Whether this node counted the split in the ballot in which it was proposed first. Lost with
-  /// the process, as an office is. Serial executor only.
+  /// Whether this node saw the split chosen in the ballot that first proposed it. Like leadership,
+  /// this is lost on restart. Accessed only on the serial executor.
   private boolean inherits;
 
   Lineage(StorageReplica replica, NodeParts node) {
@@ -33,14 +32,14 @@ public final class Lineage {
     this.node = node;
   }
 
-  /// Where the partition comes from, if a split has made it.
+  /// Returns the parent record, or null if the partition was not created by a split.
   public @Nullable Origin origin() {
     return replica.applier().origin();
   }
 
-  /// What the log of a child begins with.
+  /// Returns the first log record of this split child.
   LogRecords.Birth birth() {
-    Origin origin = Objects.requireNonNull(origin(), "a child knows its parent");
+    Origin origin = Objects.requireNonNull(origin(), "a split child must have a parent record");
     ReplicaState state = replica.state();
     return new LogRecords.Birth(
         replica.partition(),
@@ -50,37 +49,37 @@ public final class Lineage {
         state.membership().configuration());
   }
 
-  /// How the partition has ended, or null where it has not.
+  /// Returns the split record, or null if the partition has not been split.
   public @Nullable Ending ending() {
     return replica.state().hasEnded() ? replica.applier().ending() : null;
   }
 
-  /// The partitions that have taken this one's place; none where it has not ended.
+  /// Returns the partitions that replaced this one; empty if it has not been split.
   public List<Partition> children() {
     Ending ending = ending();
     return ending == null ? List.of() : ending.children();
   }
 
-  /// An entry is chosen. Serial executor only.
+  /// Called on the serial executor when an entry is chosen.
   void chosen(Entry entry) {
     inherits |= entry.value() instanceof Value.Split split && replica.participant().inherits(split);
   }
 
-  /// See `inherits`. Serial executor only.
+  /// Whether this node inherits leadership of the children. Call only on the serial executor.
   boolean inherits() {
     return inherits;
   }
 
-  /// The store has the children's states. Serial executor only.
+  /// Called on the serial executor once the store has the children's states.
   void divided(List<ReplicaState> children) {
     node.watch().divided(children, inherits);
   }
 
-  /// Whether this replica speaks for its partition to those who follow its changes.
+  /// Whether this replica should deliver the partition's change records to their consumers.
   ///
-  /// In a group that has ended nobody holds a lease, and what it did is all applied: whoever leads
-  /// it speaks, and where disks were lost and nobody can lead, whoever is left; a copy, when no
-  /// member is there. Two do no harm.
+  /// In a split group, no replica holds a lease and all entries are applied. The leader delivers
+  /// the changes. If lost disks leave the group without a leader, any remaining member does. A
+  /// non-member copy does so only if no member is connected. Duplicate delivery is harmless.
   public boolean tellsChanges() {
     if (!replica.state().hasEnded()) {
       return replica.serves();
@@ -94,19 +93,19 @@ public final class Lineage {
     return leader == node.self() || leader == 0;
   }
 
-  /// Whether the node's store has the end durably.
+  /// Whether the split, if there is one, is durable in this node's store.
   public boolean isEndStored() {
     Ending ending = ending();
     return ending == null || replica.progress().durableSlot() >= ending.slot();
   }
 
-  /// A member says that it has no replica of the group, which has ended.
+  /// Records that a member no longer has a replica of this split group.
   public void left(long member) {
     without.add(member);
   }
 
-  /// The members that are not known to have the partition's end durably in their stores, as this
-  /// replica heard while it led.
+  /// Returns the members that are not known to have stored the split durably, based on what this
+  /// replica learned as leader.
   public CompletableFuture<Set<Long>> withoutEnd() {
     return CompletableFuture.supplyAsync(
         () -> {

@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads old entries of a group back from the node's log, on the pool for reads.
+/// Reads a group's old entries from the node's log, on the read pool.
 final class LogFetch {
   private static final System.Logger LOGGER = System.getLogger(LogFetch.class.getName());
 
   private LogFetch() {}
 
-  /// Entries of `[from, to)`, and then tells the replica.
+  /// Reads the entries in `[from, to)` asynchronously and passes them to the replica.
   static void start(
       StorageReplica replica, NodeParts node, Effects.Fetch purpose, long from, long to) {
     node.environment()
@@ -31,12 +31,12 @@ final class LogFetch {
               List<Entry> entries = found.gone ? null : found.entries;
               tell(replica, purpose, entries);
             }
-            // Else they are not durable yet: the protocol asks again.
+            // Otherwise the entries are not durable yet, and Paxos will request them again.
           } catch (CorruptLogException e) {
             LOGGER.log(System.Logger.Level.ERROR, e.getMessage());
             node.watch().damaged(e);
           } catch (IOException e) {
-            LOGGER.log(System.Logger.Level.ERROR, "cannot read back the log: " + e.getMessage());
+            LOGGER.log(System.Logger.Level.ERROR, "cannot read the log: " + e.getMessage());
           }
         });
   }
@@ -46,11 +46,12 @@ final class LogFetch {
     replica.step(now -> replica.participant().fetched(purpose, entries, now));
   }
 
-  /// @param gone whether the log does not reach back so far
-  /// @param entries from the first slot on, without gaps; none when they are not durable yet
+  /// @param gone whether the requested entries have been truncated from the log
+  /// @param entries consecutive entries starting at the first slot; empty if they are not durable
+  ///     yet
   record Found(boolean gone, List<Entry> entries) {}
 
-  /// Blocks on the disk.
+  /// Reads the entries in `[from, to)`. Blocks on disk I/O.
   static Found read(LogGroup log, long from, long to, int bytesMax) throws IOException {
     return switch (log.read(from, to, bytesMax)) {
       case LogRead.Gone _ -> new Found(true, List.of());

@@ -13,23 +13,24 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// What an acceptor remembers, as records of the node's log. Entries have a place in the order of
-/// slots and are read back; promises and bases are notes. The payload is paxos' own form.
+/// Maps an acceptor's durable state to records in the node's log. Entries are indexed by slot and
+/// can be read back; promises and bases are only replayed during recovery. The payload uses the
+/// Paxos record format.
 final class LogRecords {
   private static final byte ACCEPTED = 1;
   private static final byte PROMISED = -1;
   private static final byte BASED = -2;
 
-  /// The same, with the partition in front.
+  /// Like `BASED`, but prefixed with the partition.
   private static final byte BASED_DIVIDED = -3;
 
-  /// The first record of a child of a split: partition, parent's group (8), round (8) and node (8)
-  /// of the ballot that it begins with, and then as `BASED`, at the slot of the split.
+  /// The first record of a split child: the partition, the parent's group (8), the initial ballot's
+  /// round (8) and node (8), and then a `BASED` payload for the slot of the split.
   private static final byte BORN = -4;
 
   private LogRecords() {}
 
-  /// What goes into the log, as that takes it.
+  /// A record in the form that the log accepts.
   @SuppressWarnings("ArrayRecordComponent")
   record Line(byte kind, long ballot, long slot, byte[] payload) {
     AppendOutcome appendTo(LogGroup log) {
@@ -37,7 +38,8 @@ final class LogRecords {
     }
   }
 
-  /// @param newestSlot keeps a promise for as long as the entries that came before it
+  /// @param newestSlot the slot stored with a promise, so that it is retained as long as the
+  ///     entries before it
   static Line line(AcceptorRecord record, long newestSlot) {
     byte[] payload = RecordFormat.encode(record);
     return switch (record) {
@@ -49,8 +51,8 @@ final class LogRecords {
     };
   }
 
-  /// The first record of a replica: should the store lose what it knows of it, this says what it is
-  /// a replica of.
+  /// Returns the first record of a replica. It identifies the partition in case the store loses the
+  /// replica's state.
   static Line first(Partition partition, AcceptorRecord.Based base) {
     Line based = line(base, 0);
     if (partition.isWhole()) {
@@ -65,15 +67,15 @@ final class LogRecords {
     return new Line(BASED_DIVIDED, 0, based.slot, payload);
   }
 
-  /// Where a child of a split comes from.
+  /// The starting point of a split child.
   ///
-  /// @param first the ballot with a promise of which it begins
-  /// @param slot of the split
-  /// @param configuration in force there
+  /// @param first the ballot of the child's initial promise
+  /// @param slot the slot of the split
+  /// @param configuration the configuration in effect at that slot
   record Birth(
       Partition partition, long parent, Ballot first, long slot, Configuration configuration) {}
 
-  /// The first record of a child of a split.
+  /// Returns the first record of a split child.
   static Line born(Birth birth) {
     byte[] part = PartitionCodec.encode(birth.partition);
     byte[] based = RecordFormat.encode(new AcceptorRecord.Based(birth.slot, birth.configuration));
@@ -88,7 +90,7 @@ final class LogRecords {
     return new Line(BORN, 0, birth.slot, payload);
   }
 
-  /// Null for any other record.
+  /// Decodes the first record of a split child, or returns null for any other kind.
   static @Nullable Birth birth(long group, byte kind, ByteBuffer payload) throws IOException {
     if (kind != BORN) {
       return null;
@@ -100,10 +102,10 @@ final class LogRecords {
     if (decode(in) instanceof AcceptorRecord.Based(var slot, var configuration)) {
       return new Birth(partition, parent, first, slot, configuration);
     }
-    throw new IOException("the log has a partition without its members");
+    throw new IOException("the log record of a split child has no configuration");
   }
 
-  /// The partition that a first record names, before what else it says.
+  /// Returns the partition that a first record names, consuming it from the start of the payload.
   static Partition partition(long group, byte kind, ByteBuffer payload) {
     return kind == BASED_DIVIDED ? PartitionCodec.decode(group, payload) : Partition.whole(group);
   }
@@ -116,6 +118,6 @@ final class LogRecords {
     if (decode(ByteBuffer.wrap(record.payload())) instanceof AcceptorRecord.Accepted accepted) {
       return accepted;
     }
-    throw new IOException("the log holds something else than an entry at slot " + record.slot());
+    throw new IOException("the log record is not an entry at slot " + record.slot());
   }
 }

@@ -17,11 +17,11 @@ public final class MembershipMarker {
 
   private MembershipMarker() {}
 
-  /// Appends the marker for a group that has no replica on this node. When the result is complete,
-  /// the caller must drop the group from the log before it opens a replica.
+  /// Appends the marker for a group that has no replica on this node. When the result completes,
+  /// the caller must drop the group from the log before opening a replica.
   ///
-  /// @return completes with an empty string when the marker is durable, or else with the problem;
-  ///   may never complete if the log is closed meanwhile
+  /// @return completes with an empty string when the marker is durable, or with an error message;
+  ///     may never complete if the log is closed in the meantime
   public static CompletableFuture<String> append(
       NodeParts node, long group, Configuration configuration) {
     CompletableFuture<String> result = new CompletableFuture<>();

@@ -15,9 +15,9 @@ import dev.evenkeel.wal.Log;
 import java.io.IOException;
 import java.util.List;
 
-/// What the replicas of a node share.
+/// The services that all replicas on a node share.
 ///
-/// @param isArchived whether the log keeps what the archive does not have yet
+/// @param isArchived whether the log retains entries until they are archived
 public record NodeParts(
     Environment environment,
     ItemStore store,
@@ -32,64 +32,66 @@ public record NodeParts(
     NodeLimits limits,
     Watch watch) {
 
-  /// Who looks after replicas.
+  /// Callbacks from replicas to the node that hosts them.
   public interface Watch {
-    /// What the node says of itself.
+    /// Returns the node's status for heartbeats.
     About about();
 
-    /// Whether its log takes so long that others had better lead.
+    /// Whether the node's log is so slow that other nodes should lead.
     boolean isSlow();
 
-    /// Whether its network loses packets, so that other nodes should lead.
+    /// Whether the node's network is losing packets, so that other nodes should lead.
     boolean isLossy();
 
-    /// Ticks the replica until it is not busy any more.
+    /// Ticks the replica until it is idle.
     void busy(StorageReplica replica);
 
-    /// Another node said how it is: what it had of this one's support may have ended.
+    /// Called when a peer reports its state, which may have ended this node's support for it.
     void heard();
 
-    /// The replica's leader, configuration or state is another.
+    /// Called when the replica's leader, configuration or state changes.
     void changed(StorageReplica replica);
 
-    /// The replica leads, or its configuration changed: others are told.
+    /// Publishes the replica's route after it becomes leader or its configuration changes.
     void leads(StorageReplica replica);
 
-    /// Change records were applied, or a replica that may have some leads: who follows them looks.
+    /// Wakes the consumers of change records, after records were applied or a replica that may have
+    /// some became leader.
     void recorded(StorageReplica replica);
 
-    /// The replica has more to do than requests, or no more.
+    /// Reports whether the replica needs background maintenance.
     void tended(StorageReplica replica, boolean isTended);
 
-    /// Whether this node may come to lead the children of a split without having been elected.
+    /// Records whether this node may inherit leadership of a split's children without an election.
     ///
-    /// @param first group of the first of them
+    /// @param first the group ID of the first child
     void expect(long first, boolean mayLead);
 
-    /// The replica's group has ended, and the store has the states of its children; called before
-    /// anybody sees the end.
+    /// Called when the replica's group has split and the store has the children's states, before
+    /// the split becomes visible to other threads.
     ///
-    /// @param inherits whether this node leads them at once (R9)
+    /// @param inherits whether this node leads the children immediately (R9)
     void divided(List<ReplicaState> children, boolean inherits);
 
-    /// The replica lacks what the others had forgotten when their group ended: it goes, and its
-    /// node joins the children anew.
+    /// Called when the replica cannot catch up, because its group has split and the other members
+    /// no longer have the data. The node removes the replica and joins the children instead.
     void outlived(StorageReplica replica);
 
-    /// The store refuses what the replica applies, or takes it again.
+    /// Reports that the store has started or stopped rejecting the replica's writes.
     void stalled(StorageReplica replica, boolean isStalled);
 
-    /// Whether that is so for any replica.
+    /// Whether the store is rejecting the writes of any replica.
     boolean isStalled();
 
-    /// Whether the log is so long, because the archive lacks it, that no client may add to it.
+    /// Whether client writes must be rejected because too much of the log is waiting to be
+    /// archived.
     boolean waitsForArchive();
 
-    /// The log holds something that does not verify.
+    /// Called when the log contains corrupt data.
     void damaged(IOException damage);
   }
 
-  /// Asks other nodes for support, and says how this one is.
+  /// Builds a heartbeat, which requests support from peers and reports this node's status.
   public NodeMessage.Beat beat() {
     Clock clock = environment.clock();
     return new NodeMessage.Beat(

@@ -19,22 +19,22 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// Fills the store of a replica whose group begins with items, past the log.
+/// Loads the initial items of a restored group directly into a replica's store, bypassing the log.
 ///
-/// The log of such a group begins behind [#SLOT], and all its members begin like one that joins:
-/// without state. The state as of that slot is the same wherever it is worked out, so to [Restore]
-/// it is a snapshot like any other. A replica that cannot be preloaded gets one from a member that
-/// was.
+/// The log of such a group starts after [#SLOT], and all members start without state, like joining
+/// replicas. Every member computes the same state for that slot, so [Restore] treats it as an
+/// ordinary snapshot. A replica that cannot be preloaded fetches a snapshot from a member that was.
 ///
-/// One thread at a time, which may block, unless a method says otherwise.
+/// Unless noted otherwise, methods may block and must not be called concurrently.
 public final class Preload implements AutoCloseable {
-  /// Stands for the items; it never has an entry.
+  /// The slot that represents the preloaded items. It never has a log entry.
   public static final long SLOT = 1;
 
-  /// How often a node is asked again that has other things to do.
+  /// How often to check whether a busy node can accept more items.
   private static final Duration LOOK = Duration.ofMillis(2);
 
-  /// The first items go in by batches: a small partition is not worth a file of its own.
+  /// Items up to this total size are written in ordinary batches, because a small partition does
+  /// not justify its own file.
   private static final long BATCHED_BYTES = 1 << 20;
 
   private static final long BULK_BYTES = 64L << 20;
@@ -43,10 +43,10 @@ public final class Preload implements AutoCloseable {
   private final NodeParts node;
   private final Executor files;
 
-  /// Whether the store is rid of what an earlier attempt has left.
+  /// Whether data left by an earlier attempt has been deleted from the store.
   private boolean isCleared;
 
-  /// Items that are not in the store yet; null for none.
+  /// Buffers the items that are not in the store yet; null if there are none.
   private @Nullable Bulk bulk;
 
   private long bulkBytes;
@@ -54,7 +54,8 @@ public final class Preload implements AutoCloseable {
   private volatile Growth totals = Growth.NONE;
   private volatile String problem;
 
-  /// @param former attempt, whose problem stands until this one has stored something
+  /// @param former the previous attempt, whose problem is reported until this one has stored
+  ///     something
   Preload(StorageReplica replica, NodeParts node, Executor files, @Nullable Preload former) {
     this.replica = replica;
     this.node = node;
@@ -62,18 +63,18 @@ public final class Preload implements AutoCloseable {
     this.problem = former == null ? "" : former.problem;
   }
 
-  /// Begins from nothing.
+  /// Starts a preload from scratch.
   ///
-  /// @param replica of a group that begins with items
-  /// @param files for what waits for the disk inside native code
-  /// @return null where it has its state, or gets it from another member
+  /// @param replica a replica of a restored group
+  /// @param files runs work that blocks on disk I/O in native code
+  /// @return null if the replica already has its state or is fetching it from another member
   public static @Nullable Preload begin(StorageReplica replica, Executor files) {
     return SerialWork.await(
             replica.serial(), () -> Optional.ofNullable(replica.restore().beginPreload(files)))
         .orElse(null);
   }
 
-  /// How far a replica has come, by whatever way. Any thread.
+  /// Returns a replica's loading progress, whether from a preload or a snapshot. Thread-safe.
   public static NodeMessage.Preloaded standing(StorageReplica replica) {
     ReplicaState state = replica.state();
     if (state.isServing()) {
@@ -86,30 +87,32 @@ public final class Preload implements AutoCloseable {
         : new NodeMessage.Preloaded(preload.totals.pair(0).bytes(), false, preload.problem);
   }
 
-  /// Whether the replica still waits for this. Any thread.
+  /// Whether the replica is still waiting for this preload. Thread-safe.
   public boolean isWanted() {
     return replica.restore().preload() == this && !replica.hasFailed();
   }
 
-  /// It cannot go on for now; meanwhile the replica asks other members.
+  /// Reports that the preload is blocked. In the meantime the replica tries to fetch a snapshot
+  /// from other members.
   public void waits(String why) {
     problem = why;
   }
 
-  /// Any thread.
+  /// Whether the preload is not blocked. Thread-safe.
   boolean goesOn() {
     return problem.isEmpty();
   }
 
-  /// Whether a failure has lost items that were added: then another has to begin.
+  /// Whether a failure has lost some added items, so that the caller must start a new preload.
   public boolean isSpoilt() {
     return isSpoilt;
   }
 
-  /// Takes the next items, when clients leave room for that.
+  /// Adds the next items, waiting until client traffic leaves capacity for them.
   ///
-  /// @param items nothing but puts; those of items in the order of their keys
-  /// @throws IOException when they are not taken; they may be added again unless it [#isSpoilt]
+  /// @param items contains only puts, with the items in key order
+  /// @throws IOException if the items were not stored; the call may be retried unless [#isSpoilt]
+  ///     is true
   public void add(Command items) throws IOException, InterruptedException {
     awaitRoom();
     clear();
@@ -134,7 +137,7 @@ public final class Preload implements AutoCloseable {
     replica.use().loaded(Capacity.writeHalves(0, items.growth().pair(0).bytes()));
   }
 
-  /// @param fullAt from so many bytes on the bulk goes into the store
+  /// @param fullAt the size at which the buffered items are committed to the store
   private void addToBulk(List<Command.Mutation.Put> items, long fullAt) throws IOException {
     try {
       on(
@@ -166,8 +169,9 @@ public final class Preload implements AutoCloseable {
     return bulk;
   }
 
-  /// Deletes nothing where nothing is: a bulk has to lie above every deletion of its keys, and
-  /// holds all writes up while one is in memory.
+  /// Deletes data left by an earlier attempt, but only if there is any. A bulk load must be ordered
+  /// after every deletion of its keys, and blocks all writes while such a deletion is still in
+  /// memory.
   private void clear() throws IOException {
     if (!isCleared && hasLeftovers()) {
       try (Batch batch = node.store().batch()) {
@@ -190,9 +194,9 @@ public final class Preload implements AutoCloseable {
     return false;
   }
 
-  /// Returns when clients leave room for more.
+  /// Blocks until client traffic leaves capacity for more items.
   ///
-  /// @throws IOException when the disk is nearly full
+  /// @throws IOException if the disk is nearly full
   public void awaitRoom() throws IOException, InterruptedException {
     while (replica.log().hasRoomToSpare()) {
       if (!isWanted() || (!node.store().isBusy() && replica.use().mayLoad())) {
@@ -203,14 +207,14 @@ public final class Preload implements AutoCloseable {
     throw new IOException("the disk is nearly full");
   }
 
-  /// All items were added.
+  /// Completes the preload after all items have been added.
   public void finish() throws IOException {
     clear();
     addToBulk(List.of(), 0);
     ifWanted(() -> replica.restore().preloaded(totals));
   }
 
-  /// Drops what is not in the store.
+  /// Discards the items that are not in the store yet.
   @Override
   public void close() {
     if (bulk != null) {
@@ -223,7 +227,8 @@ public final class Preload implements AutoCloseable {
     void make() throws IOException;
   }
 
-  /// On the serial executor, where the replica is also ended or given a snapshot.
+  /// Runs the change on the serial executor, so that it cannot race with closing the replica or
+  /// installing a snapshot.
   private void ifWanted(Change change) throws IOException {
     on(
         work -> files.execute(() -> replica.serial().execute(work)),

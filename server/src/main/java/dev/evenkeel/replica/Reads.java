@@ -39,8 +39,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Reads of what a replica has applied. The lease of a consistent one has to hold before the read
-/// and after it: in between this process may have slept. Any thread.
+/// Serves reads from a replica's applied state. A consistent read checks the lease both before and
+/// after reading, because the process may be paused in between. Thread-safe.
 final class Reads {
   private final StorageReplica replica;
   private final ItemStore store;
@@ -60,7 +60,7 @@ final class Reads {
     return use;
   }
 
-  /// A write is a part of the load like a read.
+  /// Samples a write's key. Writes count towards the load just like reads.
   void remember(ItemWrite write) {
     if (load.isDue(use.lastUnits())) {
       load.remember(write.storedKey());
@@ -73,7 +73,7 @@ final class Reads {
     }
   }
 
-  /// A page counts for the partition key at which it begins; the first of a scan has none.
+  /// Attributes a page to the partition key at which it starts. The first page of a scan has none.
   private void remember(PageRead read) {
     byte[] from = read.range().from();
     if (load.isDue(use.lastUnits()) && from.length > Long.BYTES + StoredKeys.HASH_BYTES) {
@@ -103,7 +103,7 @@ final class Reads {
     }
   }
 
-  /// The outcome, if the lease still holds, and what it has consumed.
+  /// Records the consumed capacity, and returns the outcome if the lease is still held.
   private ReadOutcome counted(ReadOutcome outcome, @Nullable Lease lease) {
     if (outcome instanceof ReadOutcome.Item(var item)) {
       used(BinaryItem.sizeOf(item), lease != null);
@@ -122,7 +122,7 @@ final class Reads {
       return null;
     }
     if (!use.mayRead()) {
-      // The other way to read a page says so.
+      // The caller falls back to the blocking read, which reports the throttling.
       return null;
     }
     try {
@@ -133,7 +133,7 @@ final class Reads {
       }
       return counts(lease) ? page : null;
     } catch (IOException e) {
-      // Not swallowed: the other way meets it again and reports it.
+      // The caller falls back to the blocking read, which hits the same error and reports it.
       return null;
     }
   }
@@ -151,7 +151,7 @@ final class Reads {
     return page;
   }
 
-  /// The same, whoever asks.
+  /// Reads a page without admission control.
   PageOutcome anyPage(PageRead read, boolean consistent, BooleanSupplier abandoned) {
     if (isElsewhere(read) || !replica.state().keepsItems()) {
       return notLeader();
@@ -165,13 +165,13 @@ final class Reads {
     return replica.schema().isRetired() ? notLeader() : page;
   }
 
-  /// See `Request.ReadChanges`. Blocks on the disk.
+  /// See `Request.ReadChanges`. Blocks on disk I/O.
   ChangesOutcome changes(Request.ReadChanges request) {
     return fromDisk(
-        // Of a partition that has ended nothing more will come: any replica has them all.
+        // A split partition gets no more changes, so any replica has all of them.
         request.consistent() && !replica.state().hasEnded(),
         () -> {
-          // In this order: a later slot does no harm, and what was forgotten meanwhile is told.
+          // Order matters: records after this slot are harmless, and a concurrent trim is reported.
           long applied = replica.state().appliedSlot();
           List<ChangeRecord> records =
               replica.changes(request.after(), request.recordsMax(), request.bytesMax());
@@ -183,7 +183,7 @@ final class Reads {
         Unreadable::new);
   }
 
-  /// See `Request.Describe`. Blocks on the disk.
+  /// See `Request.Describe`. Blocks on disk I/O.
   DescriptionOutcome description(boolean consistent) {
     return fromDisk(
         consistent,
@@ -196,7 +196,7 @@ final class Reads {
         Unreadable::new);
   }
 
-  /// See `Request.Halve`. Blocks on the disk.
+  /// See `Request.FindSplitKey`. Blocks on disk I/O.
   DescriptionOutcome middle(boolean byLoad) {
     return fromDisk(
         !byLoad,
@@ -211,7 +211,7 @@ final class Reads {
         Unreadable::new);
   }
 
-  /// An item, whoever leads.
+  /// Reads an item from the store without checking leadership.
   ReadOutcome fromDisk(byte[] key) {
     try {
       byte[] value = store.get(key);
@@ -221,14 +221,14 @@ final class Reads {
     }
   }
 
-  /// What waits for the disk.
+  /// A read that blocks on disk I/O.
   @FunctionalInterface
   private interface Reading<O> {
     O read() throws IOException;
   }
 
-  /// @param notLeader the outcome where this replica may not answer
-  /// @param failed makes one of what went wrong
+  /// @param notLeader the outcome if this replica may not serve the read
+  /// @param failed converts an error message to an outcome
   private <O> O fromDisk(
       boolean consistent, Reading<? extends O> reading, O notLeader, Function<String, O> failed) {
     Lease lease = consistent ? replica.lease() : null;
@@ -247,7 +247,7 @@ final class Reads {
     return replica.notLeader();
   }
 
-  /// What another partition keeps is asked of the wrong one.
+  /// Whether the requested range is outside this partition.
   private boolean isElsewhere(PageRead read) {
     return !PartitionKeys.isIn(replica.partition(), read.range());
   }

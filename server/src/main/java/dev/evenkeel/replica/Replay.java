@@ -14,10 +14,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// A partition that is put together apart from its group, from what the archive has of it: a
-/// snapshot, and the entries behind it. They are applied by the same code as everywhere.
+/// Rebuilds a partition outside its group from an archived snapshot and the entries after it.
+/// Applies entries with the same code as a live replica.
 public final class Replay {
-  /// Who the members were makes no difference.
+  /// A placeholder configuration. Membership does not affect the replay.
   private static final Configuration NOBODY =
       new Configuration(0, List.of(new Member(0, Member.Kind.STORAGE)));
 
@@ -29,24 +29,24 @@ public final class Replay {
     this.state = state;
   }
 
-  /// From the first entry of a group on.
+  /// Starts a replay at the group's first entry.
   ///
-  /// @param store which has nothing of the partition
+  /// @param store must not contain any data of the partition
   public static Replay ofNew(ItemStore store, Partition partition) {
     return new Replay(store, ReplicaState.first(partition, NOBODY));
   }
 
-  /// From a snapshot on.
+  /// Starts a replay from a snapshot.
   ///
-  /// @param store which holds all its pairs
-  /// @param state encoded, as of the snapshot's slot
+  /// @param store must contain all key-value pairs of the snapshot
+  /// @param state the encoded replica state as of the snapshot's slot
   public static Replay ofSnapshot(ItemStore store, long group, byte[] state) {
     return new Replay(store, ReplicaState.decode(group, state));
   }
 
-  /// What a split has made of another partition in this store.
+  /// Continues with a child that a replayed split created in this store.
   ///
-  /// @throws IOException when there is none of that group
+  /// @throws IOException if the store has no child with that group ID
   public static Replay ofChild(ItemStore store, long group) throws IOException {
     byte[] stored = store.get(StoredKeys.replicaState(group));
     if (stored == null) {
@@ -59,21 +59,21 @@ public final class Replay {
     return state.partition();
   }
 
-  /// Every entry up to this slot is applied.
+  /// Returns the last applied slot.
   public long appliedSlot() {
     return state.appliedSlot();
   }
 
-  /// Whether a split has ended the group.
+  /// Whether the partition has been split.
   public boolean hasEnded() {
     return state.hasEnded();
   }
 
-  /// Applies what was committed up to a time. Entries that are applied already are passed over.
+  /// Applies the entries committed up to a point in time, skipping those already applied.
   ///
-  /// @param micros the time, µs since 1970
-  /// @return whether all were committed by then; else nothing behind the time is applied
-  /// @throws IOException when an entry is missing between them and what is applied
+  /// @param micros the point in time, in epoch microseconds
+  /// @return true if all entries were committed by then; false if the replay stopped at a later one
+  /// @throws IOException if there is a gap after the applied slot
   public boolean apply(List<Entry> entries, long micros) throws IOException {
     try (Batch batch = store.batch()) {
       for (Entry entry : entries) {
@@ -81,7 +81,7 @@ public final class Replay {
           continue;
         }
         if (entry.slot() != state.appliedSlot() + 1) {
-          throw new IOException("the archived log misses slot " + (state.appliedSlot() + 1));
+          throw new IOException("the archived log is missing slot " + (state.appliedSlot() + 1));
         }
         if (committed(entry) > micros) {
           write(batch);
@@ -103,7 +103,7 @@ public final class Replay {
     batch.clear();
   }
 
-  /// The commit time of what changes something, µs since 1970; 0 for anything else.
+  /// Returns the entry's commit time in epoch microseconds, or 0 if the entry changes no data.
   private long committed(Entry entry) {
     return switch (entry.value()) {
       case Value.Command(var bytes) -> {
@@ -115,7 +115,7 @@ public final class Replay {
     };
   }
 
-  /// The greatest commit time among entries, µs since 1970; 0 where none has one.
+  /// Returns the latest commit time among the entries in epoch microseconds, or 0 if none has one.
   public static long newest(List<Entry> entries) {
     long newest = 0;
     for (Entry entry : entries) {

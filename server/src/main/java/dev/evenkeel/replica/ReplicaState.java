@@ -14,11 +14,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// What a replica keeps of itself in the ordered store, written with each applied batch. Immutable.
+/// A replica's own metadata in the ordered store, written with each applied batch. Immutable.
 public final class ReplicaState {
   private static final byte VERSION = 4;
 
-  /// The partition stands behind the version: it is not the whole of its table.
+  /// The format for a partition that is not a whole table. The partition follows the version byte.
   private static final byte VERSION_DIVIDED = 5;
 
   private final Partition partition;
@@ -28,20 +28,20 @@ public final class ReplicaState {
   private final Ballot promised;
   private final Membership membership;
 
-  /// Where a snapshot that is being installed goes on; empty when it has not begun.
+  /// The position at which snapshot installation continues; empty if it has not started.
   private final byte[] cursor;
 
   private final Order order;
 
-  /// What the store holds of the group. The number is the stored byte: never renumbered.
+  /// How much of the group's data the store holds. The numbers are stored and must never change.
   public enum Phase {
-    /// Everything up to the applied slot.
+    /// All data up to the applied slot.
     SERVING(1),
-    /// A part of a snapshot.
+    /// Part of a snapshot.
     RESTORING(2),
-    /// Nothing, for good: the replica is one of a group that does without it.
+    /// No data. The replica has been permanently removed from its group.
     REMOVED(3),
-    /// What is kept once for the group: a split ended it, and its items are its children's.
+    /// Only per-group data. The partition was split, and its items belong to its children.
     ENDED(4);
 
     private final byte number;
@@ -56,20 +56,20 @@ public final class ReplicaState {
           return phase;
         }
       }
-      throw new IllegalStateException("unknown phase of a replica " + number);
+      throw new IllegalStateException("unknown replica phase " + number);
     }
   }
 
-  /// What the commands so far demand of the next one.
+  /// The ordering constraints that the applied commands impose on the next one.
   ///
-  /// @param barrier slot of the newest barrier that is applied; 0 for none
-  /// @param clockMicros greatest commit time of a command, µs since 1970
+  /// @param barrier the slot of the latest applied barrier, or 0 if there is none
+  /// @param clockMicros the latest commit time of any command, in epoch microseconds
   record Order(long barrier, long clockMicros) {
     static final Order NONE = new Order(0, 0);
   }
 
-  /// @param base where the log begins, when it reaches further than the store
-  /// @param slot of the entry that brought the configuration
+  /// @param base the slot after which the log starts, if that is ahead of the store
+  /// @param slot the slot of the entry that set the configuration
   record Membership(long base, long slot, Configuration configuration) {
     private byte[] encode() {
       return RecordFormat.encode(new AcceptorRecord.Based(slot, configuration));
@@ -81,9 +81,9 @@ public final class ReplicaState {
           return new Membership(base, slot, members);
         }
       } catch (IOException e) {
-        throw new IllegalStateException("a replica's configuration cannot be read", e);
+        throw new IllegalStateException("cannot decode the replica's configuration", e);
       }
-      throw new IllegalStateException("a replica's state holds no configuration");
+      throw new IllegalStateException("replica state has no configuration");
     }
   }
 
@@ -106,7 +106,7 @@ public final class ReplicaState {
     this.order = order;
   }
 
-  /// A group that begins here, with all its members.
+  /// Returns the initial state of a member of a new group.
   public static ReplicaState first(Partition partition, Configuration configuration) {
     return new ReplicaState(
         partition,
@@ -119,7 +119,7 @@ public final class ReplicaState {
         Order.NONE);
   }
 
-  /// A replica without state, whose log begins behind that slot.
+  /// Returns the state of a replica that has no data and whose log starts after the slot.
   public static ReplicaState based(
       Partition partition, long slot, Configuration configuration, Ballot promised) {
     return new ReplicaState(
@@ -133,12 +133,11 @@ public final class ReplicaState {
         Order.NONE);
   }
 
-  /// What the replica is a replica of.
   public Partition partition() {
     return partition;
   }
 
-  /// Every entry up to this slot is applied, and none above.
+  /// Returns the last applied slot. All earlier slots are applied too.
   public long appliedSlot() {
     return appliedSlot;
   }
@@ -147,34 +146,34 @@ public final class ReplicaState {
     return phase;
   }
 
-  /// Whether everything up to the applied slot is there.
+  /// Whether the store has all data up to the applied slot.
   public boolean isServing() {
     return phase == Phase.SERVING || phase == Phase.ENDED;
   }
 
-  /// Whether a split is among what is applied.
+  /// Whether a split has been applied.
   public boolean hasEnded() {
     return phase == Phase.ENDED;
   }
 
-  /// Whether items can be read here.
+  /// Whether this replica can serve item reads.
   public boolean keepsItems() {
     return phase == Phase.SERVING;
   }
 
-  /// The partition's items.
+  /// Returns the count and size of the partition's items.
   public Total items() {
     return totals.pair(0);
   }
 
-  /// The entries of a local index in this partition.
+  /// Returns the count and size of a local index's entries in this partition.
   ///
-  /// @param index the index's number, from 1
+  /// @param index the index number, starting at 1
   public Total entries(int index) {
     return totals.pair(index);
   }
 
-  /// The items, or the entries of a local index by its number from 1 on.
+  /// Returns the totals of the items for 0, or of the local index with the given number.
   public Total total(int index) {
     return totals.pair(index);
   }
@@ -199,19 +198,19 @@ public final class ReplicaState {
     return order;
   }
 
-  /// The greatest commit time of what is applied, µs since 1970; 0 for nothing.
+  /// Returns the latest applied commit time in epoch microseconds, or 0 if there is none.
   public long newestCommit() {
     return order.clockMicros;
   }
 
-  /// Whether a command changes anything: the leader that proposed it must have been the last to
-  /// begin. Paxos may choose what an earlier leader left above the place where another began; it
-  /// was evaluated on entries that were never chosen.
+  /// Whether a command takes effect, which requires that its proposer wrote the latest barrier.
+  /// Paxos may choose an earlier leader's entry at a slot after a later leader's barrier, but that
+  /// entry was evaluated against entries that were never chosen.
   boolean takes(Command command) {
     return command.barrier() == order.barrier;
   }
 
-  /// A leader begins.
+  /// Returns the state after a new leader's barrier.
   ReplicaState afterBarrier(long slot) {
     return new ReplicaState(
         partition,
@@ -224,7 +223,7 @@ public final class ReplicaState {
         new Order(slot, order.clockMicros));
   }
 
-  /// A slot without items is applied.
+  /// Returns the state after an entry that changes no items.
   ReplicaState after(long slot) {
     return new ReplicaState(partition, phase, slot, totals, promised, membership, cursor, order);
   }
@@ -241,14 +240,14 @@ public final class ReplicaState {
         new Order(order.barrier, Math.max(order.clockMicros, command.commitMicros())));
   }
 
-  /// The group ends with the entry of that slot.
+  /// Returns the state after the split entry in the given slot.
   ReplicaState ended(long slot) {
     return new ReplicaState(
         partition, Phase.ENDED, slot, Growth.NONE, promised, membership, cursor, order);
   }
 
-  /// The log begins behind that slot now, and what the store holds below it is void. Of a group
-  /// that has ended nothing is: there are no items behind its end.
+  /// Returns the state after the log restarts at the slot, which invalidates the stored data. A
+  /// split group keeps its data, because no items change after the split.
   ReplicaState basedAnew(long slot, Configuration configuration, Ballot promise) {
     return hasEnded()
         ? new ReplicaState(
@@ -263,11 +262,11 @@ public final class ReplicaState {
         : based(partition, slot, configuration, promise);
   }
 
-  /// Of a child of this replica's group, which ends with the entry of that slot: it goes on behind
-  /// it, with the same members.
+  /// Returns the initial state of a child of the split in the given slot. The child continues after
+  /// that slot with the same members.
   ///
-  /// @param first the ballot in which the split was proposed first: the child begins with a promise
-  ///   of it on every node (R9)
+  /// @param first the ballot that first proposed the split; it is the child's initial promise on
+  ///     every node (R9)
   ReplicaState child(Partition child, Growth itsTotals, long slot, Ballot first) {
     return new ReplicaState(
         child,
@@ -280,8 +279,8 @@ public final class ReplicaState {
         order);
   }
 
-  /// While it is being restored, a replica's configuration is what its log says, which begins at
-  /// its base.
+  /// Returns the state after a reconfiguration. During snapshot installation the entry is ignored,
+  /// because the configuration then comes from the log, starting at its base.
   ReplicaState after(long slot, Configuration next) {
     return isServing()
         ? new ReplicaState(
@@ -301,7 +300,8 @@ public final class ReplicaState {
         partition, phase, appliedSlot, totals, ballot, membership, cursor, order);
   }
 
-  /// The log was let go of up to that slot, though the store is not there.
+  /// Returns the state after the log was truncated up to the slot, which the store need not have
+  /// reached.
   ReplicaState withBase(long slot, long configurationSlot, Configuration configuration) {
     return new ReplicaState(
         partition,
@@ -314,15 +314,15 @@ public final class ReplicaState {
         order);
   }
 
-  /// A snapshot has come up to that key.
+  /// Returns the state after a snapshot has been installed up to the cursor `next`.
   ///
-  /// @param slot applied by the source before it began
+  /// @param slot the source's applied slot when the snapshot started
   ReplicaState restoring(long slot, Growth theirs, Order theirOrder, byte[] next) {
     return new ReplicaState(
         partition, Phase.RESTORING, slot, theirs, promised, membership, next, theirOrder);
   }
 
-  /// All of the snapshot has come.
+  /// Returns the state after the whole snapshot has been installed.
   ReplicaState restored() {
     return new ReplicaState(
         partition, Phase.SERVING, appliedSlot, totals, promised, membership, new byte[0], order);
@@ -340,8 +340,8 @@ public final class ReplicaState {
         order);
   }
 
-  /// Whether a store that held the other state may hold this one: what it has of the group goes
-  /// back only where a snapshot begins anew, which leaves nothing.
+  /// Whether this state may replace `before` in the store. State may regress only when a snapshot
+  /// restarts from scratch.
   boolean mayFollow(ReplicaState before) {
     boolean isAnew = phase == Phase.RESTORING && appliedSlot == 0 && cursor.length == 0;
     boolean goesBack = appliedSlot < before.appliedSlot || isUnfinishedAfter(before);
@@ -406,7 +406,7 @@ public final class ReplicaState {
     return phase + " at slot " + appliedSlot;
   }
 
-  /// What a participant goes on from where the log has nothing of the group but this.
+  /// Returns the Paxos state to start from when the log has no other records of the group.
   public Recovered recovered(Recovered.Stage stage) {
     return new Recovered(
         promised,

@@ -21,49 +21,50 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/// Rebuilds a replica's state: fetches the partition from another storage replica, piece by piece,
-/// then applies the log behind it.
+/// Rebuilds a replica's state by fetching a snapshot from another storage replica in chunks and
+/// then applying the log entries after it.
 ///
-/// The pieces need not be of one moment. Entries are after-images, so whatever was read at some
-/// slot or later becomes right by applying everything from the slot on at which the first piece was
-/// read; only then does the replica serve. So it can go on with any source, after any crash, where
-/// it stood: the store holds how far it has come.
+/// The chunks need not come from the same point in time. Entries contain after-images, so replaying
+/// the log from the slot of the first chunk corrects any data that was read later. The replica
+/// serves only after that replay. Progress is kept in the store, so installation can resume after a
+/// crash and with any source.
 final class Restore {
   private static final System.Logger LOGGER = System.getLogger(Restore.class.getName());
   private static final int PIECE_BYTES = 512 << 10;
   private static final Duration ASK_WITHIN = Duration.ofSeconds(5);
   private static final Duration AGAIN_AFTER = Duration.ofMillis(100);
 
-  /// A snapshot that has stood still for so long may have lost its only source.
+  /// A snapshot that makes no progress for this long may have lost its only source.
   private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
 
   private final StorageReplica replica;
   private final NodeParts node;
 
-  /// Serial executor of the replica only, except reads of [#fetchedBytes].
+  /// Whether the installation task is running. Accessed only on the replica's serial executor.
   private boolean running;
 
-  /// Where the log begins now, which the store does not know yet; null when it does. Serial
-  /// executor only.
+  /// The state with the log's new base, until it has been written to the store; otherwise null.
+  /// Accessed only on the serial executor.
   private @Nullable ReplicaState beginning;
 
-  /// What was chosen behind `beginning` in a group that has ended: it fetches no snapshot, so it
-  /// does not read its log again either. Serial executor only.
+  /// Entries chosen in a split group while `pendingState` is unwritten. Such a group fetches no
+  /// snapshot, so it would not reread them from the log. Accessed only on the serial executor.
   private final List<Entry> chosenMeanwhile = new ArrayList<>(0);
 
   private final LongAdder fetchedBytes = new LongAdder();
 
-  /// When it began, or last came further; on the monotonic clock.
+  /// When the installation started or last made progress, on the monotonic clock.
   private volatile long movedAt;
 
-  /// What fills the store in the place of pieces; null for nothing. Changed on the serial executor.
+  /// The preload that populates the store instead of a snapshot, or null. Written only on the
+  /// serial executor.
   private volatile @Nullable Preload preload;
 
-  /// How far a snapshot has come, as the replica's state holds it.
+  /// Snapshot progress, as stored in the replica's state.
   ///
-  /// @param ended whether all pieces have come
-  /// @param until every source had applied at most this
-  /// @param next the first key of the next piece
+  /// @param ended whether all chunks have been installed
+  /// @param until the highest applied slot that any source reported
+  /// @param next the first key of the next chunk
   @SuppressWarnings("ArrayRecordComponent")
   record Cursor(boolean ended, long until, byte[] next) {
     static final Cursor BEGINNING = new Cursor(false, 0, new byte[0]);
@@ -94,8 +95,8 @@ final class Restore {
     this.node = node;
   }
 
-  /// The log begins behind that slot now: what the store holds is void. A store that takes no
-  /// writes for now is told later.
+  /// Restarts the log after the slot, which invalidates the stored data. If the store rejects the
+  /// write, it is retried later.
   void begin(long slot, Configuration configuration, Ballot promised) {
     boolean isWaiting = beginning != null;
     preload = null;
@@ -122,26 +123,26 @@ final class Restore {
         wake();
       }
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "a snapshot waits: " + e.getMessage());
+      LOGGER.log(System.Logger.Level.WARNING, "snapshot installation is delayed: " + e.getMessage());
       node.environment()
           .tasks()
           .after(AGAIN_AFTER, () -> replica.serial().execute(this::tellStore));
     }
   }
 
-  /// Whether what the store says of itself is out of date, since it could not be told yet.
+  /// Whether the stored state is stale, because the new base has not been written yet.
   boolean isAwaited() {
     return beginning != null;
   }
 
-  /// An entry is chosen while the store is awaited.
+  /// Called when an entry is chosen before the new base has been written.
   void chosen(Entry entry) {
     if (replica.state().hasEnded()) {
       chosenMeanwhile.add(entry);
     }
   }
 
-  /// There is something to do.
+  /// Starts the installation task unless it is already running.
   void wake() {
     if (!running) {
       running = true;
@@ -154,7 +155,7 @@ final class Restore {
     return running || isAwaited();
   }
 
-  /// Bytes of the snapshot that have come in this life.
+  /// Returns the snapshot bytes received since this replica was opened.
   long fetchedBytes() {
     return fetchedBytes.sum();
   }
@@ -186,7 +187,7 @@ final class Restore {
     return node.environment().clock().monotonicNanos();
   }
 
-  /// Any thread.
+  /// Returns the current preload, or null. Thread-safe.
   @Nullable Preload preload() {
     return preload;
   }
@@ -196,7 +197,7 @@ final class Restore {
     return now != null && now.goesOn();
   }
 
-  /// The store has all that the group begins with.
+  /// Completes the installation after a preload has stored all of the group's initial items.
   void preloaded(Growth totals) throws IOException {
     byte[] ended = new Cursor(true, Preload.SLOT, new byte[0]).encode();
     replica
@@ -207,7 +208,7 @@ final class Restore {
     finish();
   }
 
-  /// Deletes all that the store holds of the partition. Any thread.
+  /// Adds deletions for all of the partition's data to the batch. Thread-safe.
   void clear(Batch batch) {
     for (StoredKeys.Range range : PartitionKeys.everything(replica.partition())) {
       batch.deleteRange(range.from(), range.to());
@@ -245,7 +246,7 @@ final class Restore {
     return false;
   }
 
-  /// @return its bytes; negative where none came that fits
+  /// @return the chunk's size, or a negative value if no usable chunk arrived
   private int fetchPiece() {
     Cursor cursor = Cursor.decode(replica.state().cursor());
     for (long source : sources()) {
@@ -266,7 +267,7 @@ final class Restore {
           return installed ? piece.pairs().length : -1;
         } catch (CompletionException e) {
           if (!replica.hasFailed()) {
-            LOGGER.log(System.Logger.Level.WARNING, "a snapshot waits: " + e.getMessage());
+            LOGGER.log(System.Logger.Level.WARNING, "snapshot installation is delayed: " + e.getMessage());
           }
           return -1;
         }
@@ -275,8 +276,9 @@ final class Restore {
     return -1;
   }
 
-  /// The leader first, then whoever has a store. One that has a log replica's place may hold the
-  /// items too, and be the only one: it was about to become a storage replica again.
+  /// Returns the nodes to fetch from: the leader, the storage replicas, then the log replicas. A
+  /// log replica that was about to be promoted may hold the items, and may be the only member that
+  /// does.
   private List<Long> sources() {
     return onSerial(() -> {
       List<Long> sources = new ArrayList<>();
@@ -296,7 +298,8 @@ final class Restore {
     });
   }
 
-  /// Takes a piece, unless the replica has meanwhile begun anew, or the source was behind.
+  /// Installs a chunk, unless the installation has restarted in the meantime or the source was
+  /// lagging.
   private boolean install(Cursor at, NodeMessage.Piece piece) throws IOException {
     ReplicaState state = replica.state();
     boolean first = state.cursor().length == 0;
@@ -328,8 +331,8 @@ final class Restore {
     return true;
   }
 
-  /// Applies what the log holds behind the snapshot; when all that is chosen is applied, the
-  /// replica serves.
+  /// Applies the log entries after the snapshot. The replica starts serving once all chosen entries
+  /// are applied.
   private boolean replay() {
     ReplicaState state = replica.state();
     long from = state.appliedSlot() + 1;
@@ -338,7 +341,7 @@ final class Restore {
       if (from < to) {
         LogFetch.Found found = LogFetch.read(replica.log(), from, to, PIECE_BYTES);
         if (found.gone()) {
-          LOGGER.log(System.Logger.Level.WARNING, "a snapshot is too old for the log; again");
+          LOGGER.log(System.Logger.Level.WARNING, "the log no longer has the entries after the snapshot; fetching a new snapshot");
           onSerial(() -> {
             if (replica.state().phase() == ReplicaState.Phase.RESTORING) {
               giveSnapshotUp();
@@ -351,7 +354,7 @@ final class Restore {
       }
       return onSerial(this::finish);
     } catch (IOException | CompletionException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "a snapshot waits: " + e.getMessage());
+      LOGGER.log(System.Logger.Level.WARNING, "snapshot installation is delayed: " + e.getMessage());
       return false;
     }
   }
@@ -363,7 +366,7 @@ final class Restore {
       try {
         replica.applier().apply();
       } finally {
-        // What the store did not take is read again from the log.
+        // Entries that the store rejected will be read from the log again.
         replica.applier().takeChosen();
       }
     }
@@ -372,7 +375,7 @@ final class Restore {
 
   private boolean finish() throws IOException {
     if (isAwaited()) {
-      // What is whole here is void as soon as the store is told: nobody may lead or count on it.
+      // The data is about to be invalidated, so the replica must not lead or be counted on.
       return false;
     }
     ReplicaState state = replica.state();
@@ -381,7 +384,7 @@ final class Restore {
     if (!whole || state.appliedSlot() != replica.delivered() || state.isServing()) {
       return false;
     }
-    // What came with the snapshot includes configurations that this replica never applied.
+    // The snapshot reflects reconfigurations that this replica never applied.
     Participant participant = replica.participant();
     ReplicaState serving =
         state.withBase(

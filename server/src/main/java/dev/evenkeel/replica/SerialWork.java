@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// What is done on a replica's serial executor for somebody who waits for it.
+/// A task that runs on a replica's serial executor while the caller waits for its result.
 interface SerialWork<T> {
   T run() throws IOException;
 
-  /// Blocks. Anything but an IOException is a bug of the replica, and ends as one there.
+  /// Runs the task and blocks until it completes. Any exception other than IOException is a bug and
+  /// propagates on the executor.
   ///
-  /// @throws java.util.concurrent.CompletionException with the IOException that it threw
+  /// @throws java.util.concurrent.CompletionException wrapping the task's IOException
   static <T> T await(Executor serial, SerialWork<T> work) {
     CompletableFuture<T> result = new CompletableFuture<>();
     serial.execute(() -> {

@@ -17,22 +17,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Pieces of a partition's state, for replicas that are being rebuilt.
+/// Reads, fetches and unpacks the snapshot chunks used to rebuild replicas.
 ///
 /// ```
 /// pairs = (key length (4) ‖ key ‖ value length (4) ‖ value)*
 /// ```
 public final class SnapshotPieces {
-  /// Says that a split has ended the group: its items are its children's, and who lacks them gets
-  /// them from there.
+  /// The response for a group that has split. Its items belong to its children, so the requester
+  /// must fetch them from there.
   static final String ENDED = "the group has ended";
 
-  /// Where a piece begins that is of what a group has left that has ended: no stored key begins so.
+  /// The cursor prefix that requests the remaining data of a split parent. No stored key starts
+  /// with this byte.
   private static final byte OF_ENDED = (byte) 0xff;
 
   private SnapshotPieces() {}
 
-  /// Where the first piece begins of what a group has left that has ended.
+  /// Returns the cursor for the first chunk of a split parent's remaining data.
   public static byte[] ofEnded() {
     return ofEnded(new byte[0]);
   }
@@ -41,9 +42,9 @@ public final class SnapshotPieces {
     return ByteBuffer.allocate(1 + key.length).put(OF_ENDED).put(key).array();
   }
 
-  /// Asks another node for a piece. Blocks.
+  /// Fetches a chunk from another node. Blocks.
   ///
-  /// @return null where none came that is whole
+  /// @return null if no intact chunk arrived
   public static NodeMessage.@Nullable Piece ask(
       NodeParts node, long source, NodeMessage.Fetch fetch, Duration within) {
     CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();
@@ -55,10 +56,10 @@ public final class SnapshotPieces {
         : null;
   }
 
-  /// Reads the piece that begins with that key. Blocks on the disk.
+  /// Reads the chunk that starts at the given key. Blocks on disk I/O.
   public static NodeMessage.Piece read(
       ItemStore store, StorageReplica replica, byte[] from, int bytesMax) throws IOException {
-    // The slot is read before the items are: they are of that slot or a later one.
+    // Read the slot before the items, so that the items are at least as new as the slot.
     ReplicaState state = replica.state();
     boolean ofEnded = from.length > 0 && from[0] == OF_ENDED;
     if (state.hasEnded()) {
@@ -70,7 +71,7 @@ public final class SnapshotPieces {
     ByteArrayOutputStream pairs = new ByteArrayOutputStream();
     byte[] next = read(store, PartitionKeys.everything(replica.partition()), from, bytesMax, pairs);
     if (replica.state().hasEnded()) {
-      // What was read may be the children's already.
+      // The data that was read may already include the children's writes.
       return problem(ENDED);
     }
     ByteBuffer totals = ByteBuffer.allocate(state.totals().encodedBytes() + 2 * Long.BYTES);
@@ -81,7 +82,8 @@ public final class SnapshotPieces {
         "", state.appliedSlot(), totals.array(), bytes, next, checksum(bytes));
   }
 
-  /// The last piece has the replica's state, too: who has that has all.
+  /// Reads a chunk of a split parent. The last chunk includes the replica's state, whose presence
+  /// marks the copy as complete.
   private static NodeMessage.Piece readEnded(
       ItemStore store, StorageReplica replica, byte[] marked, int bytesMax) throws IOException {
     ReplicaState state = replica.state();
@@ -99,8 +101,8 @@ public final class SnapshotPieces {
         "", state.appliedSlot(), new byte[0], bytes, next, checksum(bytes));
   }
 
-  /// @param ranges in the order of the keys
-  /// @return the first key for which there was no room; empty at the end
+  /// @param ranges in key order
+  /// @return the first key that did not fit, or an empty array at the end
   private static byte[] read(
       ItemStore store,
       List<StoredKeys.Range> ranges,
@@ -118,7 +120,7 @@ public final class SnapshotPieces {
     return next;
   }
 
-  /// @return the first key for which there was no room; empty at the end of the range
+  /// @return the first key that did not fit, or an empty array at the end of the range
   private static byte[] read(
       ItemStore store, StoredKeys.Range range, int bytesMax, ByteArrayOutputStream pairs)
       throws IOException {

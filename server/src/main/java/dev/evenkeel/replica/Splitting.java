@@ -22,19 +22,20 @@ import org.jspecify.annotations.Nullable;
 /// Splits the partition that this replica leads.
 ///
 /// ```
-/// counting ──all seen──▶ closed ──nothing in flight, no locks, all level──▶ proposed ──▶ ended
-///     │                    │ after 500 ms                                      │
-///     └───── not leader ───┴──────────────▶ open as before ◀───────────────────┘ not leader
+/// counting ──scan done──▶ closed ──nothing in flight, no locks, all caught up──▶ proposed ──▶ split
+///    │                      │ after 500 ms                                          │
+///    └───── not leader ─────┴────────────────▶ open again ◀─────────────────────────┘ not leader
 /// ```
 ///
-/// What the first child gets is counted while the partition goes on as usual. Then, for half a
-/// second at most, it takes no writes but those that finish transactions: whoever comes tries
-/// again, and soon finds the children. Serial executor of the replica only.
+/// The first child's share is counted while the partition serves normally. The partition then
+/// rejects writes for at most half a second, except those that finish transactions. Rejected
+/// requests are retried and soon reach the children. Accessed only on the replica's serial
+/// executor.
 final class Splitting {
   private static final Duration CLOSED_AT_MOST = Duration.ofMillis(500);
   private static final Duration LOOK = Duration.ofMillis(2);
 
-  /// Items counted before others have their turn on the pool for reads.
+  /// The number of items to count before yielding the read pool to other tasks.
   private static final int ITEMS_A_STEP = 1_000;
 
   private final StorageReplica replica;
@@ -50,14 +51,14 @@ final class Splitting {
     PROPOSED
   }
 
-  /// One attempt to split.
+  /// One attempt to split the partition.
   private static final class Attempt {
     private final Request.Divide request;
     private final PartCount count;
     private final List<Consumer<WriteOutcome>> waiting = new ArrayList<>(1);
     private Stage stage = Stage.COUNTING;
 
-    /// Until when the partition is closed, on the monotonic clock.
+    /// When the partition must reopen, on the monotonic clock.
     private long until;
 
     Attempt(Request.Divide request, PartCount count) {
@@ -74,27 +75,27 @@ final class Splitting {
     this.newest = newest;
   }
 
-  /// Whether what is to be changed has to wait for the children.
+  /// Whether writes must be held back until the split completes.
   boolean holdsBack() {
     Attempt now = attempt;
     return now != null && now.stage != Stage.COUNTING;
   }
 
-  /// At a leader whose lease holds.
+  /// Starts a split. The replica must be the leader and hold the lease.
   void begin(Request.Divide request, Consumer<WriteOutcome> done) {
     Attempt now = attempt;
     if (now != null) {
       if (now.request.equals(request)) {
         now.waiting.add(done);
       } else {
-        done.accept(new WriteOutcome.Unavailable("the partition is being split elsewhere"));
+        done.accept(new WriteOutcome.Unavailable("the partition is already being split at another key"));
       }
       return;
     }
     if (!PartitionKeys.isWithin(replica.partition(), request.at())) {
       done.accept(
           new WriteOutcome.Rejected(
-              ApiException.validation("The partition does not reach over that key")));
+              ApiException.validation("The split key is outside the partition")));
       return;
     }
     try {
@@ -129,7 +130,7 @@ final class Splitting {
 
   private void counted(Attempt now, boolean isMore) {
     if (attempt != now) {
-      // Given up meanwhile, when a step was still under way.
+      // The attempt was aborted while this step was running.
       now.count.close();
     } else if (isMore) {
       count(now);
@@ -151,14 +152,14 @@ final class Splitting {
       replica.settle(nanos);
     } else if (nanos - now.until >= 0) {
       node.probes().hit("replica.split-given-up");
-      giveUp(now, isAtRest ? "not all members are level" : "a transaction goes on");
+      giveUp(now, isAtRest ? "not all members have caught up" : "a transaction is in progress");
     } else {
       environment.tasks().after(LOOK, () -> replica.serial().execute(() -> look(now)));
     }
   }
 
-  /// From here on this node may lead the children at once: until it leads no more, or they are
-  /// there, it says nothing in them.
+  /// Proposes the split. This node may now inherit leadership of the children, so it sends nothing
+  /// in their groups until they exist or it loses leadership.
   private boolean propose(Attempt now, long nanos) {
     node.watch().expect(now.request.first(), true);
     long micros =
@@ -172,9 +173,10 @@ final class Splitting {
     return isProposed;
   }
 
-  /// The replica leads no more: another decides what becomes of a split that was proposed.
+  /// Aborts the attempt when the replica loses leadership. The next leader decides the outcome of a
+  /// split that was already proposed.
   ///
-  /// @param inherits whether this node has counted it, and leads the children when they are there
+  /// @param inherits whether this node saw the split chosen and will lead the children
   void leadsNoMore(boolean inherits) {
     Attempt now = attempt;
     if (now != null) {
@@ -185,7 +187,7 @@ final class Splitting {
     }
   }
 
-  /// The children begin.
+  /// Completes the attempt once the split has been applied.
   void ended() {
     Attempt now = attempt;
     if (now != null) {
@@ -205,13 +207,13 @@ final class Splitting {
     now.waiting.forEach(each -> each.accept(outcome));
   }
 
-  /// Of a partition that has ended.
+  /// Returns the outcome of a split request for a partition that has already been split.
   static WriteOutcome outcome(Request.Divide request, NotLeader ended) {
     boolean isSo =
         ended.children().stream()
             .anyMatch(child -> child.group() == request.first() && child.to().equals(request.at()));
     return isSo
         ? Verdict.CHANGED
-        : new WriteOutcome.Rejected(ApiException.validation("The partition was split otherwise"));
+        : new WriteOutcome.Rejected(ApiException.validation("The partition was already split differently"));
   }
 }

@@ -45,9 +45,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One replica of a partition on this node: its part in the group's protocol, its applied state,
-/// and, while it leads, the group's writes and consistent reads. See the package for how a write
-/// goes and what holds.
+/// One replica of a partition on this node. It participates in the group's Paxos instance,
+/// maintains the applied state and, as leader, serves writes and consistent reads. The package
+/// documentation describes the write path and the invariants.
 public final class StorageReplica implements LocalReplica, LogListener {
   private final Partition partition;
   private final long group;
@@ -64,25 +64,25 @@ public final class StorageReplica implements LocalReplica, LogListener {
   private final Reads reads;
   private final GroupReads groupReads;
 
-  /// Read by any thread.
+  /// Why the replica has failed, or null. May be read on any thread.
   private volatile @Nullable String failed;
 
-  // All below: serial executor only.
+  // The fields below are accessed only on the serial executor.
 
-  /// Events that came before the start; null from then on.
+  /// Events received before the replica started; null afterwards.
   private @Nullable List<Event> early = new ArrayList<>(0);
 
-  /// The newest slot that was told to be chosen.
+  /// The latest slot that Paxos has delivered as chosen.
   private long delivered;
 
   private boolean ledBefore;
 
   private final Attention attention;
 
-  /// Whether the node is about to stop.
+  /// Whether the node is shutting down.
   private boolean retires;
 
-  /// Appends that came before the first of the protocol.
+  /// The number of log appends made before Paxos made its first.
   private long foreignAppends;
 
   private final Applying applying;
@@ -93,7 +93,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
 
   private final Lineage lineage;
 
-  /// @param recovered what the log says; null for a replica that begins now
+  /// @param recovered the state recovered from the log, or null for a new replica
   public StorageReplica(NodeParts node, ReplicaState state, @Nullable Recovered recovered)
       throws IOException {
     this.partition = state.partition();
@@ -128,24 +128,24 @@ public final class StorageReplica implements LocalReplica, LogListener {
     this.groupReads = new GroupReads(this, node, reads);
   }
 
-  /// A replica of a partition that a split has made.
+  /// Creates a replica of a split child.
   public static StorageReplica born(NodeParts node, ReplicaState state) throws IOException {
     return new StorageReplica(node, state, state.recovered(Recovered.Stage.BORN));
   }
 
-  /// What the wall clocks of its node and of others show.
+  /// Returns the node's view of its own and its peers' wall clocks.
   public WallClocks clocks() {
     return node.clocks();
   }
 
-  /// Takes up its part in the group; what has come for it by then comes after that.
+  /// Starts participating in the group, then processes the events received so far.
   public void start() {
     start(false);
   }
 
-  /// The same of a replica that a split has made.
+  /// Starts a replica that was created by a split.
   ///
-  /// @param leads whether it leads at once: see [Participant#inherit]
+  /// @param leads whether it leads immediately; see [Participant#inherit]
   public void start(boolean leads) {
     serial.execute(() -> {
       List<Event> came = early;
@@ -165,8 +165,8 @@ public final class StorageReplica implements LocalReplica, LogListener {
     });
   }
 
-  /// Puts the beginning of a new replica into the log, in front of all that it will append. The
-  /// store has it already.
+  /// Appends the first record of a new replica to the log, before any other. The store already has
+  /// the replica's state.
   public void begin() {
     ReplicaState.Membership membership = state().membership();
     records.begin(
@@ -174,13 +174,13 @@ public final class StorageReplica implements LocalReplica, LogListener {
     foreignAppends = 1;
   }
 
-  /// The same for a child of a split: the record that makes its promise durable, which the protocol
-  /// counts as its own.
+  /// Appends the first record of a split child. The record makes the child's promise durable, and
+  /// Paxos counts it as its own append.
   public void beginAsChild() {
     records.begin(lineage.birth());
   }
 
-  /// What splits have made of the partition. Any thread.
+  /// Returns the partition's split history. Thread-safe.
   public Lineage lineage() {
     return lineage;
   }
@@ -196,36 +196,35 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return group;
   }
 
-  /// What this is a replica of.
   public Partition partition() {
     return partition;
   }
 
-  /// Applied slot and counters, as of now.
+  /// Returns the current applied slot and totals.
   public ReplicaState state() {
     return applier.state();
   }
 
-  /// Who leads the group, as far as this replica knows; 0 for nobody.
+  /// Returns the group's leader as far as this replica knows, or 0 if there is none.
   public long leader() {
     return participant.leaderNode();
   }
 
-  /// The newest chosen configuration that this replica knows. Any thread.
+  /// Returns the latest chosen configuration that this replica knows. Thread-safe.
   public Configuration configuration() {
     return configuration;
   }
 
-  /// What others are told when this replica leads. Any thread.
+  /// Returns the route to publish while this replica is the leader. Thread-safe.
   public Route route() {
     Lease lease = participant.lease();
     long generation = lease == null ? 0 : lease.ballot().round();
     return new Route(partition, node.self(), generation, configuration);
   }
 
-  /// Ends this replica's part in the group, in order.
+  /// Stops the replica gracefully.
   ///
-  /// @return completes when it answers nothing any more, with the newest ballot that it promised
+  /// @return completes with the highest promised ballot once the replica has stopped responding
   public CompletableFuture<Ballot> end() {
     return CompletableFuture.supplyAsync(
         () -> {
@@ -236,8 +235,8 @@ public final class StorageReplica implements LocalReplica, LogListener {
         serial);
   }
 
-  /// The node is about to stop: from now on this replica is no candidate, and if it leads, it hands
-  /// that over to the given member while it goes on to serve.
+  /// Prepares for shutdown. The replica no longer stands for election. If it is the leader, it
+  /// transfers leadership to the given member and keeps serving in the meantime.
   public void retire(long successor) {
     step(now -> {
       retires = true;
@@ -246,14 +245,14 @@ public final class StorageReplica implements LocalReplica, LogListener {
     });
   }
 
-  /// Whether it does no harm that this replica leads: one that retires leads until it has handed
-  /// over.
+  /// Whether this replica is eligible to lead. During shutdown, a leader stays eligible until it
+  /// has transferred leadership.
   private boolean mayLead() {
     return attention.isAble() && (!retires || participant.leads());
   }
 
-  /// Hands leadership over to that member, if this replica leads and the member has everything
-  /// within a lease; else nothing changes.
+  /// Transfers leadership to the member. Has no effect unless this replica is the leader and the
+  /// member catches up within one lease period.
   public void transfer(long to) {
     step(now -> participant.transfer(to, now));
   }
@@ -275,7 +274,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return delivered;
   }
 
-  /// What clients use of the partition here. Any thread.
+  /// Returns this replica's throughput limiter. Thread-safe.
   public PartitionUse use() {
     return reads.use();
   }
@@ -311,12 +310,12 @@ public final class StorageReplica implements LocalReplica, LogListener {
     serial.execute(() -> writes.change(change, new Writes.Waiting(done, until)));
   }
 
-  /// From now on this replica knows which items changed of late, should it come to be asked.
+  /// Starts tracking recently changed items, so that this replica can serve requests for updates.
   public void followItems() {
     applier.follow(serial);
   }
 
-  /// Whether transactions have left anything here, as far as it is applied. Any thread.
+  /// Whether the applied state has pending transactions. Thread-safe.
   public boolean hasUnsettled() {
     return applier.hasUnsettled();
   }
@@ -327,13 +326,13 @@ public final class StorageReplica implements LocalReplica, LogListener {
     executor.execute(() -> done.accept(applier.unsettled(micros)));
   }
 
-  /// Refuses writes of items while what follows this partition lags too far behind; null ends it.
-  /// Any thread.
+  /// Rejects item writes with the given error while a consumer of this partition's changes lags too
+  /// far behind. Pass null to accept writes again. Thread-safe.
   public void overload(@Nullable ApiException refusal) {
     writes.overload(refusal);
   }
 
-  /// What this partition does with changes, as far as this replica has applied. Any thread.
+  /// Returns the partition's applied schema. Thread-safe.
   public PartitionSchema schema() {
     return applier.schema();
   }
@@ -343,7 +342,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return reads.changes(request);
   }
 
-  /// The applied change records behind a position; see [ChangeRecords]. Blocks on the disk.
+  /// Returns the applied change records after a position; see [ChangeRecords]. Blocks on disk I/O.
   public List<ChangeRecord> changes(ChangePosition after, int recordsMax, long bytesMax)
       throws IOException {
     return ChangeRecords.after(store, group, after, recordsMax, bytesMax);
@@ -364,7 +363,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return reads.page(read, consistent, abandoned);
   }
 
-  /// A consistent page for the node's own work, which takes nothing from clients.
+  /// Reads a consistent page for internal work, without consuming client capacity.
   public PageOutcome readForNode(PageRead read) {
     return reads.anyPage(read, true, () -> false);
   }
@@ -373,7 +372,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return lease == null || lease.holds(environment.clock().monotonicNanos());
   }
 
-  /// The right to answer alone, if this replica has it now.
+  /// Returns the lease if this replica currently holds it and is ready to serve, otherwise null.
   @Nullable Lease lease() {
     Lease lease = participant.lease();
     return lease != null
@@ -383,14 +382,14 @@ public final class StorageReplica implements LocalReplica, LogListener {
         : null;
   }
 
-  // Events of the protocol.
+  // Paxos events.
 
-  /// What happens at a time.
+  /// An action that runs with the current monotonic time.
   public interface Event {
     void at(long now);
   }
 
-  /// Runs an event in the serial executor, then does what follows from it.
+  /// Runs an event on the serial executor, then applies any newly chosen entries.
   public void step(Event event) {
     serial.execute(() -> {
       if (early == null) {
@@ -422,12 +421,13 @@ public final class StorageReplica implements LocalReplica, LogListener {
     });
   }
 
-  /// Who does not know that it is no member any more forgets what it has when it is told: so only a
-  /// leader whose lease holds tells it, when the members do without it. One that hears is to join.
+  /// Notifies a sender that it is no longer a member. The recipient deletes its replica, so only a
+  /// leader with a lease and a settled configuration may send this. A node that is catching up in
+  /// order to join is not notified.
   private void tellStranger(long from) {
     Configuration configuration = participant.configuration();
     boolean isStranger = !configuration.contains(from) && participant.lag(from) < 0;
-    // Of a group that has ended any replica knows the last members.
+    // In a split group, every replica knows the final members.
     boolean knowsMembers = state().hasEnded() || (serves() && participant.isSettled());
     if (isStranger && knowsMembers) {
       node.messenger().send(from, new NodeMessage.NotMember(group, configuration));
@@ -448,10 +448,10 @@ public final class StorageReplica implements LocalReplica, LogListener {
     serial.execute(() -> fail("the log failed: " + reason.getMessage()));
   }
 
-  /// Ends this replica's part: it neither votes nor answers any more.
+  /// Stops the replica from voting and responding.
   public void fail(String reason) {
     if (failed == null) {
-      // The only member of a group goes on to serve reads: nobody else can.
+      // The sole member of a group keeps serving reads, because no other node can.
       if (configuration.members().size() > 1) {
         participant.resign(now());
       }
@@ -461,7 +461,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     }
   }
 
-  /// Applies what was chosen, and is looked at again while there is more to do.
+  /// Applies the chosen entries, and requests ticks if more work remains.
   void settle(long now) {
     applying.apply();
     if (state().hasEnded()) {
@@ -474,12 +474,12 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return attention;
   }
 
-  /// Whether time matters to it, as of its last step. Any thread.
+  /// Whether the replica needed ticks after its last step. Thread-safe.
   public boolean isBusy() {
     return attention.isBusy();
   }
 
-  /// Time has passed.
+  /// Advances the replica's timers.
   public void tick() {
     step(now -> {
       attention.tick();
@@ -489,7 +489,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     });
   }
 
-  /// Bytes that have come, in this life, to rebuild what the replica holds.
+  /// Returns the snapshot bytes received since this replica was opened.
   public long restoredBytes() {
     return restore.fetchedBytes();
   }
@@ -502,12 +502,12 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return failed != null;
   }
 
-  /// Why nothing is written here for now, or for good; null when nothing stands in the way.
+  /// Returns why the replica cannot write, temporarily or permanently, or null if it can.
   @Nullable String problem() {
     return failed != null ? failed : applying.problem();
   }
 
-  /// For people who look for what is wrong.
+  /// Returns a summary for debugging.
   @Override
   public String toString() {
     ReplicaState state = state();
@@ -519,11 +519,11 @@ public final class StorageReplica implements LocalReplica, LogListener {
         "delivered " + delivered,
         "leader " + NodeIdentity.text(leader()),
         "promised " + promised.round() + " of " + NodeIdentity.text(promised.node()),
-        configuration + (restore.isAwaited() ? ", waits for room in the store" : ""),
-        problem() == null ? "well" : problem());
+        configuration + (restore.isAwaited() ? ", waiting for space in the store" : ""),
+        problem() == null ? "healthy" : problem());
   }
 
-  /// How far the store has come, for checkpoints.
+  /// Returns the store's progress, for checkpoints.
   public StoreProgress progress() {
     return progress;
   }
@@ -532,7 +532,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return serial;
   }
 
-  /// What the node stores, of this partition and of others.
+  /// Returns the node's store, which all partitions share.
   public ItemStore store() {
     return store;
   }
@@ -541,7 +541,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return applier;
   }
 
-  /// What the protocol wants done.
+  /// Carries out the effects that Paxos requests.
   private final class Work implements Effects {
     @Override
     public void send(long to, Message message) {

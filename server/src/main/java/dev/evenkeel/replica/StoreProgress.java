@@ -5,22 +5,23 @@ import dev.evenkeel.paxos.Participant;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
-/// How far the store of a replica has come against its log: what a checkpoint saves, and what the
-/// log may forget behind it.
+/// Tracks how far a replica's store has caught up with its log. This determines what a checkpoint
+/// saves and how far the log can be truncated.
 public final class StoreProgress {
   private final StorageReplica replica;
   private final NodeParts node;
   private final AcceptorLog records;
   private final ArchivedLog archived;
 
-  /// Whether anything was appended since the last checkpoint. Any thread.
+  /// Whether anything was appended since the last checkpoint. May be read on any thread.
   private volatile boolean unsaved = true;
 
-  /// What the replica has promised and accepted in this life, and where its log began anew. Serial
-  /// executor only.
+  /// The number of promise, accept and base records appended since the replica was opened. Accessed
+  /// only on the serial executor.
   private long appends;
 
-  /// The store holds everything up to here durably, as far as this life knows. Any thread.
+  /// The slot up to which the store is known to be durable; −1 until the first checkpoint. May be
+  /// read on any thread.
   private volatile long durableSlot = -1;
 
   public StoreProgress(StorageReplica replica, NodeParts node, AcceptorLog records) {
@@ -30,18 +31,18 @@ public final class StoreProgress {
     this.archived = new ArchivedLog(replica, node);
   }
 
-  /// What the archive takes from here.
+  /// Returns the archiver's view of the replica.
   public ArchivedLog archived() {
     return archived;
   }
 
-  /// What a checkpoint may count on once the store is flushed.
+  /// The state that becomes durable once the store is flushed.
   ///
-  /// @param slot the log need not be kept up to here; negative when nothing could be saved
-  /// @param serves whether the store holds all up to that slot
-  /// @param whole whether the store holds all that the log says of this replica
-  /// @param base where the log began by then: should it begin elsewhere once the store is flushed,
-  ///   what was flushed is void
+  /// @param slot the log can be truncated up to this slot; negative if nothing could be saved
+  /// @param serves whether the store holds all data up to that slot
+  /// @param whole whether the store reflects all of the replica's log records
+  /// @param base the log's base at the time; if it has changed by the end of the flush, the flushed
+  ///     data is invalid
   public record Saved(long slot, boolean serves, boolean whole, long base) {
     private static final Saved NOTHING = new Saved(-1, false, false, 0);
   }
@@ -51,12 +52,13 @@ public final class StoreProgress {
     appends++;
   }
 
-  /// How many records the replica has put into its log in this life. Serial executor only.
+  /// Returns the number of records appended since the replica was opened. Call only on the serial
+  /// executor.
   public long appends() {
     return appends;
   }
 
-  /// Has the next checkpoint take the replica in, whether or not it has appended anything.
+  /// Includes the replica in the next checkpoint, even if it has appended nothing.
   public void want() {
     unsaved = true;
   }
@@ -65,19 +67,19 @@ public final class StoreProgress {
     return unsaved;
   }
 
-  /// The store holds everything up to here durably, as far as this life knows; −1 for nothing. Any
-  /// thread.
+  /// Returns the slot up to which the store is known to be durable, or −1 before the first
+  /// checkpoint. Thread-safe.
   public long durableSlot() {
     return durableSlot;
   }
 
-  /// Whether it holds the state and has a log replica's place. Any thread.
+  /// Whether the replica has its data but is still configured as a log replica. Thread-safe.
   public boolean awaitsPlace() {
     return replica.state().isServing() && hasPlaceOfLog();
   }
 
-  /// Whether the leader waits for this replica's store to be durable, to give it its place. Any
-  /// thread.
+  /// Whether the leader is waiting for this replica's store to be flushed before promoting it.
+  /// Thread-safe.
   public boolean awaitsFlush() {
     return awaitsPlace() && durableSlot < replica.state().appliedSlot();
   }
@@ -87,8 +89,7 @@ public final class StoreProgress {
     return configuration.contains(node.self()) && !configuration.isStorage(node.self());
   }
 
-  /// Writes to the store what it does not have yet of this replica's own knowledge, so that its
-  /// records need not be kept in the log.
+  /// Writes the replica's Paxos state to the store, so that its log records can be truncated.
   public CompletableFuture<Saved> save() {
     CompletableFuture<Saved> saved = new CompletableFuture<>();
     replica
@@ -116,7 +117,8 @@ public final class StoreProgress {
     return new Saved(state.appliedSlot(), true, whole && records.isClear(), base);
   }
 
-  /// The log is all that this replica has: it goes when every storage replica has it.
+  /// Saves a replica that has only its log. Entries can be truncated once every storage replica has
+  /// stored them.
   private Saved saveLogOnly(ReplicaState state) throws IOException {
     Participant participant = replica.participant();
     long base = state.membership().base();
@@ -134,13 +136,14 @@ public final class StoreProgress {
     return new Saved(slot, false, false, base);
   }
 
-  /// The store is flushed. The log keeps what another storage replica may still lack, unless it has
-  /// grown too long for that: whoever lags then needs a snapshot, and a quorum has to have in its
-  /// stores what that one voted for.
+  /// Truncates the log after the store has been flushed. The log normally keeps the entries that
+  /// any storage replica may still need. If it is too long, it is truncated up to what a quorum has
+  /// stored, and lagging replicas then need a snapshot.
   ///
-  /// @param oldSegments all before this one may go, where the store has everything
+  /// @param oldSegments the segments before this one may be released if the store reflects all
+  ///     records
   /// @param mustShrink whether the log is too long
-  /// @param isArchived whether it keeps what the archive lacks
+  /// @param isArchived whether the log must retain entries that are not archived yet
   public void flushed(Saved saved, long oldSegments, boolean mustShrink, boolean isArchived) {
     if (saved.slot < 0) {
       return;

@@ -10,36 +10,38 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// What the wall clocks of other nodes show beside this node's: heartbeats carry them. Nothing that
-/// is lost for good may be judged by a clock that is far ahead of the others'. Any thread.
+/// Tracks the offsets between this node's wall clock and its peers' clocks, as reported in
+/// heartbeats. Decisions that destroy data must not rely on a clock that is far ahead of the
+/// others. Thread-safe.
 ///
-/// As a [Clock] it shows the region's time: this node's, but never further than [#OFF_MAX] from the
-/// middle one. Commit times never go back, so a single write by a clock that has leapt ahead would
-/// else put all later ones of its partition into the future, where no restoration looks.
+/// As a [Clock], it returns region time: the local time, clamped to within [#OFF_MAX] of the median
+/// clock. Commit times never decrease, so without clamping one write under a clock that jumped
+/// ahead would push all later writes of its partition into the future, where point-in-time recovery
+/// would miss them.
 public final class WallClocks implements Clock {
-  /// By how much the region's time at one node differs from the middle clock at most.
+  /// The maximum difference between a node's region time and the median clock.
   public static final Duration OFF_MAX = Duration.ofMillis(500);
 
   private static final long OFF_MICROS_MAX = TimeUnit.MICROSECONDS.convert(OFF_MAX);
 
-  /// The middle clock is looked for no more often: there may be many.
+  /// The minimum interval between recomputing the median, because there may be many peers.
   private static final Duration LOOKED_EVERY = Duration.ofMillis(100);
 
-  /// By how much this node's clock may be ahead and still be believed.
+  /// The local clock is not trusted if it is ahead by more than this.
   public static final Duration AHEAD_MAX = Duration.ofMinutes(5);
 
-  /// A node that was not heard for longer does not count.
+  /// Peers that have not reported for this long are ignored.
   private static final Duration HEARD_WITHIN = Duration.ofMinutes(1);
 
   private final Clock clock;
   private final Map<Long, Heard> others = new ConcurrentHashMap<>();
 
-  /// Null until another node is heard.
+  /// The median clock; null until a peer has reported.
   private volatile @Nullable Heard middle;
 
-  /// What a wall clock showed.
+  /// A wall clock reading.
   ///
-  /// @param atNanos on this node's monotonic clock
+  /// @param atNanos when it was recorded, on this node's monotonic clock
   private record Heard(long wallMicros, long atNanos) {
     long at(long now) {
       return wallMicros + TimeUnit.NANOSECONDS.toMicros(now - atNanos);
@@ -50,7 +52,9 @@ public final class WallClocks implements Clock {
     this.clock = clock;
   }
 
-  /// @param wallMicros what the other's clock showed a moment ago; 0 where it does not say
+  /// Records a peer's clock reading.
+  ///
+  /// @param wallMicros the peer's wall clock time, or 0 if it reported none
   public void heard(long node, long wallMicros) {
     if (wallMicros == 0) {
       return;
@@ -79,9 +83,9 @@ public final class WallClocks implements Clock {
     return Math.clamp(clock.wallMicros(), shown - OFF_MICROS_MAX, shown + OFF_MICROS_MAX);
   }
 
-  /// By how much this node's wall clock is ahead of the middle one of all, its own among them;
-  /// negative where it is behind. Of two in the middle, the one counts that is further behind: in
-  /// doubt nothing is lost.
+  /// Returns how far the local wall clock is ahead of the median of all clocks, including its own;
+  /// negative if it is behind. With an even number of clocks, the earlier of the middle two is
+  /// used, which errs on the side of keeping data.
   public Duration ahead() {
     long now = clock.monotonicNanos();
     List<Long> ahead = new ArrayList<>(List.of(0L));
@@ -94,7 +98,8 @@ public final class WallClocks implements Clock {
     return Duration.of(ahead.get(ahead.size() / 2), ChronoUnit.MICROS);
   }
 
-  /// The same of another node's clock; zero where it was not heard lately.
+  /// Returns how far a peer's clock is ahead of the median, or zero if the peer has not reported
+  /// recently.
   public Duration ahead(long node) {
     long now = clock.monotonicNanos();
     @Nullable Heard other = others.get(node);
@@ -103,12 +108,12 @@ public final class WallClocks implements Clock {
         : ahead().minus(aheadOf(other, now), ChronoUnit.MICROS);
   }
 
-  /// By how many microseconds this clock is ahead of another's.
+  /// Returns how many microseconds the local clock is ahead of a peer's.
   private long aheadOf(Heard other, long now) {
     return clock.wallMicros() - other.at(now);
   }
 
-  /// Whether this node's wall clock is so far ahead that it is not believed.
+  /// Whether the local wall clock is too far ahead to be trusted.
   public boolean isAhead() {
     return ahead().compareTo(AHEAD_MAX) > 0;
   }

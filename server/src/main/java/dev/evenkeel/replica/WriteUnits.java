@@ -5,9 +5,10 @@ import dev.evenkeel.model.Capacity;
 import dev.evenkeel.model.GlobalIndex;
 import java.util.List;
 
-/// What writes consume of their partition: the items and their entries in local indexes.
+/// Computes the capacity that writes consume in their own partition, for the items and their local
+/// index entries.
 ///
-/// @param globalIndexes whose entries are counted by their own partitions
+/// @param globalIndexes the indexes to exclude, because their own partitions count their entries
 record WriteUnits(List<GlobalIndex> globalIndexes) {
   long halves(WriteOutcome outcome) {
     return switch (outcome) {
@@ -18,7 +19,7 @@ record WriteUnits(List<GlobalIndex> globalIndexes) {
                   part -> part instanceof WriteOutcome.Part.Done(var done) ? halves(done) : 0)
               .sum();
       case WriteOutcome.Transacted(_, var effects) ->
-          // The item costs twice, its entries once.
+          // In a transaction the item is charged twice and its index entries once.
           effects.stream().mapToLong(effect -> ofItem(effect) + halves(effect)).sum();
       default -> 0;
     };

@@ -24,14 +24,14 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// The writes of a group, at its leader: may they be taken, what does the partition make of them
-/// ([Judge]), proposed, answered. Serial executor of the replica only.
+/// The write path of a group's leader: admits a request, evaluates it ([Judge]), proposes the
+/// result and responds. Accessed only on the replica's serial executor.
 final class Writes {
-  /// Commands in flight at most; a write beyond is refused, as is one beyond the bytes that the
-  /// protocol keeps open.
+  /// The maximum number of commands in flight. Further writes are rejected, as they are when Paxos
+  /// reaches its limit on outstanding bytes.
   private static final int PROPOSALS_MAX = 16_384;
 
-  /// A proposal of a leader that is none any more is given up after this, its outcome unknown.
+  /// How long a former leader waits for its proposals before reporting an unknown outcome.
   private static final Duration ORPHAN_LIFE = Duration.ofSeconds(3);
 
   private final StorageReplica replica;
@@ -45,15 +45,15 @@ final class Writes {
   private final Splitting splitting;
   private final LongPredicate isMember;
 
-  /// Why no writes of items are taken, or null. Any thread.
+  /// The error with which item writes are rejected, or null. May be set on any thread.
   private volatile @Nullable ApiException overload;
 
-  // Of the present leadership; see [#lead].
+  // State of the current leadership; see lead().
 
-  /// Where it began.
+  /// The slot of the barrier that started the leadership.
   private long barrier = -1;
 
-  /// Commit time of the newest command.
+  /// The commit time of the latest command.
   private long clock;
 
   Writes(
@@ -75,14 +75,14 @@ final class Writes {
     this.splitting = new Splitting(replica, node, judge, newest);
   }
 
-  /// What a request changes.
+  /// The kind of change that a request makes.
   private enum Kind {
     ITEMS,
-    /// Items of a table that is being restored.
+    /// Loads items into a table that is being restored.
     LOAD,
-    /// An item whose time is over, which costs its table nothing.
+    /// Deletes an expired item, which consumes no table capacity.
     EXPIRY,
-    /// It finishes what a transaction has left.
+    /// Finishes a transaction or removes its commit marker.
     LEFT,
     OTHER;
 
@@ -100,19 +100,19 @@ final class Writes {
     return splitting;
   }
 
-  /// This node has led, and does not any more.
+  /// Called when this replica loses leadership.
   void leadsNoMore() {
     splitting.leadsNoMore(replica.lineage().inherits());
     Applier applier = replica.applier();
     applier.orphan();
     List<Proposal> orphans = applier.orphans();
-    Runnable abandon = () -> applier.abandon(orphans, "leadership moved before it was decided");
+    Runnable abandon = () -> applier.abandon(orphans, "leadership changed before the write was decided");
     environment.tasks().after(ORPHAN_LIFE, () -> replica.serial().execute(abandon));
   }
 
-  /// Who waits for an answer.
+  /// A caller waiting for a response.
   ///
-  /// @param until when it gives up, on this node's monotonic clock
+  /// @param until the deadline, on this node's monotonic clock
   record Waiting(Consumer<WriteOutcome> done, long until) {
     static final Waiting NOBODY = new Waiting(_ -> {}, Long.MAX_VALUE);
 
@@ -154,7 +154,8 @@ final class Writes {
     }
   }
 
-  /// Null where it goes on. What finishes a transaction always does, as does the nodes' own work.
+  /// Returns a throttling outcome, or null if the request is admitted. Requests that finish a
+  /// transaction and internal requests are always admitted.
   private @Nullable WriteOutcome throttle(Request.Change change) {
     return switch (change) {
       case Request.WriteEach each when each.loads() -> replica.use().mayLoad() ? null : busy();
@@ -172,8 +173,8 @@ final class Writes {
     };
   }
 
-  /// So that the partition of an index is split for the writes of its table, though not for being
-  /// filled.
+  /// Counts index updates as load, so that an index partition splits under its table's write
+  /// traffic. Backfill batches do not count.
   private void countEntries(IndexBatch batch) {
     if (replica.use().isLimited() && batch.from().filled().equals(batch.to().filled())) {
       for (IndexBatch.Change change : batch.changes()) {
@@ -184,7 +185,8 @@ final class Writes {
     }
   }
 
-  /// Only where throughput is enforced: no SDK tries a cancelled transaction again by itself.
+  /// Throttles a transaction only where throughput limits are enforced, because SDKs do not retry
+  /// cancelled transactions automatically.
   private @Nullable WriteOutcome throttle(List<TransactionAction> actions) {
     actions.forEach(action -> reads.remember(action.write()));
     if (!replica.use().isLimited() || !replica.serves()) {
@@ -197,7 +199,8 @@ final class Writes {
             Collections.nCopies(actions.size(), new WriteOutcome.Reason.Rejected(why)));
   }
 
-  /// One that does not lead goes on, to say who does.
+  /// Whether a write is admitted. A non-leader admits it, so that the caller is redirected to the
+  /// leader.
   private boolean mayWrite() {
     return replica.use().mayWrite(isMember) || !replica.serves();
   }
@@ -245,8 +248,8 @@ final class Writes {
     }
   }
 
-  /// Judges conditions on the pool for reads, behind which no other write waits, then goes on in
-  /// the serial executor.
+  /// Evaluates expensive conditions on the read pool, where they block no other writes, then
+  /// continues on the serial executor.
   private void aside(Runnable judging, Runnable then) {
     environment
         .tasks()
@@ -257,8 +260,8 @@ final class Writes {
         });
   }
 
-  /// Reads items from the disk on the pool for reads, so that the serial executor finds them in
-  /// memory; should one have gone from there again, the second look may touch the disk.
+  /// Loads items from disk on the read pool, so that the serial executor finds them in memory. If
+  /// one has been evicted again by then, the second evaluation reads it from disk.
   private void warm(List<byte[]> keys, Waiting done, Runnable then) {
     environment
         .tasks()
@@ -276,7 +279,8 @@ final class Writes {
         });
   }
 
-  /// Takes up a new leadership: everything up to its barrier is applied.
+  /// Resets the write state when a new leadership starts. All entries up to its barrier have been
+  /// applied.
   private void lead(Lease lease) {
     if (barrier != lease.readySlot()) {
       barrier = lease.readySlot();
@@ -285,14 +289,15 @@ final class Writes {
     }
   }
 
-  /// Why nothing can be taken here now, or null.
+  /// Returns the reason why no change can be accepted now, or null if changes are accepted.
   private @Nullable WriteOutcome refusal() {
     if (replica.state().hasEnded()) {
       return replica.notLeader();
     }
     String problem = replica.problem();
     if (problem != null) {
-      // Another member may lead; whoever does, or is the only one, says why it refuses.
+      // Redirect if another member may be the leader. The leader or sole member reports the
+      // problem.
       boolean isUpToOthers =
           replica.lease() == null && replica.configuration().members().size() > 1;
       return isUpToOthers ? replica.notLeader() : new WriteOutcome.Unavailable(problem);
@@ -306,7 +311,7 @@ final class Writes {
       return new WriteOutcome.Unavailable("too many writes are in flight");
     }
     if (!replica.log().hasRoom()) {
-      // Idle until now: time has to pass for it to give way.
+      // The replica may have been idle. It needs ticks in order to resign.
       replica.attention().wake();
       return new WriteOutcome.Unavailable("the disk is full");
     }
@@ -319,19 +324,19 @@ final class Writes {
     return null;
   }
 
-  /// The same of a write of items, which are not taken while too much is to follow them, nor when
-  /// their table is gone.
+  /// Like [#refusal()], but for item writes. These are also rejected while the archive or another
+  /// consumer lags too far behind, and after the table has been deleted.
   private @Nullable WriteOutcome refusalOfItems() {
     WriteOutcome refusal = refusal();
     if (refusal == null && watch.waitsForArchive() && replica.use().isOfClients()) {
-      return new WriteOutcome.Unavailable("the archive lacks more of the log than it may");
+      return new WriteOutcome.Unavailable("the archive is too far behind the log");
     }
     ApiException why = judge.isRetired() ? ApiException.resourceNotFound() : overload;
     return refusal == null && why != null ? new WriteOutcome.Rejected(why) : refusal;
   }
 
-  /// An answer that was judged by applied state alone holds if the lease still does; one that was
-  /// judged by an entry in flight waits for that.
+  /// Responds to a request that needs no log entry. An outcome based only on applied state is valid
+  /// if the lease is still held. An outcome based on an in-flight entry waits for that entry.
   private void answer(WriteOutcome outcome, @Nullable Proposal dependsOn, Waiting done) {
     if (dependsOn != null) {
       dependsOn.then(new Answering(outcome, done, true, () -> {}));
@@ -370,7 +375,7 @@ final class Writes {
     if (kind == Kind.LOAD) {
       replica.use().loaded(halves);
     } else if (kind == Kind.ITEMS && !isEmptyBatch(outcome)) {
-      // A write that changes nothing costs a unit too.
+      // A write that changes nothing still costs one unit.
       replica.use().wrote(Math.max(Capacity.HALVES, halves));
     }
   }
@@ -380,7 +385,7 @@ final class Writes {
     return outcome instanceof WriteOutcome.Each(var parts) && parts.isEmpty();
   }
 
-  /// The last is applied only if all before it are.
+  /// Proposes the entries in order. The last one is applied only if all earlier ones are.
   private void propose(List<Verdict.Entry> entries, WriteOutcome outcome, Waiting done)
       throws IOException {
     for (int i = 0; i < entries.size() - 1; i++) {
@@ -389,7 +394,7 @@ final class Writes {
     propose(entries.getLast(), outcome, done);
   }
 
-  /// The commit time of a command that is proposed now: greater than those of all before it.
+  /// Returns the commit time for a new command, which is greater than all earlier commit times.
   private long nextMicros() {
     return Math.max(replica.clocks().wallMicros(), clock + 1);
   }

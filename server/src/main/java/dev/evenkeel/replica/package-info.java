@@ -1,56 +1,65 @@
-/// One member of a replication group: joins the protocol, the log and a partition.
+/// One member of a replication group. Connects Paxos, the write-ahead log and the partition state
+/// machine.
 ///
 /// ```
-/// a Request ─▶ StorageReplica ── Writes ──▶ paxos.Participant ──▶ AcceptorLog ─▶ the node's log
-///                 │ Reads        │ partition.Judge  │ messages ─▶ the node's Messenger ─▶ peers
-///                 ▼              ▼                  ▼ chosen
-///             ItemStore ◀──── Applier ◀──────────────        Restore: a snapshot, then the log
+/// Request ─▶ StorageReplica ── Writes ──▶ Participant ──▶ AcceptorLog ─▶ the node's log
+///               │ Reads        │ WriteEvaluator  │ messages ─▶ the node's Messenger ─▶ peers
+///               ▼              ▼                 ▼ chosen
+///            ItemStore ◀──── Applier ◀────────────     SnapshotInstaller: a snapshot, then the log
 /// ```
 ///
-/// A **write** is judged at the leader on the newest state (applied state plus the entries in
-/// flight), becomes a [dev.evenkeel.partition.Command] of after-images, is proposed for the next
-/// slot, chosen when a quorum of the members' logs has it durably, applied to the ordered store in
-/// slot order, and answered. Writes that a batch sends to one leader are one entry, and yet each
-/// succeeds or fails alone. A **consistent read** looks at the leader's applied state while its
-/// lease holds, checked before the read and after it ([Reads]); an **eventual** one at that of any
-/// storage replica. Both run on the caller's thread when memory can answer, else on the small pool
-/// for reads.
+/// The leader evaluates a **write** against the applied state plus the entries in flight, and
+/// proposes a [dev.evenkeel.partition.Command] of after-images for the next slot. The command is
+/// chosen once it is durable in the logs of a quorum. It is then applied to the ordered store in
+/// slot order, and the leader responds. The writes that a batch sends to one leader form one entry,
+/// but each succeeds or fails independently.
 ///
-/// A **split** ([Splitting]) is the group's last entry: applying it writes the states of two
-/// children beside the items, which are theirs from then on; what the parent keeps is its changes
-/// ([Lineage]). The group of a **restored** table begins with items that no log has ([Preload]).
+/// A **consistent read** uses the leader's applied state, and checks the lease before and after
+/// reading ([Reads]). An **eventually consistent read** uses the applied state of any storage
+/// replica. Both run on the caller's thread if the data is in memory, and otherwise on the small
+/// read pool.
+///
+/// A **split** ([Splitting]) is the group's last entry. Applying it writes the states of two
+/// children, which own the items from then on. The parent keeps only its change records
+/// ([Lineage]). The group of a **restored** table starts with items that are not in any log
+/// ([Preload]).
 ///
 /// ```
-/// state = version (1: 0x04, or 0x05) ‖ partition (with 0x05: see codec.PartitionCodec) ‖ phase (1)
-///       ‖ applied slot (8) ‖ totals ‖ promised round (8), node (8) ‖ log's base (8)
-///       ‖ newest barrier's slot (8) ‖ newest commit time (8) ‖ length (4) ‖ configuration
-///       ‖ length (4) ‖ snapshot cursor
+/// state = version (1: 0x04, or 0x05) ‖ partition (with 0x05: see PartitionCodec) ‖ phase (1)
+///         ‖ applied slot (8) ‖ totals ‖ promised round (8), node (8) ‖ log's base (8)
+///         ‖ newest barrier's slot (8) ‖ newest commit time (8) ‖ length (4) ‖ configuration
+///         ‖ length (4) ‖ snapshot cursor
 /// ```
 ///
-/// A partition that is all of its table is not written down: its group has the table's number. The
-/// same is true of a replica's first record in the log (`LogRecords`).
+/// The partition is omitted if it covers the whole table, in which case the group ID equals the
+/// table ID. The same applies to a replica's first log record (`LogRecords`).
 ///
 /// Invariants:
-/// - An item, its local index entries, its collection's size and the replica's state change in one
-///   atomic batch. After a crash the store is at some applied slot, and the log holds what is
-///   newer.
-/// - The state's promise is no lower than the ballot of any applied entry. So a recovery can tell
-///   whether its log has what was applied, and may pass it on to others and to the archive.
-/// - Nothing is judged before everything up to the leader's barrier is applied, and nothing is
-///   answered by a replica whose lease does not hold. An answer that depends on an entry in flight
-///   waits for that; a proposal of a leader that is none any more is answered by what is chosen.
-/// - A command changes nothing where another leader's barrier lies between its own leader's and it:
-///   Paxos may choose what an earlier leader left above the place where a later one began, and that
-///   was judged on entries that were never chosen.
 ///
-/// Threads: what changes a replica runs in its serial executor; restoring is straight-line code on
-/// a virtual thread. Failure: a log that failed ends the replicas of its node, which give their
-/// leadership up; a log or store that takes no writes for now (a store that is merely behind: for a
-/// second) makes its leaders resign where others can lead, as heartbeats say; elsewhere they stay
-/// for their reads. What was in flight is answered as *unknown*, never as failed.
+/// - An item, its local index entries, its collection size and the replica's state change in one
+///   atomic batch. After a crash, the store is at some applied slot and the log holds the later
+///   entries.
+/// - The promise in the stored state is at least the ballot of every applied entry. Recovery can
+///   therefore tell whether the log holds the entries that were applied, and whether it may send
+///   them to peers and to the archive.
+/// - The leader evaluates nothing until all entries up to its barrier are applied, and responds
+///   only while it holds the lease. A response that depends on an in-flight entry waits for that
+///   entry. The outcome of a former leader's proposal depends on the value that is chosen for its
+///   slot.
+/// - A command has no effect if another leader's barrier lies between it and its own leader's
+///   barrier. Paxos may choose an earlier leader's entry at a slot after a later leader's barrier,
+///   and that entry was evaluated against entries that were never chosen.
 ///
-/// Not here: the protocol (`paxos`), what a request does to items (`partition`), what the replicas
-/// of a node share (`storagenode`), finding the leader (`router`).
+/// All changes to a replica run on its serial executor. Snapshot installation is sequential code on
+/// a virtual thread.
+///
+/// A log failure stops all replicas on the node, and they give up leadership. If the log or store
+/// temporarily rejects writes, or the store stalls for a second, leaders resign where heartbeats
+/// show that another member can lead. Otherwise they stay in order to serve reads. Writes in flight
+/// get the outcome *unknown*, never a failure.
+///
+/// The consensus protocol, request evaluation, state shared by a node's replicas and leader lookup
+/// are in other packages.
 @NullMarked
 package dev.evenkeel.replica;
 

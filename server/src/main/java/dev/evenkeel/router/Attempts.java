@@ -14,17 +14,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// One request on its way to a replica that may answer it: follows hints, tries others, and waits a
-/// little while a group has no leader, all within the request's deadline.
+/// Delivers one request to a replica that can serve it. Follows leader hints, tries other replicas,
+/// and backs off while the group has no leader, all within the request's deadline.
 ///
-/// @param <O> its outcomes
+/// @param <O> the request's outcome type
 final class Attempts<O extends Outcome> {
-  static final String NOBODY = "no replica of the table's partition answers";
+  static final String NOBODY = "no replica of the table's partition is responding";
 
   private static final Duration PAUSE_FIRST = Duration.ofMillis(2);
   private static final Duration PAUSE_MAX = Duration.ofMillis(50);
 
-  /// Hints followed without a pause.
+  /// Maximum number of leader hints followed without backing off.
   private static final int HOPS_MAX = 2;
 
   private final Environment environment;
@@ -33,18 +33,18 @@ final class Attempts<O extends Outcome> {
   private final Consumer<O> done;
   private final long until;
 
-  /// As it is asked now: of another partition where the one that it named was split.
+  /// The current form of the request. It is retargeted if its partition has been split.
   private Request request;
 
   private Duration pause = PAUSE_FIRST;
   private int hops;
   private int tried;
 
-  /// The one that was asked last.
+  /// The node that the request was last sent to.
   private long asked;
 
-  /// @param kind of the outcomes that answer this request
-  /// @param until when the request is given up, on the node's monotonic clock
+  /// @param kind the outcome type expected for this request
+  /// @param until the deadline, on the node's monotonic clock
   Attempts(
       Environment environment,
       Replicas replicas,
@@ -60,7 +60,8 @@ final class Attempts<O extends Outcome> {
     this.done = done;
   }
 
-  /// @param withNext whether the likeliest is asked already: then the next one is first
+  /// @param withNext whether to start with the second candidate because the first is already being
+  ///     tried
   void start(boolean withNext) {
     tried = withNext ? 1 : 0;
     start();
@@ -70,7 +71,7 @@ final class Attempts<O extends Outcome> {
     ask(0);
   }
 
-  /// @param hint the node to ask; 0 for the next one in turn
+  /// @param hint the node to try, or 0 for the next candidate
   private void ask(long hint) {
     if (!tryRedirect()) {
       return;
@@ -92,9 +93,9 @@ final class Attempts<O extends Outcome> {
     }
   }
 
-  /// Leads the request on from partitions that were split.
+  /// Redirects the request to a child if its partition has been split.
   ///
-  /// @return false where that cannot be done here: then it is answered
+  /// @return false if the request cannot be redirected, in which case it has been completed
   private boolean tryRedirect() {
     List<Partition> children = replicas.children(request.group());
     while (!children.isEmpty() && !Successors.isOfFormer(request)) {
@@ -115,7 +116,7 @@ final class Attempts<O extends Outcome> {
         if (message instanceof NodeMessage.Answer(var outcome)) {
           heard(outcome);
         } else {
-          fail(true, "the answer was of another kind");
+          fail(true, "unexpected response type");
         }
       }
       case CallOutcome.Failed<NodeMessage>(var reason) -> {
@@ -123,7 +124,7 @@ final class Attempts<O extends Outcome> {
           fail(reason.isUnknown(), "a message between nodes exceeds the size limit");
         } else if (reason.isUnknown() && request instanceof Request.Change) {
           // Only reads may be retried when the outcome is unknown.
-          fail(true, "the leader did not answer");
+          fail(true, "the leader did not respond");
         } else {
           later();
         }
@@ -136,7 +137,7 @@ final class Attempts<O extends Outcome> {
       if (kind.isInstance(outcome)) {
         done.accept(kind.cast(outcome));
       } else {
-        fail(true, "the answer was of another kind");
+        fail(true, "unexpected response type");
       }
       return;
     }
@@ -154,7 +155,7 @@ final class Attempts<O extends Outcome> {
     }
   }
 
-  /// @param unknown whether it may have been carried out
+  /// @param unknown whether the request may have been executed
   private void fail(boolean unknown, String reason) {
     Outcome outcome;
     if (request instanceof Request.Change) {

@@ -8,22 +8,22 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Requests that wait for the route of their group. Any thread.
+/// Holds requests that are waiting for their group's route. Thread-safe.
 final class AwaitedRoutes {
-  /// After that a request looks for the leader itself.
+  /// After this long, a request searches for the leader without a route.
   private static final Duration WAIT_MAX = Duration.ofMillis(100);
 
   private final Tasks tasks;
 
-  /// A queue changes only inside the map's `compute`, and is run by whoever removes it.
+  /// A queue is modified only inside the map's `compute`. The thread that removes a queue runs its
+  /// requests.
   private final Map<Long, Queue<Runnable>> waiting = new ConcurrentHashMap<>();
 
   AwaitedRoutes(Tasks tasks) {
     this.tasks = tasks;
   }
 
-  /// @param request run exactly once: at [#release], or when the first of its group has waited too
-  ///   long
+  /// @param request runs exactly once: on [#release], or when the group's oldest request times out
   void add(long group, Runnable request) {
     Queue<Runnable> together =
         waiting.compute(

@@ -10,33 +10,34 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Asks a second replica where the first takes longer than nineteen of twenty do: whoever answers
-/// first is heard. For reads that any replica may answer. So a node that hangs, or was lost a
-/// moment ago, delays nobody for long, and all nodes together have a twentieth more to do.
+/// Hedges reads that any replica may serve. If the first replica takes longer than the 95th
+/// percentile, the read is also sent to a second one, and the first response wins. This limits the
+/// delay caused by a hung or recently failed node, at the cost of 5% more reads.
 final class Hedges {
   private static final double LEAST_NANOS = 1e6;
   private static final double MOST_NANOS = 50e6;
 
-  /// With these a twentieth of all answers takes longer than what is waited for.
+  /// With these factors, the hedging delay converges on the 95th percentile of read latency.
   private static final double SLOWER = 1.019;
 
   private static final double QUICKER = 0.999;
 
   private final Environment environment;
 
-  /// How long the second waits. Changes that come together may be lost: it is an estimate.
+  /// The delay before the second read. Concurrent updates may be lost, which is acceptable for an
+  /// estimate.
   private volatile double nanos = 10 * LEAST_NANOS;
 
   Hedges(Environment environment) {
     this.environment = environment;
   }
 
-  /// One read of one or two replicas.
+  /// One read, sent to one or two replicas.
   private final class Pair<O extends Outcome> implements Consumer<O> {
     private final Consumer<O> done;
     private final long begun = environment.clock().monotonicNanos();
 
-    /// Answers that may still come; negative when one was passed on.
+    /// The number of outstanding responses; negative once an outcome has been delivered.
     private final AtomicInteger open = new AtomicInteger(1);
 
     private volatile Tasks.@Nullable Timer second;
@@ -45,7 +46,7 @@ final class Hedges {
       this.done = done;
     }
 
-    /// A failure is passed on only when nothing else can come.
+    /// Delivers a failure only if no other response is outstanding.
     @Override
     public void accept(O outcome) {
       boolean isLast = open.getAndUpdate(count -> count <= 1 ? -1 : count - 1) == 1;
@@ -69,7 +70,7 @@ final class Hedges {
     nanos = Math.clamp(next, LEAST_NANOS, MOST_NANOS);
   }
 
-  /// @param ask has a replica asked: the likeliest where it is told false, else the next one
+  /// @param ask starts a read on the preferred replica if passed false, otherwise on the next one
   /// @param done called exactly once
   <O extends Outcome> void read(Ask<O> ask, Consumer<O> done) {
     Pair<O> pair = new Pair<>(done);
@@ -88,9 +89,9 @@ final class Hedges {
     }
   }
 
-  /// Begins to ask.
+  /// Starts one attempt of a read.
   ///
-  /// @param <O> the outcomes
+  /// @param <O> the outcome type
   @FunctionalInterface
   interface Ask<O extends Outcome> {
     void start(boolean isSecond, Consumer<O> done);

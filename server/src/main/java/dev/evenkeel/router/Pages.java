@@ -6,10 +6,10 @@ import dev.evenkeel.message.PageRead;
 import dev.evenkeel.model.Partition;
 import java.util.List;
 
-/// Reads a page that may reach over several partitions of a table: one after the other in the order
-/// of the keys, each with what the page has left, until it is full or the range ends.
+/// Reads a page that may span several partitions. Reads them one at a time in key order, each with
+/// the page's remaining limits, until the page is full or the range ends.
 final class Pages {
-  /// Reads what one partition has of a page.
+  /// Reads one partition's part of a page.
   @FunctionalInterface
   interface Reader {
     Page read(long group, PageRead part);
@@ -17,7 +17,7 @@ final class Pages {
 
   private Pages() {}
 
-  /// @param partitions those into which the range reaches, in the order of the keys
+  /// @param partitions the partitions that the range overlaps, in key order
   static Page read(List<Partition> partitions, PageRead read, Reader reader) {
     if (partitions.size() == 1) {
       return reader.read(partitions.getFirst().group(), read);

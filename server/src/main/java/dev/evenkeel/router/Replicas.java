@@ -10,40 +10,40 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Where a group's replicas are, in this process or on other nodes, and how they are asked. Any
-/// thread.
+/// Locates a group's replicas, in this process or on other nodes, and sends requests to them.
+/// Thread-safe.
 public interface Replicas {
-  /// The replica in this process that answers for the group at this moment, or null.
+  /// Returns the replica in this process that currently leads the group, or null.
   @Nullable LocalReplica leaderHere(long group);
 
-  /// Whether the group is led in this process at this moment.
+  /// Whether a replica in this process currently leads the group.
   default boolean isLedHere(long group) {
     return leaderHere(group) != null;
   }
 
-  /// The partitions that have taken the place of that group's, as far as this process knows; none
-  /// where it was not split.
+  /// Returns the known children of the group's partition, or an empty list if it is not known to
+  /// have been split.
   List<Partition> children(long group);
 
-  /// A partition says by whom its place was taken.
+  /// Records that a partition reported being split into `children`.
   void divided(long group, List<Partition> children);
 
-  /// The nodes to ask for the group, the likeliest first: who leads it, or (for an eventual read)
-  /// who is nearest.
+  /// Returns the nodes to try for the group, best candidate first: the leader, or the nearest
+  /// replica for an eventually consistent read.
   List<Long> nodes(long group, boolean consistent);
 
-  /// Who leads which group, as far as this process knows.
+  /// Returns this process's view of which node leads each group.
   RouteMap routes();
 
-  /// The nodes that can be asked where keys are.
+  /// Returns the MemDS servers that can be queried for routes.
   default List<Long> mapServers() {
     return List.of();
   }
 
-  /// The replica of the group on that node, if the node is in this process.
+  /// Returns the group's replica on the given node, or null if there is none in this process.
   @Nullable LocalReplica here(long node, long group);
 
-  /// Asks another node.
+  /// Sends a request to another node.
   void ask(
       long node, NodeMessage request, Duration deadline, Consumer<CallOutcome<NodeMessage>> done);
 }

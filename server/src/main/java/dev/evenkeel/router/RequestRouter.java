@@ -38,11 +38,11 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Leads each request to a replica that may answer it: writes and consistent reads to the leader,
-/// eventual reads to the nearest. Any thread.
+/// Routes each request to a replica that can serve it: writes and consistent reads to the leader,
+/// eventually consistent reads to the nearest replica. Thread-safe.
 ///
-/// Where the leader is in this process and answers, a request costs one call; else [Attempts] finds
-/// who does.
+/// If the leader is in this process, a request costs a single method call. Otherwise [Attempts]
+/// finds a replica.
 public final class RequestRouter {
 
   private static final Duration BUSY_PAUSE = Duration.ofMillis(200);
@@ -86,8 +86,8 @@ public final class RequestRouter {
     }
   }
 
-  /// Writes that fill a table which is being restored, as [#writeEach] does; waits for nodes that
-  /// have too much to do.
+  /// Writes items into a table that is being restored. Works like [#writeEach], but waits and
+  /// retries when a node is overloaded.
   public List<WriteOutcome.Part> load(List<ItemWrite> writes) {
     List<WriteOutcome.Part> parts = new ArrayList<>(writeEach(writes, true));
     try {
@@ -111,17 +111,17 @@ public final class RequestRouter {
         || (outcome instanceof WriteOutcome.Rejected(var error) && error.isBusyPartition());
   }
 
-  /// Writes of different items, each of which succeeds or fails alone; what one leader gets travels
-  /// together. Blocks, so call it from a virtual thread.
+  /// Writes several distinct items, each of which succeeds or fails independently. Writes for the
+  /// same leader are sent together. Blocks, so call it from a virtual thread.
   ///
-  /// @return one for each, in order
+  /// @return one outcome per write, in order
   public List<WriteOutcome.Part> writeEach(List<ItemWrite> writes) {
     return writeEach(writes, false);
   }
 
   private List<WriteOutcome.Part> writeEach(List<ItemWrite> writes, boolean loads) {
     List<WriteOutcome.Part> parts = new ArrayList<>(writeTogether(writes, loads));
-    // Of a partition that was split meanwhile: they travel once more, to its children.
+    // Resend to the children any writes whose partition has been split in the meantime.
     for (List<Integer> places = divided(parts); !places.isEmpty(); places = divided(parts)) {
       List<WriteOutcome.Part> again =
           writeTogether(places.stream().map(writes::get).toList(), loads);
@@ -137,7 +137,7 @@ public final class RequestRouter {
         parts, outcome -> outcome instanceof NotLeader notLeader && notLeader.isDivided());
   }
 
-  /// Where a write was not done, for such a reason.
+  /// Returns the indexes of the writes that failed with an outcome matching `reason`.
   private static List<Integer> places(
       List<WriteOutcome.Part> parts, Predicate<WriteOutcome> reason) {
     return IntStream.range(0, parts.size())
@@ -159,7 +159,7 @@ public final class RequestRouter {
     return batches.parts(outcomes.stream().map(CompletableFuture::join).toList());
   }
 
-  /// The group that keeps the item of a write, as far as is known.
+  /// Returns the group that stores the written item, following known splits.
   public long group(ItemWrite write) {
     long group = write.group();
     return replicas.children(group).isEmpty()
@@ -167,14 +167,14 @@ public final class RequestRouter {
         : Successors.group(replicas, group, write.storedKey());
   }
 
-  /// The group that keeps a key, as far as is known.
+  /// Returns the group that stores a key, following known splits.
   ///
-  /// @param key as it is stored
+  /// @param key the stored key
   public long group(Partitioning table, byte[] key) {
     return Successors.group(replicas, PartitionKeys.group(table, key), key);
   }
 
-  /// Whether a replica of this process leads that group at this moment.
+  /// Whether a replica in this process currently leads the group.
   public boolean isLedHere(long group) {
     return replicas.isLedHere(group);
   }
@@ -183,7 +183,7 @@ public final class RequestRouter {
     return environment.clock().monotonicNanos() + Request.DEADLINE.toNanos();
   }
 
-  /// Has a partition changed by its leader.
+  /// Sends a change to the partition's leader.
   ///
   /// @param done called exactly once, on any thread
   public void change(Request.Change change, Consumer<WriteOutcome> done) {
@@ -193,8 +193,8 @@ public final class RequestRouter {
 
   /// Reads one item.
   ///
-  /// @param consistent whether no acknowledged write may be missing
-  /// @param done called exactly once, on the calling thread when the item is in memory here
+  /// @param consistent whether the read must reflect all acknowledged writes
+  /// @param done called exactly once; on the calling thread if the item is in local memory
   public void read(
       TableSchema table,
       AttributeValue partition,
@@ -221,7 +221,7 @@ public final class RequestRouter {
     }
   }
 
-  /// Reads what a partition has under a stored key.
+  /// Reads the value of a stored key from a partition.
   ///
   /// @param done called exactly once, on any thread
   public void read(Request.Read request, Consumer<ReadOutcome> done) {
@@ -233,7 +233,7 @@ public final class RequestRouter {
     seek(request, ReadOutcome.class, deadline(), done);
   }
 
-  /// Looks at several items of a partition at one moment.
+  /// Reads several items of one partition atomically.
   ///
   /// @param done called exactly once, on any thread
   public void read(Request.Together request, Consumer<TogetherOutcome> done) {
@@ -241,17 +241,17 @@ public final class RequestRouter {
     seek(request, TogetherOutcome.class, deadline(), done);
   }
 
-  /// Reads a page; blocks, so call it from a virtual thread.
+  /// Reads a page. Blocks, so call it from a virtual thread.
   ///
-  /// @throws ApiException an InternalServerError, when a partition cannot be read; what it says
-  ///   where it refuses to be
+  /// @throws ApiException an InternalServerError if a partition cannot be read, or the partition's
+  ///     own error if it rejects the read
   public Page page(Partitioning table, PageRead read, boolean consistent) {
     return page(table, read, consistent, () -> false);
   }
 
-  /// The same for somebody who may not wait until the end.
+  /// Reads a page for a caller that may abandon the read.
   ///
-  /// @param abandoned from when on the page may end anywhere; any thread
+  /// @param abandoned once this returns true, the page may end early; called from any thread
   public Page page(
       Partitioning table, PageRead read, boolean consistent, BooleanSupplier abandoned) {
     return page(PartitionKeys.reached(table, read.range()), read, consistent, abandoned);
@@ -286,10 +286,9 @@ public final class RequestRouter {
     };
   }
 
-  /// Reads a page of one partition that a replica here has in memory, if it is not a large one.
-  /// Never blocks.
+  /// Reads a small single-partition page from a local replica's memory. Never blocks.
   ///
-  /// @return null when [#page] has to find it
+  /// @return null if the caller must fall back to [#page]
   public @Nullable Page pageFromMemory(Partitioning table, PageRead read, boolean consistent) {
     List<Partition> partitions = PartitionKeys.reached(table, read.range());
     if (partitions.size() > 1) {
@@ -304,9 +303,9 @@ public final class RequestRouter {
     return page;
   }
 
-  /// Reads change records; blocks, so call it from a virtual thread.
+  /// Reads change records. Blocks, so call it from a virtual thread.
   ///
-  /// @throws ApiException an InternalServerError, when the partition cannot be read
+  /// @throws ApiException an InternalServerError if the partition cannot be read
   public ChangesPage changes(Request.ReadChanges request) {
     questions.ask(request.group(), NO_KEY);
     LocalReplica leader = replicas.leaderHere(request.group());
@@ -321,24 +320,24 @@ public final class RequestRouter {
     };
   }
 
-  /// Asks the leader of a partition about it; blocks.
+  /// Requests a description of a partition from its leader. Blocks.
   public DescriptionOutcome describe(long group) {
     questions.ask(group, NO_KEY);
     return found(new Request.Describe(group, true), DescriptionOutcome.class);
   }
 
-  /// How many bytes of items a partition has; 0 where nobody says. Blocks.
+  /// Returns the total size of a partition's items, or 0 if it cannot be determined. Blocks.
   public long bytes(long group) {
     return describe(group) instanceof DescriptionOutcome.Described described
         ? described.items().bytes()
         : 0;
   }
 
-  /// Where a partition is to be split, as its leader finds; blocks.
+  /// Requests a split key from the partition's leader. Blocks.
   ///
-  /// @return what comes behind the table's number and kind; empty where it cannot be split, null
-  ///   where it has been split
-  /// @throws ApiException an InternalServerError, when the partition cannot be read
+  /// @return the key without its table ID and kind; empty if the partition cannot be split, or null
+  ///     if it has already been split
+  /// @throws ApiException an InternalServerError if the partition cannot be read
   public @Nullable Bytes middle(Request.Halve request) {
     questions.ask(request.group(), NO_KEY);
     return switch (found(request, DescriptionOutcome.class)) {
@@ -347,7 +346,7 @@ public final class RequestRouter {
       case NotLeader _ -> throw ApiException.internal(Attempts.NOBODY);
       case Unreadable(var reason) -> throw unreadable(reason);
       case DescriptionOutcome.Described _ ->
-          throw new IllegalStateException("described where it was to be halved");
+          throw new IllegalStateException("expected a split key but received a description");
     };
   }
 
@@ -378,7 +377,7 @@ public final class RequestRouter {
     }
   }
 
-  /// Blocks.
+  /// Sends the request and blocks until it completes.
   private <O extends Outcome> O found(Request request, Class<O> kind) {
     CompletableFuture<O> found = new CompletableFuture<>();
     seek(request, kind, deadline(), found::complete);

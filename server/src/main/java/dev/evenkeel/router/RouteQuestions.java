@@ -18,25 +18,25 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// Asks MemDS with every request where its key is, whether or not the answer is known: so MemDS
-/// always has the work that it would have if nobody knew anything, and a router that forgets
-/// everything changes neither its load nor the region's. Any thread.
+/// Sends MemDS a route lookup for every request, even if the route is cached. MemDS therefore
+/// always carries the load it would have with empty caches, and a router that loses its cache adds
+/// no load to MemDS or the cluster. Thread-safe.
 ///
-/// Questions are put down without a lock, and asked some at a time. Only a request that lacks its
-/// route waits for the answer.
+/// Lookups are queued without locking and sent in batches. A request waits for the response only if
+/// its route is not cached.
 public final class RouteQuestions {
-  /// Questions that wait at most. A power of two.
+  /// Maximum number of queued lookups. Must be a power of two.
   static final int ROOM = 1 << 13;
 
-  /// Asks for the group itself.
+  /// Looks up the group itself rather than a key.
   static final byte[] NO_KEY = {};
 
   private static final int PLACES = ROOM - 1;
   private static final Duration TOGETHER = Duration.ofMillis(10);
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(1);
 
-  /// What a question has of a key: the table and the hash of the partition key tell the partition,
-  /// but for those that part the items of one partition key.
+  /// Keys are truncated to this length. The table ID and partition key hash identify the partition,
+  /// unless a split has divided the items of one partition key.
   private static final int KEY_BYTES_MAX = 32;
 
   private final Tasks tasks;
@@ -45,21 +45,21 @@ public final class RouteQuestions {
   private final Counter asked;
   private final Counter lost;
 
-  /// Keys of the questions that wait, in a ring; what is taken out is null again.
+  /// Ring buffer of the keys of queued lookups. A slot is reset to null when it is dequeued.
   private final AtomicReferenceArray<byte @Nullable []> keys = new AtomicReferenceArray<>(ROOM);
 
-  /// The groups that should have them. Written before the key.
+  /// The expected group of each key. Written before the key.
   private final long[] groups = new long[ROOM];
 
-  /// Questions put down so far, and of those the ones taken out.
+  /// The total numbers of lookups enqueued and, in the next field, dequeued.
   private final AtomicLong begun = new AtomicLong();
 
   private volatile long taken;
 
-  /// Whether somebody takes questions out, or will.
+  /// Whether a drain of the queue is running or scheduled.
   private final AtomicBoolean planned = new AtomicBoolean();
 
-  /// Which server is asked next. Of whoever takes questions out.
+  /// Round-robin counter that selects the next server. Accessed only by the draining task.
   private int turn;
 
   public RouteQuestions(Tasks tasks, Telemetry telemetry, Replicas replicas) {
@@ -67,14 +67,14 @@ public final class RouteQuestions {
     this.replicas = replicas;
     this.awaited = new AwaitedRoutes(tasks);
     this.asked =
-        telemetry.counter("router.questions", "Requests with which MemDS was asked for a route.");
+        telemetry.counter("router.questions", "Route lookups made for requests.");
     this.lost =
         telemetry.counter(
-            "router.questions.lost", "Of them those that nobody has answered, or heard.");
+            "router.questions.lost", "Route lookups that were dropped or received no response.");
   }
 
-  /// @param group that has the key, as far as is known
-  /// @param key as it is stored; empty for the group itself
+  /// @param group the group that is expected to store the key
+  /// @param key the stored key, or empty to look up the group itself
   public void ask(long group, byte[] key) {
     asked.increment();
     long place;
@@ -91,7 +91,7 @@ public final class RouteQuestions {
     plan();
   }
 
-  /// Whether the route of a group is not known here, and others may know it.
+  /// Whether the group's route is unknown locally and a MemDS server could provide it.
   boolean lacks(long group) {
     RouteMap routes = replicas.routes();
     return routes.directory() == null
@@ -99,14 +99,14 @@ public final class RouteQuestions {
         && !replicas.mapServers().isEmpty();
   }
 
-  /// Waits for the answer to a request's own question. To ask again, or sooner, would make a miss
-  /// cost MemDS more than a hit.
+  /// Waits for the response to a request's own lookup. Sending another lookup, or sending it
+  /// sooner, would make a cache miss cost MemDS more than a hit.
   ///
-  /// @param request run once, on any thread, when the route is known or cannot be found out soon
+  /// @param request runs once, on any thread, when the route is known or the wait times out
   void await(long group, Runnable request) {
     awaited.add(group, request);
     if (!lacks(group)) {
-      // The answer came in between.
+      // The response arrived in the meantime.
       awaited.release(group);
     }
   }
@@ -127,7 +127,7 @@ public final class RouteQuestions {
       @Nullable Route known = routes.find(groups[at]);
       long stamp = known == null ? 0 : known.stamp();
       if (here == null) {
-        // A key may lead to another group than the one that a request waits for.
+        // A lookup by key could return a different group than the one a request is waiting for.
         byte[] told = awaited.contains(groups[at]) ? NO_KEY : shortened(key);
         others.add(new Question(groups[at], told, stamp));
       } else {
@@ -168,7 +168,8 @@ public final class RouteQuestions {
         });
   }
 
-  /// The answer to a question from before a route was forgotten does not bring that back.
+  /// A lookup sent before its route was evicted does not restore the route, so it releases no
+  /// waiters.
   private void release(List<Question> answered) {
     for (Question question : answered) {
       long group = question.group();

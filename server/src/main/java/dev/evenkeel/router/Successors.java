@@ -7,14 +7,14 @@ import dev.evenkeel.model.Partition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Leads requests on from a partition that was split to the one that has what they ask for.
+/// Redirects requests from a split partition to the child that now holds their data.
 final class Successors {
   private Successors() {}
 
-  /// The group that has a key now.
+  /// Returns the group that currently stores a key.
   ///
-  /// @param group the one that had it
-  /// @param key as it is stored
+  /// @param group a group that stored the key at some point
+  /// @param key the stored key
   static long group(Replicas replicas, long group, byte[] key) {
     long now = group;
     List<Partition> children = replicas.children(now);
@@ -29,19 +29,19 @@ final class Successors {
     return children.stream()
         .filter(child -> PartitionKeys.isIn(child, key))
         .findFirst()
-        .orElseThrow(() -> new IllegalStateException("a split has left a key to nobody"));
+        .orElseThrow(() -> new IllegalStateException("no child of the split contains the key"));
   }
 
-  /// Whether a partition that has ended answers the request itself.
+  /// Whether a split parent still serves this request itself.
   static boolean isOfFormer(Request request) {
     return request instanceof Request.ReadChanges
         || request instanceof Request.Describe
         || request instanceof Request.Divide;
   }
 
-  /// The same request of the partition that took the place of the one that it names; null where
-  /// several have, or where it is a matter of that very group: then whoever asks has to look up
-  /// anew whom to ask.
+  /// Retargets the request at the child that now holds its data. Returns null if the request spans
+  /// several children or is specific to the parent group, in which case the caller must route it
+  /// again.
   static @Nullable Request redirected(Request request, List<Partition> children) {
     return switch (request) {
       case Request.Write(_, var write) ->

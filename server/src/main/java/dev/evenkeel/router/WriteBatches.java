@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/// Writes that came together, as they travel: those of one partition in one request, as many as one
-/// entry carries and no more than other nodes take.
+/// Groups writes into requests by partition. Each request is limited to what fits in one log entry
+/// and in one message between nodes.
 final class WriteBatches {
   private final List<Batch> batches = new ArrayList<>();
   private final int writes;
 
-  /// @param places of its writes among all
+  /// @param places the indexes of this batch's writes in the original list
   record Batch(Request.WriteEach request, List<Integer> places) {}
 
-  /// @param groups where each write goes
+  /// @param groups returns the destination group of a write
   /// @param loads see [Request.WriteEach]
   WriteBatches(List<ItemWrite> writes, ToLongFunction<ItemWrite> groups, boolean loads) {
     this.writes = writes.size();
@@ -47,9 +47,9 @@ final class WriteBatches {
     return batches.stream().map(Batch::request).toList();
   }
 
-  /// What became of each write, in the order in which they came.
+  /// Returns the outcome of each write, in the original order.
   ///
-  /// @param outcomes one for each request
+  /// @param outcomes one outcome per request
   List<WriteOutcome.Part> parts(List<WriteOutcome> outcomes) {
     WriteOutcome.Part[] parts = new WriteOutcome.Part[writes];
     for (int i = 0; i < batches.size(); i++) {

@@ -1,21 +1,20 @@
-/// The request router: finds the partition of a key and the replica that leads it, and hands the
-/// request over.
+/// The request router, which finds a key's partition and its leader and forwards the request there.
 ///
 /// ```
-/// a key ─▶ RequestRouter ── model.Partitioning: its group ──▶ Replicas ─▶ message.LocalReplica
-///               │ a batch: WriteBatches, one for each leader       │       here, or by message
-///               └ a range: Pages, one partition after another      └ Attempts: until it is answered
+/// key ─▶ RequestRouter ── Partitioning: the key's group ──▶ ReplicaLocator ─▶ LocalReplica
+///          │ batch: WriteBatches, grouped by leader           │   in this process or over RPC
+///          └ range: PageScanner, one partition at a time      └ RetryingCall: until a response
 /// ```
 ///
-/// With every request MemDS is asked where its key is, on the side ([RouteQuestions]); one that
-/// lacks its route waits for that answer ([AwaitedRoutes]). An eventual read that takes long is
-/// asked of a second replica ([Hedges]).
+/// Every request also triggers an asynchronous MemDS lookup of its key ([RouteQuestions]). A
+/// request waits for that lookup only if its route is not cached ([AwaitedRoutes]). A slow
+/// eventually consistent read is also sent to a second replica ([Hedges]).
 ///
-/// Single-item requests are not blocked and not copied; pages are read by straight-line code on the
-/// virtual thread of the request, but for small ones from memory.
+/// Single-item requests neither block nor are copied. Pages are read by blocking code on the
+/// request's virtual thread, except for small pages that are already in memory.
 ///
-/// Invariant: a request that may have been carried out is never sent twice. Not here: what a
-/// request means (`api`), whether the replica may answer it (`replica`).
+/// Invariant: a write that may have been executed is never sent twice. The API layer interprets
+/// requests, and the replica decides whether it may serve them.
 @NullMarked
 package dev.evenkeel.router;
 

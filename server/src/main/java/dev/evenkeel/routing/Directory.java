@@ -7,36 +7,37 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The routes of all partitions of the region, where a node keeps them. Any thread; never blocks.
+/// The routes of all partitions in the cluster, on a node that holds the full map. Thread-safe and
+/// non-blocking.
 public interface Directory {
-  /// A leader says that it leads.
+  /// Records a route published by a leader.
   ///
-  /// @return whether that was news
+  /// @return whether the route was new
   boolean learn(Route heard);
 
-  /// The route of a group, or null.
+  /// Returns the group's route, or null if it is unknown.
   @Nullable Route find(long group);
 
-  /// The route of the partition that has a key; null where the one who asks knows it, and where
-  /// nobody does. Parameters as those of [dev.evenkeel.message.Question].
+  /// Returns the route of the partition that contains a key. Returns null if the route is unknown
+  /// or the caller already has it. The parameters are those of [dev.evenkeel.message.Question].
   @Nullable Route answer(long group, byte[] key, long stamp);
 
-  /// The group was dropped.
+  /// Removes the route of a dropped group.
   void forget(long group);
 
-  /// The groups that are known, in no order; a live view.
+  /// Returns a live, unordered view of the known groups.
   Collection<Long> groups();
 
-  /// Every route.
+  /// Returns all routes.
   List<Route> all();
 
   Spread spread();
 
-  /// What another server has to know to find out in which part of the map the two differ.
+  /// Compares part of the map with another server's copy, so that the other server can locate
+  /// differences.
   ///
-  /// @param prefix of the keys in that part
-  /// @param hash of the other's part
-  /// @return what it lacks or has otherwise is in the parts, or is told as it is; empty where both
-  ///   have the same
+  /// @param prefix the key prefix of the part to compare
+  /// @param hash the other server's hash of that part
+  /// @return sub-ranges to compare next and routes to compare directly; empty if the hashes match
   NodeMessage.Compared compare(byte[] prefix, long hash);
 }

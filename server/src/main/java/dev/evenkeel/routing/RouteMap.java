@@ -10,27 +10,27 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Who leads which group, as far as this node knows: the routes that it has used or was told, and
-/// all others where it keeps the region's map ([Directory]). Any thread.
+/// This node's view of which node leads each group. Caches the routes that the node has used or
+/// received, and falls back to the full map ([Directory]) if the node holds one. Thread-safe.
 public final class RouteMap {
-  /// When there are more, all are forgotten: that costs nothing that a request would notice, since
-  /// every request asks where its key is.
+  /// The cache is cleared when it reaches this size. Requests barely notice, because each of them
+  /// looks up its route anyway.
   private static final int KNOWN_MAX = 100_000;
 
   private final Map<Long, Route> known = new ConcurrentHashMap<>();
   private final AtomicLong changes = new AtomicLong();
   private volatile @Nullable Directory directory;
 
-  /// What has taken the place of partitions that were split.
+  /// The children of split partitions, by parent group.
   private final Map<Long, List<Partition>> divided = new ConcurrentHashMap<>();
 
-  /// From now on this node keeps the region's map.
+  /// Makes this node hold the full partition map from now on.
   public void keep(Directory all) {
     known.values().forEach(all::learn);
     directory = all;
   }
 
-  /// The region's map, where this node keeps it; null where it asks others.
+  /// Returns the full partition map, or null if this node queries MemDS servers instead.
   public @Nullable Directory directory() {
     return directory;
   }
@@ -47,13 +47,13 @@ public final class RouteMap {
     return route;
   }
 
-  /// The newest that is known of a group, which does not count as used.
+  /// Returns the group's latest known route without adding it to the cache.
   public @Nullable Route peek(long group) {
     @Nullable Directory all = directory;
     return all == null ? known.get(group) : all.find(group);
   }
 
-  /// Every route that is known, among them some of groups that are no more.
+  /// Returns all known routes, which may include some for groups that no longer exist.
   public List<Route> all() {
     @Nullable Directory all = directory;
     return all == null ? List.copyOf(known.values()) : all.all();
@@ -79,13 +79,13 @@ public final class RouteMap {
     known.merge(route.group(), route, (one, other) -> one.isNewerThan(other) ? one : other);
   }
 
-  /// A node that was taken for the group's leader says that it does not lead: whoever asks next is
-  /// told anew.
+  /// Evicts the cached route if it names `leader`, which has reported that it does not lead the
+  /// group. The next lookup fetches the route again.
   public void doubt(long group, long leader) {
     known.computeIfPresent(group, (_, route) -> route.leader() == leader ? null : route);
   }
 
-  /// The group was dropped.
+  /// Removes the route of a dropped group.
   public void forget(long group) {
     known.remove(group);
     @Nullable Directory all = directory;
@@ -94,24 +94,24 @@ public final class RouteMap {
     }
   }
 
-  /// The groups whose routes are known.
+  /// Returns the groups whose routes are known.
   public Collection<Long> groups() {
     @Nullable Directory all = directory;
     return all == null ? Collections.unmodifiableCollection(known.keySet()) : all.groups();
   }
 
-  /// How many routes are remembered since they were used.
+  /// Returns the number of cached routes.
   public int used() {
     return known.size();
   }
 
-  /// Forgets every route that was used; the map that this node keeps stays.
+  /// Clears the cache. The full map, if this node holds one, is unaffected.
   public void forgetAll() {
     known.clear();
   }
 
-  /// The partitions that have taken the place of that group's; none where it was not split, as far
-  /// as was heard.
+  /// Returns the known children of the group's partition, or an empty list if it is not known to
+  /// have been split.
   public List<Partition> children(long group) {
     return divided.getOrDefault(group, List.of());
   }
@@ -120,7 +120,7 @@ public final class RouteMap {
     divided.put(group, children);
   }
 
-  /// How often anything was learned.
+  /// Returns how many times a new route has been learned.
   public long changes() {
     return changes.get();
   }

@@ -11,22 +11,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Which node of the region is in which availability zone, as far as this process knows: what it
-/// was told at its start, and of other nodes what the region says. So a copy of a region that is
-/// told where its nodes are never speaks to the original. Any thread.
+/// This process's view of each node's availability zone and address. The startup configuration
+/// takes precedence over the roster published by the cluster, so a copy of a cluster that is
+/// configured with its own addresses never contacts the original. Thread-safe.
 public final class Zones {
   private final Roster told;
   private final String home;
   private final boolean mayGrow;
   private final ReentrantLock learning = new ReentrantLock();
 
-  /// Changed with `learning` held.
+  /// Written only while holding `writeLock`.
   private volatile Known known;
 
   private final List<Runnable> followers = new CopyOnWriteArrayList<>();
 
-  /// @param said what the region said last
-  /// @param places as this process was told, and for other nodes as the region says
+  /// @param said the latest roster published by the cluster
+  /// @param places node locations from the startup configuration, or else from the published roster
   private record Known(
       Roster said, SortedMap<Integer, Roster.Place> places, SortedMap<Integer, String> zones) {
     static Known of(Roster told, Roster said) {
@@ -49,21 +49,21 @@ public final class Zones {
     this.known = Known.of(told, Roster.NONE);
   }
 
-  /// Of nodes that are all in this process, or that nobody joins.
+  /// Creates a fixed set of nodes, for a single-process cluster or one that no node can join.
   ///
-  /// @param zones by the node's number
+  /// @param zones the zone of each node, by node number
   public Zones(Map<Integer, String> zones) {
     this(new Roster(0, places(zones)), "", false);
   }
 
-  /// Of a region whose nodes are processes, and may be joined by others.
+  /// Returns the zones of a multi-node cluster that other nodes may join.
   ///
-  /// @param told what this process was told
+  /// @param told the roster that this process was started with
   public static Zones of(Roster told) {
     return of(told, "");
   }
 
-  /// The same of a process in that zone.
+  /// Returns the zones of a multi-node cluster, as seen by a process in zone `home`.
   public static Zones of(Roster told, String home) {
     return new Zones(told, home, true);
   }
@@ -74,52 +74,54 @@ public final class Zones {
     return places;
   }
 
-  /// By the node's number.
+  /// Returns the zone of each node, by node number.
   public SortedMap<Integer, String> zones() {
     return known.zones;
   }
 
-  /// The zone of the node with that identity; empty when none is known.
+  /// Returns the zone of the node with the given identity, or an empty string if it is unknown.
   public String of(long identity) {
     return zones().getOrDefault(NodeIdentity.node(identity), "");
   }
 
-  /// All nodes that are known, and where they are.
+  /// Returns the locations of all known nodes.
   public SortedMap<Integer, Roster.Place> places() {
     return known.places;
   }
 
-  /// Whether that node is to give its replicas away.
+  /// Whether the node is being drained of its replicas.
   public boolean isLeaving(long identity) {
     return known.said.leaving().contains(NodeIdentity.node(identity));
   }
 
-  /// Where a node listens for others.
+  /// Returns the address at which a node listens for peers.
   public Roster.@Nullable Place place(int node) {
     return known.places.get(node);
   }
 
-  /// What the region said last; [Roster#NONE] before that.
+  /// Returns the latest roster published by the cluster, or [Roster#NONE] if none has been
+  /// received.
   public Roster said() {
     return known.said;
   }
 
-  /// What this process was told at its start.
+  /// Returns the roster that this process was started with.
   public Roster told() {
     return told;
   }
 
-  /// The zone of this process; empty where it has nodes in several, or does not say.
+  /// Returns this process's zone. It is empty if the process hosts nodes in several zones or has no
+  /// zone configured.
   public String home() {
     return home;
   }
 
-  /// Whether other processes may have a part in the region, now or later.
+  /// Whether other processes may be part of the cluster, now or later.
   public boolean mayGrow() {
     return mayGrow;
   }
 
-  /// The region says so. What is older than what is known is passed over.
+  /// Records a roster published by the cluster, unless it is no newer than the current one.
   public void learn(Roster said) {
     learning.lock();
     try {
@@ -133,7 +135,7 @@ public final class Zones {
     followers.forEach(Runnable::run);
   }
 
-  /// Calls `follower` whenever the region has said something new; it must not block.
+  /// Registers a listener that runs whenever a newer roster is received. It must not block.
   public void onChange(Runnable follower) {
     followers.add(follower);
   }

@@ -1,10 +1,10 @@
-/// Where things are: who leads a group ([RouteMap], which remembers what was used, and [Directory],
-/// which has all), and which node is in which zone ([Zones]).
+/// Tracks the leader of each group and the zone of each node ([Zones]). [RouteMap] caches the
+/// routes that have been used, and [Directory] holds all of them.
 ///
-/// Which partition a key belongs to follows from the table itself: `model.Partitioning`.
+/// The mapping from keys to partitions is part of the table's `Partitioning`.
 ///
-/// What is known here may be old. It says whom to ask first, never whether an answer counts: that
-/// is for the replica that is asked. Any thread.
+/// This information may be stale. It only determines which node to try first; the replica itself
+/// decides whether it may serve a request. All classes are thread-safe.
 @NullMarked
 package dev.evenkeel.routing;
 

@@ -1,27 +1,28 @@
 package dev.evenkeel.rpc;
 
-/// How a call ended. Every call ends exactly once.
+/// The outcome of a call. Every call completes exactly once.
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 public sealed interface CallOutcome<M> {
-  /// The other node answered.
+  /// The peer responded.
   record Answered<M>(M answer) implements CallOutcome<M> {}
 
-  /// There is no answer, and none will come.
+  /// The call failed, and no response will be delivered.
   record Failed<M>(Reason reason) implements CallOutcome<M> {}
 
-  /// What the caller may conclude.
+  /// Why a call failed, which determines whether the request may have been executed.
   enum Reason {
-    /// The other node is away, is another incarnation, or could not read the request. Nothing was
-    /// done.
+    /// The peer is unreachable, is a different incarnation, or could not decode the request. The
+    /// request was not executed.
     NOT_SENT(1, "not-sent"),
-    /// Too much is on its way or waits there. Nothing was done; later it may be.
+    /// Too many requests are in flight or queued at the peer. The request was not executed and may
+    /// be retried later.
     OVERLOADED(2, "overloaded"),
-    /// The connection broke after sending: it may have been done.
+    /// The connection broke after the request was sent. It may have been executed.
     LOST(3, "lost"),
-    /// No answer within the deadline: it may have been done, or may still be.
+    /// No response arrived before the deadline. The request may have been executed or may still be.
     TIMED_OUT(4, "timed-out"),
-    /// The request does not fit into a frame. Nothing was done, and a retry would fail too.
+    /// The request does not fit into a frame. It was not executed, and a retry would fail too.
     REQUEST_TOO_LARGE(5, "request-too-large"),
     /// The response does not fit into a frame. The request may have been carried out.
     RESPONSE_TOO_LARGE(6, "response-too-large");
@@ -34,13 +35,13 @@ public sealed interface CallOutcome<M> {
       this.label = label;
     }
 
-    /// As it stands on the wire.
+    /// Returns the code used on the wire.
     int number() {
       return number;
     }
 
-    /// What another node says became of a request. Whatever it may mean, the request has come
-    /// there.
+    /// Decodes a failure code sent by a peer. An unknown code maps to `LOST`, because the request
+    /// did reach the peer.
     static Reason of(int number) {
       return switch (number) {
         case 1 -> NOT_SENT;
@@ -50,7 +51,7 @@ public sealed interface CallOutcome<M> {
       };
     }
 
-    /// As it stands in metrics.
+    /// Returns the label used in metrics.
     String label() {
       return label;
     }

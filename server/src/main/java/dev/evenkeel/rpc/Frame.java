@@ -4,33 +4,33 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// What travels between two nodes; see the package for its form.
+/// The unit of transmission between two nodes. See the package documentation for the format.
 ///
-/// @param id of the request, for requests and what answers them; else 0
-/// @param body what remains in it
+/// @param id the request ID in requests, responses and failures; otherwise 0
+/// @param body a buffer whose remaining bytes are the body
 record Frame(Kind kind, long id, ByteBuffer body) {
   static final int HEADER_BYTES = 14;
 
-  /// Of this form, whatever the bodies are.
+  /// The version of the frame format, which is independent of the body format.
   private static final int VERSION = 1;
 
   private static final int CHECKSUM_AT = 10;
 
-  /// Kinds with their numbers on the wire.
+  /// Frame kinds and their codes on the wire.
   enum Kind {
-    /// A [Hello]: first in each direction.
+    /// A [Hello], the first frame in each direction.
     HELLO(1),
-    /// Why there will be no hello; the last frame.
+    /// A handshake rejection, sent instead of a hello. No frames follow it.
     REFUSAL(2),
-    /// One-way.
+    /// A one-way message.
     MESSAGE(3),
     REQUEST(4),
     ANSWER(5),
-    /// Instead of an answer: the number of a [CallOutcome.Reason] that says why there is none.
+    /// Sent instead of a response. Carries the code of a [CallOutcome.Reason].
     FAILURE(6),
-    /// Says only that this side is there.
+    /// A keepalive without a body.
     PING(7),
-    /// A [RelayFrame]; sent only to a node whose hello says that it relays.
+    /// A [RelayFrame]. Sent only to nodes whose hello advertises relaying.
     RELAY(8);
 
     private final byte number;
@@ -49,17 +49,17 @@ record Frame(Kind kind, long id, ByteBuffer body) {
         case 6 -> FAILURE;
         case 7 -> PING;
         case 8 -> RELAY;
-        default -> throw new IOException("a frame of the unknown kind " + number);
+        default -> throw new IOException("unknown frame kind " + number);
       };
     }
   }
 
-  /// A buffer for a body, with room for the header in front.
+  /// Returns a buffer for a frame body, with space reserved for the header.
   static MessageOutput begin() {
     return new MessageOutput(HEADER_BYTES);
   }
 
-  /// Puts the header in front of the body.
+  /// Writes the header in front of the body and returns the complete frame.
   static ByteBuffer seal(MessageOutput out, Kind kind, long id) {
     ByteBuffer frame = out.buffer();
     frame.put(0, (byte) VERSION);
@@ -69,29 +69,29 @@ record Frame(Kind kind, long id, ByteBuffer body) {
     return frame;
   }
 
-  /// A frame without body.
+  /// Returns a frame without a body.
   static ByteBuffer of(Kind kind) {
     return seal(begin(), kind, 0);
   }
 
-  /// @throws IOException when the frame is damaged, or of another version
+  /// @throws IOException if the frame is corrupt or has an unsupported version
   static Frame parse(ByteBuffer bytes) throws IOException {
     ByteBuffer frame = bytes.slice();
     if (frame.remaining() < HEADER_BYTES) {
-      throw new IOException("a frame of " + frame.remaining() + " bytes");
+      throw new IOException("frame is too short: " + frame.remaining() + " bytes");
     }
     if (frame.getInt(CHECKSUM_AT) != checksum(frame)) {
-      throw new IOException("a frame whose checksum is wrong");
+      throw new IOException("frame checksum mismatch");
     }
     if (frame.get(0) != VERSION) {
-      throw new IOException("a frame of version " + frame.get(0));
+      throw new IOException("unsupported frame version " + frame.get(0));
     }
     Kind kind = Kind.of(frame.get(1));
     long id = frame.getLong(2);
     return new Frame(kind, id, frame.position(HEADER_BYTES));
   }
 
-  /// Of all bytes but its own.
+  /// Computes the checksum of the frame, excluding the checksum field.
   private static int checksum(ByteBuffer frame) {
     CRC32C crc = new CRC32C();
     byte[] array = frame.array();

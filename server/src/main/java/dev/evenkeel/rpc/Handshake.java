@@ -6,14 +6,12 @@ import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Whether two nodes may talk with each other, as far as their hellos tell.
-///
-/// @param ours what this node says
+/// Decides from their hellos whether two nodes may communicate.
 final class Handshake {
-  /// Of a link that the other side made.
+  /// The expected node number of an inbound link, where any node may connect.
   static final int ANY_NODE = -1;
 
-  /// From here on numbers are no nodes', but addresses of which nobody knows whose they are.
+  /// Numbers from this value up denote seed addresses whose node is not known yet.
   static final int DOORS = NodeIdentity.NODES_MAX;
 
   private static final String WHERE_VERSIONS_DIFFER =
@@ -26,8 +24,8 @@ final class Handshake {
     this.ours = ours;
   }
 
-  /// @param expected the node that was to be connected, or [#ANY_NODE]
-  /// @return why not, or null
+  /// @param expected the node that this side dialed, or [#ANY_NODE]
+  /// @return the reason to reject the peer, or null to accept it
   @Nullable Refusal judge(Hello theirs, int expected, Network.Connection connection) {
     if (!theirs.region().equals(ours.region())) {
       return refusal(
@@ -45,7 +43,7 @@ final class Handshake {
           Reason.UNKNOWN_VERSION,
           String.format(
               Locale.ROOT,
-              "%s speaks %s, %s %s" + WHERE_VERSIONS_DIFFER,
+              "%s supports %s, but %s supports %s" + WHERE_VERSIONS_DIFFER,
               text(theirs),
               versions(theirs),
               text(ours),
@@ -89,15 +87,16 @@ final class Handshake {
     return null;
   }
 
-  /// Whether a node may take the place of what is known of its number.
+  /// Decides whether a peer may replace the process previously known under its node number.
   ///
-  /// A later start of the same directory takes the place of an earlier one only when that is gone:
-  /// while it is heard, one of the two runs on a copy, and the earlier one may hold leases.
+  /// A later start of the same data directory replaces an earlier one only after the earlier
+  /// process is gone. If it is still responsive, one of the two runs on a copy, and the earlier one
+  /// may hold leases.
   ///
-  /// @param known the newest hello of that number
-  /// @param connected whether it is connected
-  /// @param heard whether something came of it lately: see [Peer#SILENCE_MAX]
-  /// @return why not, or null
+  /// @param known the latest hello received for that node number
+  /// @param connected whether the known process is connected
+  /// @param heard whether the known process has sent anything recently; see [Peer#SILENCE_MAX]
+  /// @return the reason to reject the peer, or null to accept it
   static @Nullable Refusal judgeAgain(Hello theirs, Hello known, boolean connected, boolean heard) {
     if (theirs.identity() != known.identity()) {
       return connected ? numberTaken(theirs, known) : null;
@@ -107,7 +106,7 @@ final class Handshake {
           Reason.OLDER_LIFE,
           String.format(
                   Locale.ROOT,
-                  "%s says it was started %d times, but %d starts are known: it runs on an old copy"
+                  "%s reports %d starts, but %d starts are known: it runs on an old copy"
                       + " of its",
                   text(theirs),
                   theirs.life(),
@@ -139,7 +138,7 @@ final class Handshake {
         Reason.NUMBER_TAKEN,
         String.format(
             Locale.ROOT,
-            "%s and %s have the same number: give one of them another",
+            "%s and %s have the same number: assign a different number to one of them",
             text(theirs),
             text(known)));
   }
@@ -176,7 +175,8 @@ final class Handshake {
     return new Refusal(Reason.of(reason), true, advised(Reason.of(reason), sentence));
   }
 
-  /// A node of an earlier release gives another advice.
+  /// Replaces the advice in a version mismatch message, because earlier releases give different
+  /// advice.
   private static String advised(Reason reason, String sentence) {
     int advice = sentence.lastIndexOf(": ");
     return reason == Reason.UNKNOWN_VERSION && advice >= 0

@@ -2,15 +2,16 @@ package dev.evenkeel.rpc;
 
 import java.io.IOException;
 
-/// What two nodes tell each other first. Fields are only ever added; unknown ones are ignored.
+/// The first message that two nodes exchange. Fields are only ever added, and unknown fields are
+/// ignored.
 ///
-/// @param region the region's id; nodes of other regions are refused
+/// @param region the region ID; nodes from other regions are rejected
 /// @param identity see [NodeIdentity]
-/// @param life how often this data directory was started
-/// @param process drawn anew at each start, so that two processes on copies of one directory are
-///   told apart
-/// @param versionMin the oldest protocol version that this program speaks
-/// @param versionMax the newest one
+/// @param life the number of times this data directory has been started
+/// @param process a random number chosen at each start, which distinguishes processes running on
+///     copies of one directory
+/// @param versionMin the oldest supported protocol version
+/// @param versionMax the newest supported protocol version
 /// @param relays whether the node understands [RelayFrame]s
 public record Hello(
     String region,
@@ -20,25 +21,25 @@ public record Hello(
     int versionMin,
     int versionMax,
     boolean relays) {
-  /// The protocol version that this program speaks. Since 2 a group may be a part of its table,
-  /// which a node that speaks 1 would take for a leftover.
+  /// The protocol version of this release. Since version 2, a group may hold only part of a table;
+  /// a version 1 node would mistake such a group for an orphan.
   static final int VERSION = 2;
 
   public Hello {
     if (versionMin < 1 || versionMax < versionMin) {
-      throw new IllegalArgumentException("no versions: " + versionMin + " to " + versionMax);
+      throw new IllegalArgumentException("invalid version range: " + versionMin + " to " + versionMax);
     }
   }
 
-  /// A node of a release without relaying.
+  /// Creates the hello of a release that does not support relaying.
   public Hello(
       String region, long identity, long life, long process, int versionMin, int versionMax) {
     this(region, identity, life, process, versionMin, versionMax, false);
   }
 
-  /// A node of this program.
+  /// Returns the hello of a node running this release.
   ///
-  /// @param process chance, drawn at this start
+  /// @param process a random number chosen at this start
   public static Hello of(String region, long identity, long life, long process) {
     return new Hello(region, identity, life, process, VERSION, VERSION, true);
   }
@@ -80,7 +81,7 @@ public record Hello(
       }
     }
     if (versionMin < 1 || versionMax < versionMin) {
-      throw new IOException("a hello of versions " + versionMin + " to " + versionMax);
+      throw new IOException("invalid version range in hello: " + versionMin + " to " + versionMax);
     }
     return new Hello(region, identity, life, process, versionMin, versionMax, relays);
   }

@@ -3,7 +3,7 @@ package dev.evenkeel.rpc;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// What waits for one receiver in the same process: a serial executor with a bound.
+/// A bounded serial executor that queues deliveries for one in-process receiver.
 final class Inbox {
   private final Executor executor;
   private final int waitingMax;
@@ -15,7 +15,7 @@ final class Inbox {
     this.waitingMax = waitingMax;
   }
 
-  /// False when too much waits; then the task is dropped.
+  /// Queues the task, or drops it and returns false if the inbox is full.
   boolean offer(Runnable task) {
     if (waiting.incrementAndGet() > waitingMax) {
       waiting.decrementAndGet();
@@ -28,13 +28,13 @@ final class Inbox {
     return true;
   }
 
-  /// Takes the task in any case: an answer, whose number the caller's own calls bound, or news of a
-  /// peer.
+  /// Queues the task regardless of the limit. Used for peer events and for responses, which are
+  /// already bounded by the caller's call limit.
   void add(Runnable task) {
     executor.execute(() -> run(task));
   }
 
-  /// Drops what waits and what comes.
+  /// Drops all queued and future tasks.
   void close() {
     closed = true;
   }

@@ -12,28 +12,28 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One connection to another node: first the hellos, then messages.
+/// One connection to another node. Exchanges hellos first, then carries messages.
 ///
 /// ```
-/// opened ──▶ greeting ──hello taken──▶ established ──▶ ended
-///               └──── refused, slow, broken ────────────▲
+/// opened ──▶ handshake ──hello accepted──▶ established ──▶ ended
+///                └──── rejected, timed out, broken ──────────▲
 /// ```
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 final class Link<M> implements Network.ConnectionListener {
   private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(3);
   static final Duration PING_EVERY = Duration.ofSeconds(1);
 
-  /// So many pings in a row may be missing before the peer counts as gone.
+  /// The number of consecutive pings that may be missed before the link is closed.
   private static final int MISSED_PINGS_MAX = 4;
 
-  /// After this many, the link counts as silent and a way through a relay is tried.
+  /// The number of missed pings after which the link counts as silent and a tunnel is tried.
   private static final int MISSED_PINGS_SILENT = 2;
 
   /// How long a link that was replaced waits for outstanding responses.
   private static final Duration RETIRED_FOR = Duration.ofSeconds(5);
 
-  /// The `relay` of a link that has none.
+  /// The value of `relay` for a direct link.
   static final int DIRECT = -1;
 
   private final NetworkMessenger<M> messenger;
@@ -41,28 +41,28 @@ final class Link<M> implements Network.ConnectionListener {
   /// The number of the node through which the link runs, or [#DIRECT].
   private final int relay;
 
-  /// The node that was to be connected; [Handshake#ANY_NODE] on the side that was.
+  /// The node that this side dialed, or [Handshake#ANY_NODE] for an inbound link.
   private final int expected;
 
   private final PendingCalls<M> calls;
 
-  /// Requests of the peer that wait for their answer here.
+  /// The number of requests from the peer that this node has not yet responded to.
   private final AtomicInteger requests = new AtomicInteger();
 
   private volatile Network.@Nullable Connection connection;
 
-  /// The peer's; set when the link is established.
+  /// The peer's hello. Set when the link is established.
   private volatile @Nullable Hello theirs;
 
   private volatile boolean ended;
 
-  /// Why it ended, as far as that is known.
+  /// Why the link ended, if known.
   private volatile @Nullable ConnectionFailure failure;
 
-  /// Whether something came since the last look.
+  /// Whether a frame has arrived since the last ping check.
   private volatile boolean heard;
 
-  /// When something came last.
+  /// When the last frame arrived.
   private volatile long heardAtNanos;
 
   private volatile int missedPings;
@@ -85,17 +85,18 @@ final class Link<M> implements Network.ConnectionListener {
   private void endSlowHandshake() {
     if (theirs == null && !ended) {
       messenger.meter().hit(RpcMeter.HANDSHAKE_SLOW);
-      end(Kind.NO_ANSWER, "it takes connections and says nothing: its process may stand still");
+      end(Kind.NO_ANSWER, "it accepts connections but does not respond; its process may be paused");
     }
   }
 
-  /// The node that was to be connected, or else the one that is, if any is yet.
+  /// Returns the peer's node number once the link is established, and the expected number before
+  /// that.
   int node() {
     Hello hello = theirs;
     return hello == null ? expected : hello.node();
   }
 
-  /// Of an established link.
+  /// Returns the peer's identity. The link must be established.
   long identity() {
     Hello hello = theirs;
     if (hello == null) {
@@ -104,7 +105,7 @@ final class Link<M> implements Network.ConnectionListener {
     return hello.identity();
   }
 
-  /// Whether the other side connected.
+  /// Whether the peer initiated the connection.
   boolean isIncoming() {
     return expected == Handshake.ANY_NODE;
   }
@@ -141,7 +142,7 @@ final class Link<M> implements Network.ConnectionListener {
     return ended;
   }
 
-  /// Of a link over which something has come.
+  /// Whether a frame arrived within the given time. Valid only after the first frame.
   boolean isHeardWithin(Duration time) {
     return messenger.environment().clock().monotonicNanos() - heardAtNanos < time.toNanos();
   }
@@ -188,14 +189,14 @@ final class Link<M> implements Network.ConnectionListener {
     } else if (frame.kind() == Frame.Kind.REFUSAL) {
       refused(Handshake.decode(new MessageInput(frame.body())));
     } else {
-      throw new IOException("a frame before the hello");
+      throw new IOException("frame received before the hello");
     }
   }
 
   private void greet(Hello hello) {
     Network.Connection now = connection;
     if (now == null) {
-      throw new IllegalStateException("a frame before the connection");
+      throw new IllegalStateException("frame received before the connection was opened");
     }
     @Nullable Refusal refusal = messenger.handshake().judge(hello, expected, now);
     Peer.Verdict verdict =
@@ -219,7 +220,8 @@ final class Link<M> implements Network.ConnectionListener {
     end(Kind.TURNED_AWAY, refusal.sentence());
   }
 
-  /// The peer's hello is taken: the other side hears ours before anything else.
+  /// Completes the handshake after the peer's hello is accepted. Our hello always precedes any
+  /// other frame.
   void establish(Hello hello) {
     if (isIncoming()) {
       sendHello();
@@ -237,13 +239,13 @@ final class Link<M> implements Network.ConnectionListener {
       case FAILURE -> failure(frame);
       case PING -> {}
       case REFUSAL -> refused(Handshake.decode(new MessageInput(frame.body())));
-      case HELLO -> throw new IOException("a second hello");
+      case HELLO -> throw new IOException("duplicate hello");
     }
   }
 
   private void relayFrame(Frame frame) throws IOException {
     if (isRelayed()) {
-      throw new IOException("a tunnel inside a tunnel");
+      throw new IOException("nested tunnels are not allowed");
     }
     messenger.tunnels().receive(this, RelayFrame.decode(frame));
   }
@@ -276,7 +278,7 @@ final class Link<M> implements Network.ConnectionListener {
       this.id = id;
     }
 
-    /// An answer that finds no room is dropped: the caller has its deadline.
+    /// Drops the response if the send queue is full; the caller then times out.
     @Override
     void give(M answer) {
       MessageOutput body = body(answer);
@@ -327,7 +329,7 @@ final class Link<M> implements Network.ConnectionListener {
     return out;
   }
 
-  /// The limit leaves room for wrapping, so that it is the same with and without a relay.
+  /// The limit reserves space for the relay header, so it is the same for direct and relayed links.
   private static boolean isTooLarge(MessageOutput body) {
     return body.size() > Network.FRAME_BYTES_MAX - RelayFrame.OVERHEAD_BYTES_MAX;
   }
@@ -359,7 +361,7 @@ final class Link<M> implements Network.ConnectionListener {
     }
   }
 
-  /// No answer of the peer is waited for any longer.
+  /// Fails all pending calls on this link as lost.
   void giveUp() {
     calls.giveUp();
   }
@@ -387,7 +389,8 @@ final class Link<M> implements Network.ConnectionListener {
     messenger.environment().tasks().after(PING_EVERY, this::ping);
   }
 
-  /// Each side sends one now and then, so whoever hears nothing at all for long has lost the other.
+  /// Sends a ping and checks for missed ones. Both sides ping periodically, so prolonged silence
+  /// means that the peer is unreachable.
   private void ping() {
     if (ended) {
       return;
@@ -396,7 +399,7 @@ final class Link<M> implements Network.ConnectionListener {
     heard = false;
     if (missedPings > MISSED_PINGS_MAX) {
       messenger.meter().hit(RpcMeter.PEER_SILENT);
-      end(Kind.NO_ANSWER, "nothing came from it for 5 s: its process may stand still");
+      end(Kind.NO_ANSWER, "no data received for 5 s; its process may be paused");
     } else {
       sendFrame(Frame.of(Frame.Kind.PING));
       pingLater();
@@ -422,19 +425,19 @@ final class Link<M> implements Network.ConnectionListener {
     end();
   }
 
-  /// The first reason counts.
+  /// Records why the link ended. Only the first cause is kept.
   private void fail(ConnectionFailure reason) {
     if (failure == null && !ended) {
       failure = reason;
     }
   }
 
-  /// Why it ended, where that is known.
+  /// Returns why the link ended, or null if unknown.
   @Nullable ConnectionFailure failure() {
     return failure;
   }
 
-  /// Nothing that comes is heard any more; calls in flight are lost.
+  /// Closes the link. Further frames are ignored, and calls in flight fail as lost.
   void end() {
     ended = true;
     Network.Connection now = connection;

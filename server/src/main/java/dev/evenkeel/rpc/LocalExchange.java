@@ -4,24 +4,24 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Where the nodes of one process find each other.
+/// The registry through which the nodes of one process find each other.
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 public final class LocalExchange<M> {
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// By identity; guarded by `lock`.
+  /// Keyed by node identity. Guarded by `lock`.
   private final TreeMap<Long, LocalMessenger<M>> members = new TreeMap<>();
 
   public LocalExchange() {}
 
-  /// @return the others that are there
+  /// Registers a messenger and returns all other registered messengers.
   List<LocalMessenger<M>> join(LocalMessenger<M> member) {
     lock.lock();
     try {
       if (members.putIfAbsent(member.self(), member) != null) {
         throw new IllegalStateException(
-            NodeIdentity.text(member.self()) + " is open in this process already");
+            NodeIdentity.text(member.self()) + " is already open in this process");
       }
       return members.values().stream().filter(other -> !other.equals(member)).toList();
     } finally {
@@ -29,7 +29,7 @@ public final class LocalExchange<M> {
     }
   }
 
-  /// @return the others that are there
+  /// Unregisters a messenger and returns the remaining ones.
   List<LocalMessenger<M>> leave(LocalMessenger<M> member) {
     lock.lock();
     try {

@@ -12,14 +12,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Messages between nodes of the same process. The message objects themselves are handed over: they
-/// are immutable.
+/// A messenger for nodes in the same process. Messages are immutable, so they are passed by
+/// reference.
 ///
-/// What comes is taken on a serial executor of the receiving node. Where the environment runs an
-/// idle executor's task at once, sending costs no change of thread, and the receiver may run, and
-/// even answer, before [#send] returns.
+/// Incoming messages are handled on a serial executor of the receiving node. If the environment
+/// runs the task of an idle executor inline, sending needs no thread switch, and the receiver may
+/// run and even respond before [#send] returns.
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 public final class LocalMessenger<M> implements Messenger<M> {
   private final LocalExchange<M> exchange;
   private final Environment environment;
@@ -28,15 +28,15 @@ public final class LocalMessenger<M> implements Messenger<M> {
   private final long self;
   private final Inbox inbox;
 
-  /// By identity.
+  /// Keyed by node identity.
   private final ConcurrentSkipListMap<Long, LocalPeer<M>> peers = new ConcurrentSkipListMap<>();
 
   private @Nullable Receiver<M> receiver;
   private PeerListener listener = new NobodyListens();
   private volatile boolean open;
 
-  /// @param target the other node
-  /// @param calls of this node to the other
+  /// @param target the peer's messenger
+  /// @param calls this node's pending calls to the peer
   private record LocalPeer<M>(LocalMessenger<M> target, PendingCalls<M> calls) {}
 
   /// @param self the identity of this node
@@ -71,12 +71,12 @@ public final class LocalMessenger<M> implements Messenger<M> {
     listener = newListener;
   }
 
-  /// The others are told of this node before it is told of them: no message of it comes to anybody
-  /// who does not know it.
+  /// Announces this node to each peer before announcing the peer to this node, so that no peer
+  /// receives a message from an unknown sender.
   @Override
   public void start() {
     if (receiver == null) {
-      throw new IllegalStateException("nobody receives");
+      throw new IllegalStateException("no receiver is set");
     }
     open = true;
     for (LocalMessenger<M> other : exchange.join(this)) {
@@ -149,7 +149,7 @@ public final class LocalMessenger<M> implements Messenger<M> {
 
   private Receiver<M> receiver() {
     if (receiver == null) {
-      throw new IllegalStateException("nobody receives");
+      throw new IllegalStateException("no receiver is set");
     }
     return receiver;
   }
@@ -167,7 +167,7 @@ public final class LocalMessenger<M> implements Messenger<M> {
     return new TreeSet<>(peers.keySet());
   }
 
-  /// What waits here to be received is dropped. Calls of this node end as lost.
+  /// Drops queued incoming messages and fails this node's pending calls as lost.
   @Override
   public void close() {
     if (!open) {

@@ -2,18 +2,19 @@ package dev.evenkeel.rpc;
 
 import java.io.IOException;
 
-/// Messages as bytes, in protobuf's wire format. Used by several threads at a time.
+/// Converts messages to and from the protobuf wire format. Implementations must be thread-safe.
 ///
-/// What a reader does not know it skips, and a field that is missing has a default; so a message
-/// may gain fields without a new version. Numbers of fields are never used again.
+/// Readers skip unknown fields and use defaults for missing ones, so a message can gain fields
+/// without a new version. Field numbers are never reused.
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 public interface MessageCodec<M> {
-  /// Writes the message's fields. A message longer than a frame is a bug of the caller.
+  /// Writes the message's fields. The caller is responsible for keeping the message within the
+  /// frame size.
   void encode(M message, MessageOutput out);
 
-  /// Reads the fields until [MessageInput#next] is false.
+  /// Reads fields until [MessageInput#next] returns false.
   ///
-  /// @throws IOException when the bytes are not such a message
+  /// @throws IOException if the bytes are not a valid message
   M decode(MessageInput in) throws IOException;
 }

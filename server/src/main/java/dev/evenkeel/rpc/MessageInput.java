@@ -7,7 +7,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Fields in protobuf's wire format, one after the other. One thread at a time.
+/// Reads fields in the protobuf wire format sequentially. Not thread-safe.
 ///
 /// ```java
 /// while (in.next()) {
@@ -19,11 +19,11 @@ import java.util.Arrays;
 /// }
 /// ```
 ///
-/// Every method that reads throws an [IOException] when the bytes are not what they should be.
+/// Every read method throws an [IOException] if the input is malformed.
 public final class MessageInput {
   private static final int VARINT_BITS_MAX = 64;
 
-  /// Nesting deeper than this is refused; nobody nests by chance.
+  /// Maximum nesting depth. No legitimate message comes close to it.
   private static final int DEPTH_MAX = 64;
 
   private final ByteBuffer buffer;
@@ -31,10 +31,11 @@ public final class MessageInput {
   private int field;
   private int type;
 
-  /// Whether the present field's value is still to be read.
+  /// Whether the current field's value has not been read yet.
   private boolean unread;
 
-  /// Reads what remains in the buffer. Its position and limit are not touched.
+  /// Creates a reader for the buffer's remaining bytes. Does not change the buffer's position or
+  /// limit.
   MessageInput(ByteBuffer buffer) {
     this(buffer.slice(), 0);
   }
@@ -48,7 +49,8 @@ public final class MessageInput {
     return new MessageInput(ByteBuffer.wrap(message));
   }
 
-  /// Goes on to the next field, over the present one's value if nobody read it; false at the end.
+  /// Advances to the next field, skipping the current value if it was not read. Returns false at
+  /// the end of the message.
   public boolean next() throws IOException {
     if (unread) {
       skip();
@@ -59,7 +61,7 @@ public final class MessageInput {
     long key = raw();
     long number = key >>> 3;
     if (number < 1 || number > MessageOutput.FIELD_MAX) {
-      throw new IOException("a message has a field of number " + number);
+      throw new IOException("invalid field number in message: " + number);
     }
     field = (int) number;
     type = (int) key & 7;
@@ -67,7 +69,7 @@ public final class MessageInput {
     return true;
   }
 
-  /// The present field's number.
+  /// Returns the current field's number.
   public int field() {
     return field;
   }
@@ -77,7 +79,7 @@ public final class MessageInput {
     return raw();
   }
 
-  /// As [#varint], for what fits into an `int` and is not negative.
+  /// Reads a varint that must be a non-negative `int`.
   public int count() throws IOException {
     long value = varint();
     if (value < 0 || value > Integer.MAX_VALUE) {
@@ -107,15 +109,15 @@ public final class MessageInput {
     return buffer.getInt();
   }
 
-  /// A copy of the bytes.
+  /// Returns a copy of the field's bytes.
   public byte[] bytes() throws IOException {
     ByteBuffer view = view();
     int from = view.arrayOffset() + view.position();
     return Arrays.copyOfRange(view.array(), from, from + view.remaining());
   }
 
-  /// The bytes where they lie. They stay as they are as long as the view is kept, and keep the
-  /// whole frame in memory.
+  /// Returns the field's bytes without copying. The view stays valid for as long as it is held, and
+  /// it keeps the whole frame in memory.
   public ByteBuffer view() throws IOException {
     take(MessageOutput.BYTES);
     long length = raw();
@@ -135,7 +137,7 @@ public final class MessageInput {
     }
   }
 
-  /// A nested message.
+  /// Returns a reader for a nested message.
   public MessageInput message() throws IOException {
     if (depth == DEPTH_MAX) {
       throw new IOException("a message is nested more than " + DEPTH_MAX + " deep");
@@ -173,7 +175,7 @@ public final class MessageInput {
         return value;
       }
     }
-    throw new IOException("a number in a message has more than ten bytes");
+    throw new IOException("varint in message has more than ten bytes");
   }
 
   private void need(int bytes) throws IOException {
@@ -183,6 +185,6 @@ public final class MessageInput {
   }
 
   private IOException cutOff() {
-    return new IOException("a message is cut off in field " + field);
+    return new IOException("message is truncated in field " + field);
   }
 }

@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// A growing buffer to which fields are written in protobuf's wire format. One thread at a time.
+/// Writes fields in the protobuf wire format to a growable buffer. Not thread-safe.
 ///
-/// A nested message stands between [#begin] and [#end]; its length is put in front of it
-/// afterwards, so that nobody has to compute it.
+/// Write a nested message between [#begin] and [#end]. Its length prefix is filled in afterwards,
+/// so callers need not compute it.
 public final class MessageOutput {
   /// Wire types: the lower three bits of a field's key.
   static final int VARINT = 0;
@@ -16,7 +16,7 @@ public final class MessageOutput {
   static final int BYTES = 2;
   static final int FIXED32 = 5;
 
-  /// Field numbers are at most this.
+  /// The highest valid field number.
   public static final int FIELD_MAX = (1 << 29) - 1;
 
   private static final int VARINT_BYTES_MAX = 10;
@@ -25,7 +25,7 @@ public final class MessageOutput {
   private byte[] buffer = new byte[INITIAL_BYTES];
   private int position;
 
-  /// Begins behind as many bytes, which are left for whoever frames the message.
+  /// Creates an output that reserves `reservedBytes` at the start for a frame header.
   MessageOutput(int reservedBytes) {
     position = reservedBytes;
   }
@@ -34,13 +34,13 @@ public final class MessageOutput {
     this(0);
   }
 
-  /// A number that is mostly small and not negative (a negative one takes ten bytes).
+  /// Writes a number that is usually small and non-negative. A negative number takes ten bytes.
   public void varint(int field, long value) {
     key(field, VARINT);
     raw(value);
   }
 
-  /// A number that is mostly near zero and may be negative (`sint64`).
+  /// Writes a number that is usually near zero and may be negative (`sint64`).
   public void signed(int field, long value) {
     varint(field, value << 1 ^ value >> 63);
   }
@@ -49,7 +49,7 @@ public final class MessageOutput {
     varint(field, value ? 1 : 0);
   }
 
-  /// A number whose bits are all in use: an identity, a hash.
+  /// Writes a number that uses all 64 bits, such as an identity or a hash.
   public void fixed64(int field, long value) {
     key(field, FIXED64);
     reserve(Long.BYTES);
@@ -82,17 +82,17 @@ public final class MessageOutput {
     bytes(field, value.getBytes(StandardCharsets.UTF_8));
   }
 
-  /// Begins a nested message.
+  /// Starts a nested message.
   ///
-  /// @return for [#end]
+  /// @return the position to pass to [#end]
   public int begin(int field) {
     key(field, BYTES);
     reserve(1);
     return ++position;
   }
 
-  /// Ends the nested message that began there. One byte is kept for its length; a longer one moves
-  /// the message.
+  /// Ends a nested message and writes its length. Only one byte was reserved for the length, so the
+  /// message is shifted if it needs more.
   public void end(int begun) {
     int length = position - begun;
     int more = varintBytes(length) - 1;
@@ -105,24 +105,25 @@ public final class MessageOutput {
     position += length;
   }
 
-  /// How many bytes there are, those reserved included.
+  /// Returns the size in bytes, including the reserved bytes.
   public int size() {
     return position;
   }
 
-  /// What was written, those reserved included. It shares the bytes: nothing is written after.
+  /// Returns the contents, including the reserved bytes, without copying. Nothing may be written
+  /// afterwards.
   ByteBuffer buffer() {
     return ByteBuffer.wrap(buffer, 0, position);
   }
 
-  /// A copy of what was written.
+  /// Returns a copy of the contents.
   public byte[] toBytes() {
     return Arrays.copyOf(buffer, position);
   }
 
   private void key(int field, int type) {
     if (field < 1 || field > FIELD_MAX) {
-      throw new IllegalArgumentException("no field number: " + field);
+      throw new IllegalArgumentException("invalid field number: " + field);
     }
     raw((long) field << 3 | type);
   }

@@ -8,60 +8,63 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// Messages between the nodes of a region. See the package for what may get lost.
+/// Sends and receives messages between the nodes of a cluster. See the package documentation for
+/// the delivery guarantees.
 ///
-/// Any thread may use it. Nothing here blocks, except [#start] and [#close].
+/// Thread-safe. Only [#start] and [#close] may block.
 ///
-/// @param <M> the messages: one immutable type, a sealed interface of the owner
+/// @param <M> the message type, an immutable sealed interface defined by the caller
 public interface Messenger<M> extends AutoCloseable {
-  /// The identity of this node; see [NodeIdentity].
+  /// Returns this node's identity; see [NodeIdentity].
   long self();
 
-  /// Who takes what comes. To be set once, before [#start].
+  /// Sets the handler for incoming messages. Must be called once, before [#start].
   void receive(Receiver<M> receiver);
 
-  /// Who hears which nodes are there. To be set once, before [#start]; need not be.
+  /// Sets an optional listener for peer connections and disconnections. May be called once, before
+  /// [#start].
   void onPeer(PeerListener listener);
 
-  /// Begins to find the others and to be found.
+  /// Starts accepting connections and discovering peers.
   ///
-  /// @throws IOException when this node cannot be reached at its address, for the operator
+  /// @throws IOException if this node cannot listen on its address; the message is meant for the
+  ///     operator
   void start() throws IOException;
 
-  /// Sends, at most once. Messages to one node arrive in the order in which one thread sent them,
-  /// with its calls, while the node stays connected. Dropped, and counted, when the node is away,
-  /// is another incarnation, or too much waits to be sent.
+  /// Sends a message at most once. While a node stays connected, it receives one thread's messages
+  /// and calls in the order they were sent. The message is dropped and counted if the node is
+  /// unreachable or a different incarnation, or if the send queue is full.
   void send(long node, M message);
 
-  /// Asks, and tells `done` exactly one outcome: on a thread of the environment, or on this one
-  /// before it returns. `done` must not block.
+  /// Sends a request and passes exactly one outcome to `done`, either on a thread of the
+  /// environment or on this thread before returning. `done` must not block.
   ///
-  /// @param deadline from now; an outcome may come some milliseconds later than that
+  /// @param deadline the timeout, measured from now; the outcome may arrive a few milliseconds
+  ///     later
   void call(long node, M request, Duration deadline, Consumer<CallOutcome<M>> done);
 
-  /// Ends this node's calls to that one as lost: its answers are not waited for any longer. Should
-  /// one come, it is dropped.
+  /// Fails all pending calls to `node` as lost. Responses that arrive later are dropped.
   void giveUp(long node);
 
-  /// The nodes to which messages can be sent at present.
+  /// Returns the nodes to which messages can currently be sent.
   SortedSet<Long> connected();
 
-  /// What was sent on the present connection to that node.
+  /// Returns the packet counts of the current connection to `node`.
   default PacketCounts packets(long node) {
     return PacketCounts.UNKNOWN;
   }
 
-  /// Those of [#connected] that are reached only through a third node.
+  /// Returns the [#connected] nodes that are reachable only through a relay.
   default SortedSet<Long> relayed() {
     return new TreeSet<>();
   }
 
-  /// The nodes that should be connected directly and are not, by number.
+  /// Returns the nodes that should have a direct connection but do not, ordered by node number.
   default List<Absence> absences() {
     return List.of();
   }
 
-  /// Ends all calls and connections.
+  /// Fails all pending calls and closes all connections.
   @Override
   void close();
 }

@@ -21,9 +21,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Messages between processes, over the environment's network.
+/// A messenger for nodes in separate processes, which uses the environment's network.
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 public final class NetworkMessenger<M> implements Messenger<M> {
   private final Environment environment;
   private final MessageCodec<M> codec;
@@ -33,7 +33,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   private final Handshake handshake;
   private final Tunnels<M> tunnels;
 
-  /// By node number.
+  /// Keyed by node number.
   private final ConcurrentSkipListMap<Integer, Peer<M>> peers = new ConcurrentSkipListMap<>();
 
   private @Nullable Receiver<M> receiver;
@@ -43,7 +43,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   private Network.@Nullable Listening listening;
   private volatile boolean open;
 
-  /// @param hello who this node is
+  /// @param hello the hello that identifies this node to its peers
   public NetworkMessenger(
       Environment environment,
       Telemetry telemetry,
@@ -75,14 +75,14 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     listener = newListener;
   }
 
-  /// Who hears of refused connections besides the listener: whoever decides what becomes of this
-  /// node. To be set once, before [#start]; need not be.
+  /// Sets an optional observer of rejected handshakes, in addition to the peer listener. The
+  /// observer decides whether this node must stop. May be called once, before [#start].
   public void onRefusal(Consumer<Refusal> newObserver) {
     observer = newObserver;
   }
 
-  /// Who hears of connections that others tried to make and that came to nothing: why is known, who
-  /// it was is not. To be set once, before [#start]; need not be.
+  /// Sets an optional observer of failed connections with unidentified peers. May be called once,
+  /// before [#start].
   public void onStranger(Consumer<ConnectionFailure> newGatekeeper) {
     gatekeeper = newGatekeeper;
   }
@@ -90,7 +90,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   @Override
   public void start() throws IOException {
     if (receiver == null) {
-      throw new IllegalStateException("nobody receives");
+      throw new IllegalStateException("no receiver is set");
     }
     open = true;
     listening = environment.network().listen(new Gate());
@@ -108,16 +108,16 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     }
   }
 
-  /// Keeps a link to that node from now on, also if it is away now. Nodes that are not named here
-  /// may connect too. After [#start].
+  /// Maintains a link to `node` from now on, even if it is currently unreachable. Other nodes may
+  /// still connect to this one. Must be called after [#start].
   public void connect(int node) {
     if (!open || node == hello.node()) {
-      throw new IllegalStateException("not open, or the node itself: " + node);
+      throw new IllegalStateException("messenger is not open, or the target is this node: " + node);
     }
     peer(node).want();
   }
 
-  /// That node is no more: it is not missed, and any link to it ends.
+  /// Forgets a removed node: closes any link to it and stops reporting it as unreachable.
   public void forget(int node) {
     @Nullable Peer<M> peer = peers.remove(node);
     if (peer != null) {
@@ -125,13 +125,14 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     }
   }
 
-  /// Connects once to an address of which nobody knows whose it is: whoever answers there becomes
-  /// known, and tells of the others. After [#start].
+  /// Makes one attempt to connect to a seed address whose node is unknown. The node that responds
+  /// becomes a peer and reports the other nodes. Must be called after [#start].
   ///
-  /// @param door a number from [NodeIdentity#NODES_MAX] on, by which the network knows the address
+  /// @param door the number under which the network knows the address; at least
+  ///     [NodeIdentity#NODES_MAX]
   public void knock(int door) {
     if (!open || door < Handshake.DOORS) {
-      throw new IllegalStateException("not open, or no door: " + door);
+      throw new IllegalStateException("messenger is not open, or invalid seed number: " + door);
     }
     environment.network().connect(door, new Link<>(this, door));
   }
@@ -206,7 +207,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     return peers.values().stream().map(Peer::link).filter(Objects::nonNull);
   }
 
-  /// The links over which a tunnel may run.
+  /// Returns the links that can carry a tunnel.
   List<Link<M>> carriers() {
     return hello.relays() ? links().filter(Link::mayCarry).toList() : List.of();
   }
@@ -216,7 +217,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     return peer != null && peer.isWanted();
   }
 
-  /// The link to that node number if a tunnel may run over it, else null.
+  /// Returns the link to `node` if it can carry a tunnel, otherwise null.
   @Nullable Link<M> carrier(int node) {
     @Nullable Peer<M> peer = peers.get(node);
     @Nullable Link<M> link = peer == null ? null : peer.link();
@@ -251,7 +252,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     Peer<M> peer = peer(theirs.node());
     Peer.Verdict verdict = peer.establish(link, theirs);
     if (!open) {
-      // Closing may have looked at this peer before it had the link.
+      // A concurrent close may have visited this peer before it had the link.
       peer.close();
     }
     return verdict;
@@ -269,7 +270,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     }
   }
 
-  /// Nothing arrives on an established link.
+  /// Called when an established link has gone silent.
   void silent(Link<M> link) {
     @Nullable Peer<M> peer = peers.get(link.node());
     if (peer != null) {
@@ -317,7 +318,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
 
   Receiver<M> receiver() {
     if (receiver == null) {
-      throw new IllegalStateException("nobody receives");
+      throw new IllegalStateException("no receiver is set");
     }
     return receiver;
   }

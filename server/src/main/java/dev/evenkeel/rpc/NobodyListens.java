@@ -1,6 +1,6 @@
 package dev.evenkeel.rpc;
 
-/// What a messenger has until somebody wants to hear of peers.
+/// A peer listener that ignores all events. Used until a real listener is set.
 final class NobodyListens implements PeerListener {
   @Override
   public void connected(long identity) {}

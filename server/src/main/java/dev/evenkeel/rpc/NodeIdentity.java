@@ -1,10 +1,10 @@
 package dev.evenkeel.rpc;
 
-/// Identities of nodes: the upper 16 bits are the node's number, which is its address, the lower 48
-/// the incarnation of its data directory. A node whose disk lost its data comes back under its
-/// number with another incarnation.
+/// Encodes node identities. The upper 16 bits are the node number, which determines its address.
+/// The lower 48 bits are the incarnation of its data directory. A node that loses its data returns
+/// with the same number and a new incarnation.
 public final class NodeIdentity {
-  /// Numbers are below this.
+  /// Exclusive upper bound of node numbers.
   public static final int NODES_MAX = 1 << 16;
 
   private static final int INCARNATION_BITS = 48;
@@ -16,7 +16,7 @@ public final class NodeIdentity {
   /// @param incarnation 0 to 2^48, exclusive
   public static long of(int node, long incarnation) {
     if (node < 0 || node >= NODES_MAX || (incarnation & ~INCARNATION_MASK) != 0) {
-      throw new IllegalArgumentException("no identity: node " + node + ", " + incarnation);
+      throw new IllegalArgumentException("invalid identity: node " + node + ", incarnation " + incarnation);
     }
     return (long) node << INCARNATION_BITS | incarnation;
   }
@@ -29,7 +29,7 @@ public final class NodeIdentity {
     return identity & INCARNATION_MASK;
   }
 
-  /// For people: `3-00000000002a`.
+  /// Formats an identity for display, for example `3-00000000002a`.
   public static String text(long identity) {
     String digits = Long.toHexString(incarnation(identity) | 1L << INCARNATION_BITS);
     return node(identity) + "-" + digits.substring(1);

@@ -13,34 +13,33 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A node number, and the one link to who bears it.
+/// Manages the single link to the node with a given number.
 ///
-/// Both sides may connect. The one with the lower number does so at once, the other after a grace,
-/// so that mostly one connection is made; if there are two, the later takes the place of the
-/// earlier.
+/// Either side may connect. The node with the lower number connects immediately and the other after
+/// a grace period, so usually only one connection is made. If there are two, the later one replaces
+/// the earlier.
 ///
-/// While there is no link, or the link is silent, tunnels through other nodes are tried as well
-/// ([Tunnels]). While the link is a tunnel, direct attempts continue, and a direct link replaces
-/// it.
+/// While there is no link or the link is silent, tunnels through other nodes are tried as well
+/// ([Tunnels]). While the link is a tunnel, direct attempts continue, and a successful one replaces
+/// the tunnel.
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 final class Peer<M> {
   private static final long RETRY_NANOS_MIN = 50_000_000;
   private static final long RETRY_NANOS_MAX = 2_000_000_000;
   private static final long GRACE_NANOS = 500_000_000;
   private static final int DOUBLINGS_MAX = 6;
 
-  /// A process that is silent for so long does not keep a later start of its node away any more.
-  /// Not shorter than the support that nodes give to each other (a lease): what the silent one was
-  /// given has lapsed by then, should it live. Links are never silent for so long: see
-  /// [Link#PING_EVERY].
+  /// How long a process must be silent before a later start of the same node may replace it. This
+  /// is at least the lease duration, so any support granted to the silent process has lapsed even
+  /// if it is still alive. A healthy link is never silent for this long; see [Link#PING_EVERY].
   public static final Duration SILENCE_MAX = Duration.ofSeconds(2);
 
-  /// After a link has ended, direct attempts have this long before a tunnel is tried.
+  /// How long after a link ends only direct connections are attempted, before a tunnel is tried.
   private static final long TUNNEL_AFTER_NANOS = 1_000_000_000;
 
-  /// A direct link that falls silent within this time counts as flapping. Also the longest that a
-  /// flapping link stays unused.
+  /// A direct link that goes silent within this time counts as flapping. This is also the maximum
+  /// delay before a flapping link is retried.
   private static final long FLAP_NANOS = 60_000_000_000L;
 
   private final NetworkMessenger<M> messenger;
@@ -48,37 +47,38 @@ final class Peer<M> {
   private final RandomGenerator random;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// The established link. Changed with `lock` held, as is everything below.
+  /// The established link. This and all following fields are modified only with `lock` held.
   private volatile @Nullable Link<M> link;
 
-  /// The direct link that is being made from here.
+  /// The outbound direct connection attempt in progress.
   private @Nullable Link<M> attempt;
 
-  /// The tunnel that is being made from here, and the timer of the next one.
+  /// The outbound tunnel attempt in progress, and the timer for the next one.
   private @Nullable Link<M> tunnelAttempt;
 
   private Tasks.@Nullable Timer tunnelRetry;
   private int tunnelFailures;
 
-  /// The relays that were tried in this round, by number.
+  /// The node numbers of the relays already tried in this round.
   private final Set<Integer> triedRelays = new HashSet<>();
 
-  /// How long a tunnel stays before a direct link is tried again. Doubles while that one flaps.
+  /// How long to stay on a tunnel before retrying a direct link. Doubles while the direct link
+  /// flaps.
   private long holdNanos;
 
-  /// What is known of who bears the number.
+  /// The latest accepted hello for this node number.
   private @Nullable Hello known;
 
-  /// Whether this node is to connect.
+  /// Whether this node should initiate connections to the peer.
   private volatile boolean wanted;
 
   private long linkedAtNanos;
 
-  /// Since when there is no direct link, and why not; meaningful while there is none.
+  /// Since when and why there has been no direct link. Valid only while there is none.
   private long awaySinceNanos;
 
   private ConnectionFailure why =
-      new ConnectionFailure(Kind.NOT_TRIED, "no connection was tried yet");
+      new ConnectionFailure(Kind.NOT_TRIED, "no connection has been attempted yet");
   private boolean closed;
   private int failures;
   private Tasks.@Nullable Timer retry;
@@ -93,12 +93,12 @@ final class Peer<M> {
     return link;
   }
 
-  /// Whether it is a node of the region's list, as opposed to a router.
+  /// Whether the peer is in the cluster's node list, as opposed to being a router.
   boolean isWanted() {
     return wanted;
   }
 
-  /// That there should be a direct link and is none; else null.
+  /// Returns why a required direct link is missing, or null if it is up or not required.
   @Nullable Absence absence() {
     lock.lock();
     try {
@@ -127,7 +127,7 @@ final class Peer<M> {
     return messenger.environment().clock().monotonicNanos();
   }
 
-  /// From now on there is to be a link.
+  /// Starts maintaining a link to the peer.
   void want() {
     lock.lock();
     try {
@@ -162,7 +162,7 @@ final class Peer<M> {
     }
   }
 
-  /// Nothing arrives on the link.
+  /// Called when the link has gone silent.
   void silent() {
     lock.lock();
     try {
@@ -236,9 +236,9 @@ final class Peer<M> {
     messenger.environment().network().connect(node, next);
   }
 
-  /// What becomes of a link whose hellos are in order.
+  /// The decision about a link whose hello passed the handshake checks.
   ///
-  /// @param refusal why it is refused; null when it is taken, or not needed
+  /// @param refusal why the link is rejected; null if it is accepted or redundant
   record Verdict(boolean taken, @Nullable Refusal refusal) {
     static final Verdict TAKEN = new Verdict(true, null);
     static final Verdict NEEDLESS = new Verdict(false, null);
@@ -276,13 +276,14 @@ final class Peer<M> {
     }
     needless.forEach(Link::end);
     if (next.hasEnded()) {
-      // It may have ended before it had its place here.
+      // The link may have ended before it was installed.
       ended(next);
     }
     return Verdict.TAKEN;
   }
 
-  /// Whether it crosses a link that was made from here, and the lower number is ours.
+  /// Whether an inbound link raced with an outbound one that takes precedence because this node has
+  /// the lower number.
   private boolean crosses(Link<M> next) {
     if (messenger.hello().node() > node || !next.isIncoming()) {
       return false;
@@ -297,8 +298,8 @@ final class Peer<M> {
     return isJustMade || (ours != null && ours.isOpen());
   }
 
-  /// Whether it is a tunnel that was begun before the present direct link was established: that one
-  /// is too new to have been found silent.
+  /// Whether the link is a tunnel that was started before the current direct link was established.
+  /// The direct link is too new to have been found silent.
   private boolean isLateTunnel(Link<M> next) {
     return next.isRelayed() && direct() != null && now() - linkedAtNanos < SILENCE_MAX.toNanos();
   }
@@ -341,7 +342,7 @@ final class Peer<M> {
     messenger.listener().connected(theirs.identity());
   }
 
-  /// A tunnel replaces the direct link.
+  /// Records that a tunnel is replacing the direct link.
   private void leaveDirect() {
     boolean flaps = now() - linkedAtNanos < FLAP_NANOS;
     holdNanos = flaps ? Math.clamp(2 * holdNanos, RETRY_NANOS_MAX, FLAP_NANOS) : 0;
@@ -349,14 +350,14 @@ final class Peer<M> {
     why = new ConnectionFailure(Kind.NO_ANSWER, "the direct connection stopped delivering data");
   }
 
-  /// A link to this node has ended.
+  /// Called when a link to this peer has ended.
   void ended(Link<M> gone) {
     lock.lock();
     try {
       if (gone.equals(link)) {
         link = null;
         if (gone.isRelayed()) {
-          // The next direct attempt may have been put off for the sake of the tunnel.
+          // The next direct attempt may have been delayed while the tunnel was up.
           cancelRetry();
         } else {
           awaySinceNanos = now();

@@ -1,15 +1,15 @@
 package dev.evenkeel.rpc;
 
-/// Hears which nodes are there. Calls about one node come one at a time and in order, before the
-/// first message of the node that is connected; they must not block, nor wait for a lock under
-/// which a messenger is opened or closed.
+/// Receives peer connection events. Events for one node are delivered one at a time and in order,
+/// and `connected` precedes the node's first message. The methods must not block or wait for a lock
+/// that is held while a messenger is opened or closed.
 public interface PeerListener {
-  /// Messages can be sent to it from now on.
+  /// Called when messages can be sent to the node.
   void connected(long identity);
 
-  /// What was on its way to it or from it may be lost.
+  /// Called when the node disconnects. Messages in flight in either direction may be lost.
   void disconnected(long identity);
 
-  /// A connection was refused, by this node or by the other. Told again at every attempt.
+  /// Called on every connection attempt that either side rejects.
   default void refused(Refusal refusal) {}
 }

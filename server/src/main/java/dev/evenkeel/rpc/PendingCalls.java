@@ -15,20 +15,20 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The calls to one peer that wait for their answer. Whoever takes a call out of here tells its
-/// outcome, so each has exactly one.
+/// The calls to one peer that are waiting for a response. The thread that removes a call delivers
+/// its outcome, so each call has exactly one.
 ///
-/// Deadlines cost one timer for all: it is set for the earliest deadline there is, and when it
-/// fires it takes what is due and looks for the next one.
+/// All deadlines share one timer, set for the earliest of them. When it fires, it fails the expired
+/// calls and is rescheduled for the next deadline.
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 final class PendingCalls<M> {
-  /// What [#add] returns instead of an id.
+  /// Error values that [#add] returns instead of an ID.
   static final long OVERLOADED = -1;
 
   static final long CLOSED = -2;
 
-  /// The sweep comes at most this often.
+  /// Minimum interval between sweeps for expired calls.
   private static final long SWEEP_NANOS_MIN = 2_000_000;
 
   private final Environment environment;
@@ -36,7 +36,7 @@ final class PendingCalls<M> {
   private final RpcMeter meter;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// By id; guarded by `lock`, as is everything below.
+  /// Keyed by call ID. This and all following fields are guarded by `lock`.
   private final Map<Long, Pending<M>> calls = new LinkedHashMap<>();
 
   private long bytes;
@@ -54,10 +54,11 @@ final class PendingCalls<M> {
     this.meter = meter;
   }
 
-  /// Takes a call in.
+  /// Registers a call.
   ///
-  /// @param size of the request in bytes, as far as it is known
-  /// @return its id, above 0, or [#OVERLOADED] or [#CLOSED]: then `done` is not kept
+  /// @param size the request's size in bytes, or 0 if unknown
+  /// @return a positive call ID, or [#OVERLOADED] or [#CLOSED], in which case `done` is never
+  ///     called
   long add(Duration deadline, int size, Consumer<CallOutcome<M>> done) {
     long now = environment.clock().monotonicNanos();
     lock.lock();
@@ -79,7 +80,7 @@ final class PendingCalls<M> {
     }
   }
 
-  /// The answer has come.
+  /// Completes a call with its response.
   void answer(long id, M answer) {
     @Nullable Pending<M> call = take(id);
     if (call == null) {
@@ -90,7 +91,7 @@ final class PendingCalls<M> {
     call.done.accept(new Answered<>(answer));
   }
 
-  /// No answer will come.
+  /// Fails a call if it is still pending.
   void fail(long id, Reason reason) {
     @Nullable Pending<M> call = take(id);
     if (call != null) {
@@ -98,12 +99,12 @@ final class PendingCalls<M> {
     }
   }
 
-  /// Ends all calls that wait as lost.
+  /// Fails all pending calls as lost.
   void giveUp() {
     takeAll(false).forEach(call -> fail(call, Reason.LOST));
   }
 
-  /// Fails all calls, and takes no more.
+  /// Fails all pending calls and rejects new ones.
   void close(Reason reason) {
     takeAll(true).forEach(call -> fail(call, reason));
   }
@@ -143,7 +144,7 @@ final class PendingCalls<M> {
     call.done.accept(new Failed<>(reason));
   }
 
-  /// With the lock held: has the sweep come by then, if not earlier.
+  /// Schedules a sweep for the deadline unless one is already due by then. The lock must be held.
   private void sweepAt(long deadlineNanos, long now) {
     if (sweep != null) {
       if (deadlineNanos - sweepAtNanos >= -SWEEP_NANOS_MIN) {

@@ -2,16 +2,16 @@ package dev.evenkeel.rpc;
 
 import java.util.function.Consumer;
 
-/// Takes what other nodes send. Called on a thread of the transport, for each peer in the order in
-/// which it sent; must not block.
+/// Handles messages from other nodes. Called on a transport thread, in the order in which each peer
+/// sent them. Must not block.
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 public interface Receiver<M> {
   /// @param from the sender's identity
   void message(long from, M message);
 
   /// @param from the caller's identity
-  /// @param answer to be called once, at any time, on any thread; a request that is never answered
-  ///   runs into the caller's deadline
+  /// @param answer must be called at most once, at any time and on any thread; if it is never
+  ///     called, the caller times out
   void request(long from, M request, Consumer<M> answer);
 }

@@ -1,27 +1,28 @@
 package dev.evenkeel.rpc;
 
-/// Why two nodes do not talk with each other.
+/// The reason that a handshake between two nodes was rejected.
 ///
-/// @param byPeer whether the other node refused this one
-/// @param sentence one sentence for the operator; the same on both sides
+/// @param byPeer whether the peer rejected this node
+/// @param sentence a one-sentence explanation for the operator, identical on both sides
 public record Refusal(Reason reason, boolean byPeer, String sentence) {
-  /// Reasons with their numbers on the wire.
+  /// Rejection reasons and their codes on the wire.
   public enum Reason {
-    /// The two belong to different regions.
+    /// The nodes belong to different regions.
     OTHER_REGION(1),
-    /// The other node has this node's own identity: one of the two runs on a copy of the data
+    /// The peer has the same identity as this node, so one of them runs on a copy of the data
     /// directory.
     OWN_IDENTITY(2),
-    /// Another process with the same identity is known, which was started as often, or less often
-    /// and is still heard: one of them runs on a copy of the data directory.
+    /// Another process with the same identity is known, and it either has the same start count or
+    /// has a lower one and is still responsive. One of them runs on a copy of the data directory.
     CLONED(3),
-    /// The identity is known from a later start: this is an old copy of its data directory.
+    /// The identity is already known with a higher start count, so the node runs on an old copy of
+    /// its data directory.
     OLDER_LIFE(4),
     /// Another data directory is connected under the same node number.
     NUMBER_TAKEN(5),
-    /// No protocol version that both speak.
+    /// The nodes have no protocol version in common.
     UNKNOWN_VERSION(6),
-    /// The address leads to another node, or the certificate names another.
+    /// The address or the certificate belongs to a different node.
     OTHER_NODE(7);
 
     private final int number;
@@ -34,7 +35,8 @@ public record Refusal(Reason reason, boolean byPeer, String sentence) {
       return number;
     }
 
-    /// A reason that this program does not know comes from a newer one.
+    /// Decodes a reason. An unknown code comes from a newer release and is treated as a version
+    /// mismatch.
     static Reason of(int number) {
       for (Reason reason : values()) {
         if (reason.number == number) {

@@ -3,15 +3,15 @@ package dev.evenkeel.rpc;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// One frame of a tunnel, wrapped for its way to the relay or from the relay.
+/// A tunneled frame, wrapped for transmission to or from the relay.
 ///
-/// @param tunnel chosen by the node that opened the tunnel
+/// @param tunnel the tunnel ID, chosen by the node that opened the tunnel
 /// @param forwarded false on the way to the relay, true on the way from it. A forwarded frame is
-///   never forwarded again, so frames cannot loop
-/// @param node the number of the destination; in a forwarded frame, that of the origin
+///     never forwarded again, so frames cannot loop
+/// @param node the destination's node number; in a forwarded frame, the origin's
 /// @param payload the wrapped frame; empty for [Step#CLOSE]
 record RelayFrame(long tunnel, Step step, boolean forwarded, int node, ByteBuffer payload) {
-  /// Wrapping makes a frame longer by at most this.
+  /// The maximum number of bytes that wrapping adds to a frame.
   static final int OVERHEAD_BYTES_MAX = 32;
 
   /// The position of a frame in its tunnel.
@@ -39,7 +39,7 @@ record RelayFrame(long tunnel, Step step, boolean forwarded, int node, ByteBuffe
     return new RelayFrame(tunnel, Step.CLOSE, forwarded, node, ByteBuffer.allocate(0));
   }
 
-  /// This frame as the relay passes it on.
+  /// Returns the frame that the relay forwards to the destination.
   RelayFrame forwardedFrom(int origin) {
     return new RelayFrame(tunnel, step, true, origin, payload);
   }

@@ -3,16 +3,16 @@ package dev.evenkeel.rpc;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/// Takes the answer to one request, once.
+/// A callback that accepts exactly one response to a request.
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 abstract class Reply<M> implements Consumer<M> {
   private final AtomicBoolean given = new AtomicBoolean();
 
   @Override
   public final void accept(M answer) {
     if (!given.compareAndSet(false, true)) {
-      throw new IllegalStateException("a request is answered twice");
+      throw new IllegalStateException("a request received two responses");
     }
     give(answer);
   }

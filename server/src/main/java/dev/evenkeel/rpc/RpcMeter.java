@@ -8,7 +8,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/// The figures of a messenger.
+/// The metrics and probes of a messenger.
 final class RpcMeter {
   static final String CONNECTED = "rpc.connected";
   static final String CONNECTION_LOST = "rpc.connection-lost";
@@ -42,7 +42,7 @@ final class RpcMeter {
   final Counter receivedBytes;
   final Counter relayed;
 
-  /// From the call to its answer; calls that fail are not in it.
+  /// The time from a call to its response. Excludes failed calls.
   final LatencyHistogram answered;
 
   private final Probes probes;
@@ -55,11 +55,11 @@ final class RpcMeter {
     probes = telemetry.probes();
     sent = telemetry.counter("rpc.frames.sent", "Frames queued for other nodes.");
     sentBytes = telemetry.counter("rpc.bytes.sent", "Bytes of frames queued for other nodes.");
-    received = telemetry.counter("rpc.frames.received", "Frames that came from other nodes.");
+    received = telemetry.counter("rpc.frames.received", "Frames received from other nodes.");
     receivedBytes =
-        telemetry.counter("rpc.bytes.received", "Bytes of frames that came from other nodes.");
+        telemetry.counter("rpc.bytes.received", "Bytes of frames received from other nodes.");
     relayed = telemetry.counter("rpc.frames.relayed", "Frames forwarded between two other nodes.");
-    answered = telemetry.latency("rpc.call", "Time from a call of another node to its answer.");
+    answered = telemetry.latency("rpc.call", "Time from a call to another node until its response.");
     answers = outcome(telemetry, "answered");
     for (CallOutcome.Reason reason : CallOutcome.Reason.values()) {
       failures.put(reason, outcome(telemetry, reason.label()));
@@ -70,7 +70,7 @@ final class RpcMeter {
           telemetry.counter(
               "rpc.messages.dropped", "Messages never sent, by reason.", "reason", drop.label));
     }
-    telemetry.gauge("rpc.calls.in-flight", "Calls that wait for their answer.", inFlight::sum);
+    telemetry.gauge("rpc.calls.in-flight", "Calls waiting for a response.", inFlight::sum);
   }
 
   static void gaugePeers(Telemetry telemetry, Messenger<?> messenger) {
@@ -82,7 +82,7 @@ final class RpcMeter {
   }
 
   private static Counter outcome(Telemetry telemetry, String label) {
-    return telemetry.counter("rpc.calls", "Calls of other nodes, by outcome.", "outcome", label);
+    return telemetry.counter("rpc.calls", "Calls to other nodes, by outcome.", "outcome", label);
   }
 
   void hit(String event) {
@@ -103,13 +103,13 @@ final class RpcMeter {
     answered.record(nanos);
   }
 
-  /// A call that was in flight has failed.
+  /// Counts a call that failed while in flight.
   void failed(CallOutcome.Reason reason) {
     inFlight.decrement();
     count(failures, reason);
   }
 
-  /// A call that never got under way.
+  /// Counts a call that was rejected before it was sent.
   void turnedAway(CallOutcome.Reason reason) {
     count(failures, reason);
   }

@@ -10,13 +10,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Connections through a third node, the relay, for two nodes that cannot reach each other.
+/// Connects two nodes that cannot reach each other through a third node, the relay.
 ///
-/// A tunnel carries an ordinary [Link], so the handshake and all guarantees of calls hold between
-/// its two ends. The relay keeps no state: it passes each frame from one direct link to another.
-/// Any thread.
+/// A tunnel carries an ordinary [Link], so the handshake and all call guarantees apply between its
+/// two ends. The relay keeps no state: it passes each frame from one direct link to another.
+/// Thread-safe.
 ///
-/// @param <M> the messages
+/// @param <M> the message type
 final class Tunnels<M> {
   private static final long SPREAD = 0x9E37_79B9_7F4A_7C15L;
 
@@ -77,7 +77,7 @@ final class Tunnels<M> {
     }
   }
 
-  /// Ends the tunnels that ran over a direct link which has ended.
+  /// Closes the tunnels that ran over a direct link that has ended.
   void carrierEnded(Link<M> carrier) {
     for (Tunnel tunnel : open.values()) {
       if (tunnel.carrier.equals(carrier)) {

@@ -1,73 +1,83 @@
-/// Node-to-node messages.
+/// Transport for node-to-node messages.
 ///
-/// [Messenger] is what protocols see; [NetworkMessenger] carries it over the environment's network,
-/// [LocalMessenger] between the nodes of one process.
+/// Protocols use the [Messenger] interface. [NetworkMessenger] implements it over the environment's
+/// network, and [LocalMessenger] between the nodes of one process.
 ///
 /// ```
-/// owner's message ─▶ MessageCodec ─▶ frame ─▶ Link ─▶ environment.Network ─▶ Link ─▶ Receiver
-///                                              │ hello, ping, PendingCalls
-///                    Peer: one per node number ┘ connects again and again
+/// message ─▶ MessageCodec ─▶ frame ─▶ Link ─▶ environment.Network ─▶ Link ─▶ Receiver
+///                                      │ hello, ping, PendingCalls
+///            Peer: one per node number ┘ reconnects indefinitely
 /// ```
 ///
-/// ## Promises
+/// ## Guarantees
 ///
-/// - A message arrives at most once, whole, and after everything the same thread sent to that node
-///   before on the same connection. Nothing is sent again. A [Messenger#send] has no outcome.
-/// - A [Messenger#call] has exactly one outcome. NOT_SENT and OVERLOADED mean that nothing was
-///   done; LOST and TIMED_OUT that it may have been ([CallOutcome.Reason#isUnknown]).
+/// - A message arrives at most once, intact, and after all messages that the same thread sent
+///   earlier on the same connection. Nothing is retransmitted. [Messenger#send] reports no outcome.
+/// - A [Messenger#call] has exactly one outcome. NOT_SENT and OVERLOADED mean that the request was
+///   not executed. LOST and TIMED_OUT mean that it may have been ([CallOutcome.Reason#isUnknown]).
 /// - A message that does not fit into a frame fails only its own call. A one-way message is dropped
 ///   and counted.
-/// - Identities, not addresses: what is meant for one incarnation of a node's directory never
-///   reaches another. `connected` comes before the node's first message.
-/// - Everything that waits has a bound ([RpcLimits], the network's queue). A full one drops
-///   messages and fails calls at once; nobody is blocked.
+/// - Messages are addressed to identities, not network addresses. A message for one incarnation of
+///   a node's data directory never reaches another. `connected` is called before a node's first
+///   message is delivered.
+/// - Every queue is bounded ([RpcLimits] and the network's queue). A full queue drops messages and
+///   fails calls immediately instead of blocking.
 ///
-/// Not promised: that a message reaches a node that reads no more (its own timers must tell), or
-/// any order between nodes. A protocol that has to be safe under loss, duplication and reordering
-/// is tested under them in the simulated network.
+/// There is no guarantee that a message reaches a node that has stopped reading; protocols must
+/// detect that with their own timers. There is also no ordering across nodes. Protocols that must
+/// tolerate loss, duplication and reordering are tested against them in the simulated network.
 ///
-/// ## Frame, version 1
+/// ## Frame format, version 1
 ///
-/// Big-endian. The length in front is the network's matter; at most [Network#FRAME_BYTES_MAX].
+/// Big-endian. The network layer adds the length prefix and limits a frame to
+/// [Network#FRAME_BYTES_MAX].
 ///
 /// ```
 /// | length 4 | version 1 | kind 1 | request id 8 | crc32c 4 | body |
-///              └──────── checksum covers ──────┘            └────┘
-/// kind  1 hello   2 refusal   3 message   4 request   5 answer   6 failure   7 ping
+///            └──────── checksum covers ──────────┘          └──────┘
+/// kind  1 hello   2 rejection   3 message   4 request   5 response   6 failure   7 ping
 ///       8 relay: 1 step (1 open, 2 data, 3 close)   2 forwarded   3 node   4 the wrapped frame
 /// ```
 ///
-/// Bodies are in protobuf's wire format ([MessageOutput], [MessageInput]). Each side's first frame
-/// is its [Hello] (who connected speaks first) or a refusal. `request id` is the caller's, unique
-/// on its connection; an answer or a failure repeats it. A frame that does not verify, or comes out
-/// of place, ends the connection; a body that the owner's codec cannot read costs that message
-/// only.
+/// Bodies use the protobuf wire format ([MessageOutput], [MessageInput]). Each side's first frame
+/// is its [Hello] or a rejection, and the side that connected sends first. The caller picks a
+/// `request id` that is unique on the connection, and the response or failure echoes it. A corrupt
+/// or unexpected frame closes the connection. A body that the codec cannot decode affects only that
+/// message.
 ///
 /// ## Handshake
 ///
-/// Refused, with one sentence for the operators of both nodes ([Refusal]): another region, the own
-/// identity (a cloned directory), a second process of an identity (of the same life, or of a later
-/// one while the earlier process is heard), an earlier life of it than is known, a number that
-/// another directory uses, no common version, another node than the address or the certificate
-/// says. The node decides whether it stops.
+/// A connection is rejected, with a message for the operators of both nodes ([Refusal]), if the
+/// peer:
 ///
-/// Each side sends a ping every second; a peer that was not heard for five is gone.
+/// - belongs to another region;
+/// - has this node's identity (a cloned data directory);
+/// - is a second process with a known identity, with the same start count, or with a higher one
+///   while the earlier process is still responsive;
+/// - has a lower start count than is already known;
+/// - has a node number that another data directory uses;
+/// - has no protocol version in common with this node; or
+/// - is not the node that the address or certificate names.
+///
+/// The node decides whether a rejection makes it shut down. Each side sends a ping every second,
+/// and a peer that is silent for five seconds is disconnected.
 ///
 /// ## Relaying
 ///
 /// When a link is silent for two seconds, or there has been none for one, the two nodes open a
 /// tunnel through a third node that has a direct link to both ([Tunnels]). The tunnel carries an
-/// ordinary link, handshake included, so every promise above holds and the layers above see only a
-/// reconnection. A frame is forwarded at most once. Direct attempts continue, and a direct link
+/// ordinary link, handshake included, so every guarantee above holds and the layers above see only
+/// a reconnection. A frame is forwarded at most once. Direct attempts continue, and a direct link
 /// replaces the tunnel. Calls in flight on a replaced link may still complete. Only nodes whose
-/// hello says that they relay take part. A node that is reached through a tunnel is both connected
-/// and absent.
+/// hello advertises relaying take part. A node that is reached through a tunnel is reported as both
+/// connected and unreachable.
 ///
-/// For a node that should be connected and is not, [Absence] says since when, and why: a
-/// [dev.evenkeel.environment.ConnectionFailure] of the network, or a refusal. A connection that
-/// somebody else tried to make is told without a node, since nobody has proved to be one.
+/// For a node that should be connected but is not, [Absence] reports the start time and the cause:
+/// a [dev.evenkeel.environment.ConnectionFailure] from the network, or a rejection. A failed
+/// inbound connection is reported without a node, because the peer has not been authenticated.
 ///
-/// Not here: what messages mean, retries, who leads (`replica`, `router`).
+/// The meaning of messages, retries and leader tracking belong to the replica and the request
+/// router.
 @NullMarked
 package dev.evenkeel.rpc;
 

@@ -8,10 +8,11 @@ import java.lang.invoke.MethodHandle;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Linux's clock that goes on while the machine is suspended, as clock_gettime(2) has it.
+/// Reads Linux's `CLOCK_BOOTTIME`, which keeps running while the machine is suspended; see
+/// clock_gettime(2).
 ///
-/// The call is critical: it takes tens of nanoseconds, has no transition of the thread's state, and
-/// writes to an array on the heap, so that no thread needs memory of its own.
+/// The downcall is linked as critical. It takes tens of nanoseconds, needs no thread state
+/// transition, and writes to a heap array, so threads need no native memory of their own.
 final class BootClock {
   private static final System.Logger LOGGER = System.getLogger(BootClock.class.getName());
 
@@ -20,27 +21,27 @@ final class BootClock {
 
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-  /// Null where there is no such clock. Constant, so that the compiler sees through it.
+  /// Null if the clock is unavailable. A constant, so that the JIT compiler can inline the call.
   private static final @Nullable MethodHandle CLOCK_GETTIME = link();
 
   private BootClock() {}
 
-  /// Whether this machine has it; else that was said in the log.
+  /// Whether the clock is available. If it is not, the reason has been logged.
   static boolean isThere() {
     return CLOCK_GETTIME != null;
   }
 
-  /// Nanoseconds since the machine was started.
+  /// Returns the nanoseconds since boot.
   static long nanos() {
     MethodHandle function = CLOCK_GETTIME;
     if (function == null) {
-      throw new IllegalStateException("this machine has no such clock");
+      throw new IllegalStateException("CLOCK_BOOTTIME is not available");
     }
     return read(function);
   }
 
   private static long read(MethodHandle function) {
-    // A timespec of 64 bits: seconds, nanoseconds.
+    // A 64-bit `timespec`: seconds and nanoseconds.
     long[] time = new long[2];
     int error;
     try {
@@ -48,10 +49,10 @@ final class BootClock {
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new AssertionError("C throws nothing", e);
+      throw new AssertionError("unexpected exception from a native call", e);
     }
     if (error != 0) {
-      throw new UnsupportedOperationException("clock_gettime knows no CLOCK_BOOTTIME");
+      throw new UnsupportedOperationException("clock_gettime does not support CLOCK_BOOTTIME");
     }
     return time[0] * NANOS_PER_SECOND + time[1];
   }
@@ -59,7 +60,7 @@ final class BootClock {
   @SuppressWarnings("restricted")
   private static @Nullable MethodHandle link() {
     if (!System.getProperty("os.name", "").toLowerCase(Locale.ROOT).equals("linux")) {
-      missing("only Linux is asked for it");
+      missing("CLOCK_BOOTTIME requires Linux");
       return null;
     }
     try {
@@ -81,6 +82,6 @@ final class BootClock {
   private static void missing(String why) {
     LOGGER.log(
         System.Logger.Level.INFO,
-        "the monotonic clock may stand still while this machine is suspended: " + why);
+        "the monotonic clock may stop while this machine is suspended: " + why);
   }
 }

@@ -12,10 +12,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The certificates of this node, read again when their files change: connections that are made
-/// from then on use them. New files that cannot be used leave the old ones in place.
+/// This node's certificates, reloaded when their files change. New connections use the latest ones.
+/// If the new files are unusable, the old certificates stay in use.
 ///
-/// One thread looks at a time; any may ask for what is [#current].
+/// Only one thread may poll at a time. [#current] is thread-safe.
 final class CertificateFiles<C extends CertificateFiles.Read> {
   private static final System.Logger LOGGER = System.getLogger(CertificateFiles.class.getName());
 
@@ -24,34 +24,34 @@ final class CertificateFiles<C extends CertificateFiles.Read> {
   private final Reader<C> reader;
   private volatile C current;
 
-  /// What the files held at the last look.
+  /// The file contents at the last poll.
   private byte[] seen;
 
-  /// Whether that is in use, or said to be of no use.
+  /// Whether those contents have been either loaded or reported as unusable.
   private boolean settled = true;
 
   private @Nullable String said;
   private final ExpiryWarnings expiry = new ExpiryWarnings();
 
-  /// What was made of the files.
+  /// The certificates loaded from the files.
   interface Read {
-    /// The certificate that this node shows.
+    /// Returns the certificate that this node presents.
     X509Certificate own();
 
-    /// Every certificate in use: the chain of this node, and the trusted CAs.
+    /// Returns every certificate in use: this node's chain and the trusted CAs.
     List<X509Certificate> all();
 
-    /// What others would find wrong with that by now; null for nothing.
+    /// Returns the reason why peers would currently reject this node's certificate, or null.
     @Nullable ConnectionFailure complaint();
   }
 
   interface Reader<C> {
-    /// @throws IOException in one sentence, when the files cannot be used
+    /// @throws IOException with a one-line message if the files are unusable
     C read() throws IOException;
   }
 
-  /// @param users whose connections use them, such as `between nodes`
-  /// @throws IOException when the files cannot be used
+  /// @param users describes the connections in log messages, such as `between nodes`
+  /// @throws IOException if the files are unusable
   CertificateFiles(String users, List<Path> files, Reader<C> reader) throws IOException {
     this.users = users;
     this.files = files;
@@ -61,10 +61,10 @@ final class CertificateFiles<C extends CertificateFiles.Read> {
     warnOfExpiry();
   }
 
-  /// Those for connections between nodes.
+  /// Loads the certificates for connections between nodes.
   ///
-  /// @param node that the certificate must name; 0 for any
-  /// @throws IOException when the files cannot be used
+  /// @param node the node that the certificate must name, or 0 for any
+  /// @throws IOException if the files are unusable
   static CertificateFiles<NodeCertificates> open(TlsFiles files, int node) throws IOException {
     return new CertificateFiles<>(
         "between nodes",
@@ -76,8 +76,8 @@ final class CertificateFiles<C extends CertificateFiles.Read> {
     return current;
   }
 
-  /// Takes what the files hold if it is new. They are not replaced at one moment, so what does not
-  /// fit together is complained of only when it is the same at the next look.
+  /// Reloads the files if they have changed. They are not replaced atomically, so a mismatch is
+  /// reported only if it persists until the next poll.
   void look() {
     byte[] now = contents();
     boolean isNew = !Arrays.equals(now, seen);
@@ -104,14 +104,14 @@ final class CertificateFiles<C extends CertificateFiles.Read> {
           System.Logger.Level.INFO,
           "new connections "
               + users
-              + " use the new certificate, which is good until "
+              + " use the new certificate, which is valid until "
               + current.own().getNotAfter().toInstant());
     } catch (IOException e) {
       settled = isLasting;
       if (isLasting) {
         LOGGER.log(
             System.Logger.Level.WARNING,
-            "the certificate in use stays, since the new one is of no use: " + e.getMessage());
+            "keeping the current certificate because the new one is unusable: " + e.getMessage());
       }
     }
   }
@@ -129,7 +129,8 @@ final class CertificateFiles<C extends CertificateFiles.Read> {
       try {
         all.writeBytes(Files.readAllBytes(file));
       } catch (IOException e) {
-        // Missing for a moment while it is replaced, or for good: then reading it says so.
+        // The file may be missing briefly while it is replaced. If it stays missing, the reload
+        // reports it.
         all.writeBytes(new byte[] {0});
       }
     }

@@ -7,20 +7,20 @@ import java.nio.channels.FileChannel;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// An open file of the file system.
+/// An open file in the local file system.
 ///
-/// @param name as given to [FileDisk], for messages
+/// @param name the name passed to [FileDisk], used in error messages
 record ChannelFile(String name, FileChannel channel) implements Disk.File {
   @Override
   public long size() throws IOException {
     try {
       return channel.size();
     } catch (IOException e) {
-      throw FileDisk.failure("ask for the size of", name, e);
+      throw FileDisk.failure("get the size of", name, e);
     }
   }
 
-  /// Outside of the heap: the operating system would have any other copied first.
+  /// Allocates a direct buffer, because a heap buffer would be copied on every system call.
   @Override
   public ByteBuffer buffer(int bytes) {
     return ByteBuffer.allocateDirect(bytes);
@@ -55,8 +55,8 @@ record ChannelFile(String name, FileChannel channel) implements Disk.File {
     }
   }
 
-  /// Syncs on the calling thread. Of the metadata only what is needed to find the bytes again is
-  /// made durable, so a file that does not grow costs one write to the device.
+  /// Syncs on the calling thread. Only the metadata needed to read the data back is synced, so a
+  /// file that does not grow costs one device write.
   @Override
   public void sync(Consumer<@Nullable IOException> done) {
     @Nullable IOException failure = null;

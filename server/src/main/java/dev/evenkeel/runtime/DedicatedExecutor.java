@@ -6,8 +6,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// One platform thread with a queue. The thread is woken only when it sleeps, so that a busy one
-/// costs those who bring tasks no system call.
+/// An executor with one platform thread and a queue. The thread is unparked only if it is asleep,
+/// so submitting to a busy executor costs no system call.
 final class DedicatedExecutor implements Executor {
   private final ConcurrentLinkedQueue<Runnable> queue = new ConcurrentLinkedQueue<>();
   private final FatalErrors fatal;
@@ -28,13 +28,13 @@ final class DedicatedExecutor implements Executor {
     }
   }
 
-  /// Ends the thread after it has run what is in the queue.
+  /// Stops the thread once it has run all queued tasks.
   void close() {
     closing = true;
     LockSupport.unpark(thread);
   }
 
-  /// Waits for the end; false when it did not come in time.
+  /// Waits for the thread to exit. Returns false on timeout.
   boolean awaitEnd(Duration time) throws InterruptedException {
     return thread.equals(Thread.currentThread()) || thread.join(time);
   }
@@ -53,8 +53,8 @@ final class DedicatedExecutor implements Executor {
     }
   }
 
-  /// `asleep` is set before the queue is looked at again, and a task is added before `asleep` is
-  /// read: one of the two sides sees the other.
+  /// Parks the thread. This side sets `asleep` before rechecking the queue, and a submitter adds
+  /// its task before reading `asleep`, so no wake-up is lost.
   private void sleep() {
     asleep = true;
     if (queue.isEmpty() && !closing) {

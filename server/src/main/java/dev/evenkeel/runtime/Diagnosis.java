@@ -12,9 +12,9 @@ import java.util.Locale;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out why one connection came to nothing, from what was seen of it. Event loop only.
+/// Determines why a connection failed from the events observed on it. Confined to the event loop.
 final class Diagnosis {
-  /// A TLS record that begins a handshake, where the length of a frame is expected.
+  /// The first bytes of a TLS handshake record, as they appear in place of a frame length.
   private static final int TLS_HANDSHAKE = 0x1603;
 
   private final String other;
@@ -25,23 +25,23 @@ final class Diagnosis {
   private boolean isHeard;
   private boolean isInHandshake;
 
-  /// The first that was found.
+  /// The first failure observed.
   private @Nullable IOException reason;
 
-  /// @param other where the other side is, for people
-  /// @param own what this node shows; null without TLS
+  /// @param other describes the peer in error messages
+  /// @param own this node's certificates, or null without TLS
   Diagnosis(String other, @Nullable NodeCertificates own) {
     this.other = other;
     this.own = own;
     this.isInHandshake = own != null;
   }
 
-  /// The TLS handshake is done, as far as this side knows: the other may not have judged yet.
+  /// Records that the TLS handshake has completed locally. The peer may still reject it.
   void shookHands() {
     isInHandshake = false;
   }
 
-  /// A frame has come.
+  /// Records that a frame has been received.
   void heard() {
     isHeard = true;
   }
@@ -52,20 +52,20 @@ final class Diagnosis {
     }
   }
 
-  /// What came instead of a frame's length.
+  /// Returns the error for an invalid frame length.
   IOException noLength(int length) {
     return !isHeard && length >>> Short.SIZE == TLS_HANDSHAKE
         ? new ConnectionFailure(
             Kind.ONE_SIDE_WITHOUT_TLS,
             other
-                + " speaks TLS, and this node has no certificates: give them to all nodes or none")
-        : new IOException("a frame of " + Integer.toUnsignedString(length) + " bytes came");
+                + " uses TLS, but this node has no certificates; configure them on all nodes or none")
+        : new IOException("received an oversized frame of " + Integer.toUnsignedString(length) + " bytes");
   }
 
-  /// Why the connection ended that this node had made.
+  /// Returns the reason why an outgoing connection ended.
   ///
-  /// @param isClosedHere whether this node did that
-  /// @return null where both sides closed it in order
+  /// @param isClosedHere whether this node closed it
+  /// @return the reason, or null if it was closed gracefully
   @Nullable IOException ofOutgoing(boolean isClosedHere) {
     if (reason instanceof ConnectionFailure || isHeard || isClosedHere) {
       return reason;
@@ -73,19 +73,19 @@ final class Diagnosis {
     if (isInHandshake) {
       return new ConnectionFailure(
           Kind.ONE_SIDE_WITHOUT_TLS,
-          other + " breaks off the TLS handshake: it may have been started without certificates",
+          other + " aborted the TLS handshake; it may have been started without certificates",
           reason);
     }
     return own == null
         ? new ConnectionFailure(
             Kind.ONE_SIDE_WITHOUT_TLS,
             other
-                + " hangs up without a word: it may demand TLS, and this node has no certificates",
+                + " closed the connection without responding; it may require TLS, but this node has no certificates",
             reason)
-        : notTaken("it hangs up");
+        : notTaken("it closed the connection");
   }
 
-  /// Why a connection ended that the other side had made; null where that says nothing of it.
+  /// Returns the reason why an incoming connection ended, or null if there is none to report.
   @Nullable IOException ofIncoming() {
     return reason;
   }
@@ -100,18 +100,18 @@ final class Diagnosis {
       case ConnectTimeoutException _ ->
           new ConnectionFailure(
               Kind.NO_ANSWER,
-              other + " does not answer: look at its machine, and at the network and firewalls",
+              other + " is not responding; check the host, the network and firewalls",
               cause);
       case NoRouteToHostException _ ->
-          new ConnectionFailure(Kind.NO_ANSWER, "no network leads to " + other, cause);
+          new ConnectionFailure(Kind.NO_ANSWER, "no route to " + other, cause);
       case ConnectException _ ->
           new ConnectionFailure(
-              Kind.REFUSED, "nothing listens at " + other + ": start the node", cause);
+              Kind.REFUSED, "connection refused by " + other + "; start the node", cause);
       case NotSslRecordException _ ->
           new ConnectionFailure(
               Kind.ONE_SIDE_WITHOUT_TLS,
               other
-                  + " speaks no TLS, which this node demands: give certificates to all nodes or"
+                  + " does not use TLS, which this node requires; configure certificates on all nodes or"
                   + " none",
               cause);
       case SSLException _ -> notTaken(String.valueOf(cause.getMessage()));
@@ -129,7 +129,7 @@ final class Diagnosis {
             Kind.CERTIFICATE_NOT_TAKEN,
             String.format(
                 Locale.ROOT,
-                "%s does not take this node's certificate (%s): its log says why",
+                "%s rejected this node's certificate (%s); see its log for the reason",
                 other,
                 saying));
   }

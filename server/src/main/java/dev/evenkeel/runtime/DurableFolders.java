@@ -8,33 +8,33 @@ import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Folders whose names are still there after a power loss.
+/// Creates and syncs directories so that their entries survive a power loss.
 public final class DurableFolders {
-  /// Windows cannot open a folder, and makes its entries durable by itself.
+  /// Windows cannot open a directory, and makes its entries durable automatically.
   private static final boolean SYNCS_FOLDERS =
       !System.getProperty("os.name", "").startsWith("Windows");
 
   private DurableFolders() {}
 
-  /// How a folder is synced.
+  /// The operation that syncs a directory.
   @FunctionalInterface
   interface Sync {
     void sync(Path folder) throws IOException;
   }
 
-  /// Creates the folder and those above it that are missing. All their names are durable on return,
-  /// also of those that were there already: a process that died just now may have made them. A
-  /// folder above that this process may not read is left alone, and what is in it is up to its
-  /// owner.
+  /// Creates a directory and any missing parents. On return all their names are durable, including
+  /// existing ones that a process may have created just before it crashed. A parent that this
+  /// process cannot read is not synced; that is its owner's responsibility.
   ///
-  /// @param folder absolute
+  /// @param folder an absolute path
   public static void create(Path folder) throws IOException {
     create(folder, DurableFolders::sync);
   }
 
-  /// From the top: a folder gets its first entry when its own name is durable. So one that is there
-  /// and empty may be what a process left that died before the sync, and is synced again; one that
-  /// has an entry is durable, or was not made here.
+  /// Creates directories from the top down, adding an entry to a directory only after its own name
+  /// is durable. An existing empty directory may therefore be left over from a crash before the
+  /// sync, so it is synced again. A non-empty one is either durable or was created by something
+  /// else.
   static void create(Path folder, Sync sync) throws IOException {
     @Nullable Path above = folder.getParent();
     if (above == null) {
@@ -58,7 +58,7 @@ public final class DurableFolders {
     }
   }
 
-  /// Makes creations, renames and deletions in that folder durable.
+  /// Makes creations, renames and deletions in the directory durable.
   public static void sync(Path folder) throws IOException {
     if (SYNCS_FOLDERS) {
       try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {

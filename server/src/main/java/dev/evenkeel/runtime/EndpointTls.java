@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// TLS for the clients of this node, who need no certificate of their own. Files that change are
-/// read again.
+/// The TLS configuration for client connections. Clients do not need certificates of their own. The
+/// files are reloaded when they change.
 public final class EndpointTls implements Supplier<SslContext> {
-  /// How often [#look] is to be called.
+  /// How often [#look] should be called.
   public static final Duration LOOK = Duration.ofSeconds(5);
 
-  /// AWS's older SDKs and tools know only the second.
+  /// Older AWS SDKs and tools support only TLS 1.2.
   private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
   private final CertificateFiles<Shown> files;
@@ -30,32 +30,32 @@ public final class EndpointTls implements Supplier<SslContext> {
     this.files = files;
   }
 
-  /// @param certificate in PEM form, with those that lead to the authority
-  /// @param key of the certificate, without a password; may be the same file
-  /// @throws IOException in one sentence, when they cannot be used. A certificate that is out of
-  ///   date can: not to start would be worse
+  /// @param certificate a PEM file with the certificate and its chain
+  /// @param key the unencrypted private key; may be the same file
+  /// @throws IOException with a one-line message if the files are unusable; an expired certificate
+  ///     is accepted, because failing to start would be worse
   public static EndpointTls open(Path certificate, Path key) throws IOException {
     EndpointTls tls =
         new EndpointTls(
             new CertificateFiles<>(
-                "of clients", List.of(certificate, key), () -> Shown.read(certificate, key)));
+                "from clients", List.of(certificate, key), () -> Shown.read(certificate, key)));
     tls.look();
     return tls;
   }
 
-  /// For the next connection.
+  /// Returns the TLS context for a new connection.
   @Override
   public SslContext get() {
     return files.current().context();
   }
 
-  /// Takes new files up, and says in the log what clients will find wrong.
+  /// Reloads changed files and logs any problem that would make clients reject the certificate.
   public void look() {
     files.look();
   }
 
-  /// What clients on this machine have to call a server that listens there: what the certificate
-  /// says.
+  /// Returns the host name or address that local clients must use to match the certificate, given
+  /// the server's listen address.
   public String host(InetAddress address) {
     X509Certificate own = files.current().own();
     List<String> names =

@@ -3,7 +3,7 @@ package dev.evenkeel.runtime;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/// Tells the node of the first bug, once. Those that follow are mostly its consequences.
+/// Reports only the first fatal error to the node. Later ones are usually its consequences.
 final class FatalErrors {
   private final Consumer<Throwable> handler;
   private final AtomicBoolean told = new AtomicBoolean();
@@ -18,7 +18,7 @@ final class FatalErrors {
     }
   }
 
-  /// Runs it; false when it threw, after reporting that.
+  /// Runs the task. If it throws, reports the error and returns false.
   boolean run(Runnable task) {
     try {
       task.run();

@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A folder of this machine's file system.
+/// A [Disk] backed by a directory in the local file system.
 final class FileDisk implements Disk {
   private final Path root;
   private final FileStore store;
@@ -21,14 +21,15 @@ final class FileDisk implements Disk {
     this.store = store;
   }
 
-  /// The folder is created where it is missing, durably.
+  /// Opens the disk, durably creating the directory if it does not exist.
   static FileDisk open(Path root) throws IOException {
     Path absolute = root.toAbsolutePath().normalize();
     DurableFolders.create(absolute);
     return new FileDisk(absolute, Files.getFileStore(absolute));
   }
 
-  /// Durable on return: there is no other way to sync the folders in between.
+  /// Creates the directory durably, because callers have no other way to sync intermediate
+  /// directories.
   @Override
   public void createFolder(String folder) throws IOException {
     Path path = resolve(folder);
@@ -40,7 +41,7 @@ final class FileDisk implements Disk {
         parent = parent.resolve(name);
       }
     } catch (IOException e) {
-      throw failure("create folder", folder, e);
+      throw failure("create directory", folder, e);
     }
   }
 
@@ -108,7 +109,7 @@ final class FileDisk implements Disk {
     try {
       DurableFolders.sync(resolve(folder));
     } catch (IOException e) {
-      throw failure("sync folder", folder, e);
+      throw failure("sync directory", folder, e);
     }
   }
 
@@ -117,19 +118,19 @@ final class FileDisk implements Disk {
     try {
       return store.getUsableSpace();
     } catch (IOException e) {
-      throw failure("ask for the free space of", root.toString(), e);
+      throw failure("get the free space of", root.toString(), e);
     }
   }
 
   private Path resolve(String name) {
     Path path = root.resolve(name).normalize();
     if (!path.startsWith(root)) {
-      throw new IllegalArgumentException(name + " leads out of the data directory");
+      throw new IllegalArgumentException(name + " is outside the data directory");
     }
     return path;
   }
 
-  /// The exception with a text that stands alone: what was done, to which file, why it failed.
+  /// Wraps an exception with a message that names the operation, the file and the cause.
   static IOException failure(String action, String name, IOException cause) {
     String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
     return new IOException("cannot " + action + " " + name + ": " + reason, cause);

@@ -20,16 +20,16 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Objects as files below a folder, which several processes may share. What a process left that
-/// died while it wrote ends in `.part`, and counts for nothing.
+/// Stores objects as files under a directory, which several processes may share. Partial files left
+/// by a crashed writer end in `.part` and are ignored.
 public final class FolderObjects implements ObjectStore {
   private static final String PART = ".part";
 
   private final Path root;
   private final FolderRoom room;
 
-  /// @param root absolute; created when the first object comes
-  /// @param bytesMax what all objects may take; 0 for any size
+  /// @param root an absolute path; created by the first put
+  /// @param bytesMax the maximum total size of all objects, or 0 for no limit
   public FolderObjects(Path root, long bytesMax) {
     this.root = root;
     this.room = new FolderRoom(root, bytesMax);
@@ -38,7 +38,7 @@ public final class FolderObjects implements ObjectStore {
   private Path path(String name) {
     Path path = root.resolve(name).normalize();
     if (!path.startsWith(root) || path.equals(root)) {
-      throw new IllegalArgumentException("no object's name: " + name);
+      throw new IllegalArgumentException("invalid object name: " + name);
     }
     return path;
   }
@@ -46,7 +46,7 @@ public final class FolderObjects implements ObjectStore {
   @Override
   public void put(String name, byte[] content) throws IOException {
     Path path = path(name);
-    Path folder = Objects.requireNonNull(path.getParent(), "an object lies below the root");
+    Path folder = Objects.requireNonNull(path.getParent(), "object path has no parent");
     room.take(content.length);
     if (!Files.isDirectory(folder)) {
       DurableFolders.create(folder);
@@ -77,7 +77,7 @@ public final class FolderObjects implements ObjectStore {
     }
   }
 
-  /// Walks the folders in the order of their names, and leaves out those before the place.
+  /// Walks the directories in name order, skipping those that sort entirely before `after`.
   @Override
   public List<String> list(String folder, String after) throws IOException {
     List<String> found = new ArrayList<>();
@@ -85,7 +85,7 @@ public final class FolderObjects implements ObjectStore {
     return found;
   }
 
-  /// @param prefix the folder's name, with a slash at its end
+  /// @param prefix the directory's object name, with a trailing slash
   private static void list(Path folder, String prefix, String after, List<String> found)
       throws IOException {
     List<String> entries = new ArrayList<>();
@@ -93,7 +93,8 @@ public final class FolderObjects implements ObjectStore {
       for (Path file : files) {
         String name = prefix + file.getFileName();
         if (name.compareTo(after) < 0 && !after.startsWith(name)) {
-          // Before the place whatever it is, so the disk need not be asked.
+          // This entry sorts before `after` whether it is a file or a directory, so skip the
+          // `stat`.
           continue;
         }
         if (Files.isDirectory(file)) {

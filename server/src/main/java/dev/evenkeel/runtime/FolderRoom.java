@@ -9,10 +9,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Keeps a folder from growing over a bound. What is added here is counted; what was deleted, and
-/// what other processes add, is found out by a look at all files. Any thread.
+/// Enforces a size limit on a directory. Local additions are counted as they happen. Deletions, and
+/// additions by other processes, are detected by rescanning all files. Thread-safe.
 final class FolderRoom {
-  /// From one look at all files to the next.
+  /// The minimum interval between scans.
   private static final long LOOK_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private static final long MEGABYTE = 1L << 20;
@@ -21,18 +21,18 @@ final class FolderRoom {
   private final long bytesMax;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// Guarded by `lock`, as is the next.
+  /// This field and the next are guarded by `lock`.
   private long bytes = Long.MAX_VALUE;
 
   private long lookedAt = System.nanoTime() - LOOK_NANOS;
 
-  /// @param bytesMax 0 for any size
+  /// @param bytesMax the size limit, or 0 for no limit
   FolderRoom(Path folder, long bytesMax) {
     this.folder = folder;
     this.bytesMax = bytesMax;
   }
 
-  /// @throws IOException when the folder has no room for so much more
+  /// @throws IOException if the additional bytes would exceed the limit
   void take(long more) throws IOException {
     if (bytesMax == 0) {
       return;
@@ -45,7 +45,7 @@ final class FolderRoom {
       }
       if (bytes > bytesMax - more) {
         throw new IOException(
-            "the folder is full: it may take " + bytesMax / MEGABYTE + " MB (--archive-max)");
+            "the directory is full: its limit is " + bytesMax / MEGABYTE + " MB (--archive-max)");
       }
       bytes += more;
     } finally {
@@ -53,7 +53,7 @@ final class FolderRoom {
     }
   }
 
-  /// Something was deleted: before the folder counts as full again, it is looked at.
+  /// Records a deletion, so that the directory is rescanned before it is next reported as full.
   void freed() {
     lock.lock();
     try {
@@ -63,7 +63,7 @@ final class FolderRoom {
     }
   }
 
-  /// Files come and go meanwhile.
+  /// Sums the file sizes, tolerating files that are created or deleted during the scan.
   private long size() throws IOException {
     long[] sum = new long[1];
     if (Files.exists(folder)) {

@@ -23,31 +23,33 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/// One end of a connection: four bytes of length, then the frame, again and again.
+/// One end of a connection. Each frame is preceded by its four-byte length.
 ///
-/// Any thread puts frames into a queue; one task of the event loop copies what is there into large
-/// buffers and flushes once. While the socket takes nothing the queue fills, up to its bound.
-// A close or a write has no outcome that anybody could act on: a failed one closes the channel.
+/// Any thread can queue frames. A single event loop task copies the queued frames into large
+/// buffers and flushes once. While the socket is not writable, the queue grows up to its limit.
+///
+/// Futures are ignored: the result of a close is not actionable, and a failed write closes the
+/// channel.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class FrameChannel extends ByteToMessageDecoder implements Network.Connection {
-  /// As many bytes of frames are put into one buffer, if no single one is longer.
+  /// The target size of a batch of frames. A longer frame exceeds it.
   private static final int BATCH_BYTES = 64 << 10;
 
   private static final int LENGTH_BYTES = 4;
 
-  /// How long closing waits for what was sent before.
+  /// How long closing waits for earlier frames to be sent.
   private static final long CLOSE_MILLIS_MAX = 1_000;
 
   private final FatalErrors fatal;
   private final Supplier<Network.ConnectionListener> listeners;
 
-  /// Told of a connection that nobody has heard yet; null where this node connects: then the
-  /// listener is told also when that fails.
+  /// Notified if an incoming connection fails before it has a listener. Null for an outgoing
+  /// connection, whose listener is notified of such failures.
   private final Network.@Nullable Acceptor acceptor;
 
   private final Diagnosis diagnosis;
 
-  /// Whether there was a connection at all. Event loop only.
+  /// Whether the connection was ever established. Accessed only on the event loop.
   private boolean active;
 
   private final long queueBytesMax;
@@ -55,16 +57,16 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
   private final AtomicLong queuedBytes = new AtomicLong();
   private final AtomicBoolean drainIsDue = new AtomicBoolean();
 
-  /// What the drain is putting together; used on the event loop.
+  /// The batch being assembled by the drain. Accessed only on the event loop.
   private final List<ByteBuffer> batch = new ArrayList<>();
 
-  /// Set on the event loop before anybody else can know this connection.
+  /// Set on the event loop before this connection is visible to other threads.
   private @Nullable Channel channel;
 
-  /// Set when the connection is open; used on the event loop.
+  /// Set when the connection opens. Accessed only on the event loop.
   private Network.@Nullable ConnectionListener listener;
 
-  /// The peer's certificate's; null without TLS.
+  /// The names in the peer's certificate, or null without TLS.
   private volatile @Nullable List<String> names;
 
   private volatile boolean closed;
@@ -90,7 +92,7 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
     return new FrameChannel(fatal, queueBytesMax, () -> listener, null, diagnosis);
   }
 
-  /// The acceptor is asked when the connection is open.
+  /// Creates an incoming channel. The acceptor supplies the listener once the connection is open.
   static FrameChannel incoming(
       FatalErrors fatal, long queueBytesMax, Network.Acceptor acceptor, Diagnosis diagnosis) {
     return new FrameChannel(fatal, queueBytesMax, acceptor::accepted, acceptor, diagnosis);
@@ -100,7 +102,7 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
   public boolean send(ByteBuffer frame) {
     int bytes = frame.remaining();
     if (bytes > Network.FRAME_BYTES_MAX) {
-      throw new IllegalArgumentException("a frame of " + bytes + " bytes");
+      throw new IllegalArgumentException("frame too large: " + bytes + " bytes");
     }
     if (closed || queuedBytes.get() >= queueBytesMax) {
       return false;
@@ -117,7 +119,8 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
     }
   }
 
-  /// The mark is taken away before the queue is read: a frame that comes later brings a new drain.
+  /// Writes the queued frames. The flag is cleared before the queue is read, so a frame that is
+  /// queued later schedules a new drain.
   private void drain() {
     drainIsDue.set(false);
     boolean written = false;
@@ -219,7 +222,7 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
     });
   }
 
-  /// A listener that throws is a bug of this node.
+  /// Calls the listener. An exception from it is treated as a fatal bug.
   private void hand(Runnable call) {
     if (!fatal.run(call) && channel != null) {
       channel.close();
@@ -261,7 +264,7 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
     context.close();
   }
 
-  /// No connection came about. On the event loop.
+  /// Reports that the connection could not be established. Called on the event loop.
   void failed(Throwable cause) {
     closed = true;
     diagnosis.broken(cause);
@@ -277,7 +280,7 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
     listener = null;
     Network.@Nullable Acceptor gate = acceptor;
     if (gate == null && !active) {
-      // Connecting failed: see `failed`.
+      // Connecting failed, which `failed` reports.
       return;
     }
     if (gate == null) {

@@ -15,18 +15,18 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Finds the addresses of hosts, on threads that nobody else waits for: a name server may take many
-/// seconds to answer, or never do.
+/// Resolves host names on dedicated threads, because a DNS server may take many seconds to respond
+/// or never respond.
 ///
-/// Whoever asks waits for a bounded time. After that, and where a host is not found any more, the
-/// address that it had last is taken.
+/// Callers wait for a bounded time. If the lookup times out or fails, the host's last known address
+/// is used.
 final class HostLookups implements AutoCloseable {
-  /// Look-ups at a time; the others wait their turn.
+  /// The maximum number of concurrent lookups; further ones are queued.
   private static final int THREADS = 4;
 
   private static final long IDLE_SECONDS = 30;
 
-  /// What the machine's resolver does; it blocks.
+  /// The system's blocking resolver.
   interface Resolver {
     InetAddress resolve(String host) throws UnknownHostException;
   }
@@ -37,7 +37,7 @@ final class HostLookups implements AutoCloseable {
   private final Map<String, CompletableFuture<InetAddress>> underWay = new ConcurrentHashMap<>();
   private final Map<String, InetAddress> known = new ConcurrentHashMap<>();
 
-  /// @param patience how long somebody who asks waits for an answer
+  /// @param patience how long a caller waits for a lookup
   HostLookups(Resolver resolver, Duration patience) {
     this.resolver = resolver;
     this.patience = patience;
@@ -53,12 +53,12 @@ final class HostLookups implements AutoCloseable {
     threads.allowCoreThreadTimeOut(true);
   }
 
-  /// The address of a host; fails with a [ConnectionFailure]. Never blocks.
+  /// Resolves a host without blocking. The future fails with a [ConnectionFailure].
   CompletableFuture<InetAddress> find(String host) {
     try {
       return CompletableFuture.completedFuture(InetAddress.ofLiteral(host));
     } catch (IllegalArgumentException _) {
-      // A name.
+      // Not an IP literal, so look it up.
     }
     return underWay
         .computeIfAbsent(host, this::begin)
@@ -95,11 +95,11 @@ final class HostLookups implements AutoCloseable {
         isSlow
             ? new ConnectionFailure(
                 Kind.NAME_UNANSWERED,
-                "no name server says which address " + host + " has: look at /etc/resolv.conf",
+                "DNS lookup of " + host + " timed out; check /etc/resolv.conf",
                 failure)
             : new ConnectionFailure(
                 Kind.NAME_UNKNOWN,
-                "no host is known by the name " + host + ": correct --nodes, or the name server",
+                "unknown host " + host + "; check --nodes and your DNS configuration",
                 failure));
   }
 

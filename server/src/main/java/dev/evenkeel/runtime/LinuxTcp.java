@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/// Socket options of Linux that deal with packet loss; see `tcp(7)` and `linux/tcp.h`. They have no
-/// effect on other systems.
+/// Linux socket options related to packet loss; see `tcp(7)` and `linux/tcp.h`. They have no effect
+/// on other systems.
 final class LinuxTcp {
   private static final int IPPROTO_TCP = 6;
 

@@ -9,21 +9,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Files that live in this process's memory, for nodes that keep nothing. Bytes never written, or
-/// written as zeros, take no memory.
+/// An in-memory [Disk] for nodes that persist nothing. Files are sparse: unwritten and all-zero
+/// ranges use no memory.
 final class MemoryDisk implements Disk {
   private final ConcurrentSkipListMap<String, MemoryFile> files = new ConcurrentSkipListMap<>();
   private final AtomicLong freeBytes;
   private final LongSupplier others;
 
-  /// @param capacityBytes how much all files together may hold
-  /// @param others bytes that other things take of it now
+  /// @param capacityBytes the total capacity for all files
+  /// @param others supplies the bytes of that capacity currently used for other purposes
   MemoryDisk(long capacityBytes, LongSupplier others) {
     this.freeBytes = new AtomicLong(capacityBytes);
     this.others = others;
   }
 
-  /// Folders exist as soon as a file is in them.
+  /// Does nothing, because directories exist implicitly.
   @Override
   public void createFolder(String folder) {}
 

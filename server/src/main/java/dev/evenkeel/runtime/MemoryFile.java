@@ -9,17 +9,17 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A file in memory: the chunks that hold something else than zeros.
+/// A sparse in-memory file that stores only the chunks containing non-zero data.
 final class MemoryFile implements Disk.File {
   private static final int CHUNK_BYTES = 64 << 10;
   private static final byte[] ZEROS = new byte[CHUNK_BYTES];
 
-  /// What is left of the disk's capacity; shared by all its files.
+  /// The disk's remaining capacity, shared by all its files.
   private final AtomicLong freeBytes;
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// Chunk number → its bytes. Guarded by `lock`, as is `size`.
+  /// The chunks by index. Guarded by `lock`, as is `size`.
   private final TreeMap<Long, byte[]> chunks = new TreeMap<>();
 
   private long size;
@@ -94,7 +94,7 @@ final class MemoryFile implements Disk.File {
   private byte[] allocate() throws IOException {
     if (freeBytes.addAndGet(-CHUNK_BYTES) < 0) {
       freeBytes.addAndGet(CHUNK_BYTES);
-      throw new IOException("no space left in the memory given to files");
+      throw new IOException("no space left on the in-memory disk");
     }
     return new byte[CHUNK_BYTES];
   }
@@ -108,7 +108,7 @@ final class MemoryFile implements Disk.File {
     return true;
   }
 
-  /// Gives the memory back after the file's deletion. Whoever still has it open sees an empty file.
+  /// Releases the memory of a deleted file. Handles that are still open see an empty file.
   void release() {
     lock.lock();
     try {
@@ -125,7 +125,7 @@ final class MemoryFile implements Disk.File {
     done.accept(null);
   }
 
-  /// Does nothing: the bytes stay for whoever opens the name again.
+  /// Does nothing, so that the content remains available when the file is reopened.
   @Override
   public void close() {}
 }

@@ -6,11 +6,11 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/// Objects that are gone when the process ends, as everything is in a region in memory.
+/// An object store for in-memory clusters. Its objects are lost when the process exits.
 public final class MemoryObjects implements ObjectStore {
   private final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
 
-  /// How much all take together.
+  /// Returns the total size of all objects.
   public long bytes() {
     return objects.values().stream().mapToLong(object -> object.length).sum();
   }

@@ -29,19 +29,22 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// TCP connections, in an event loop of their own, so that a busy endpoint does not delay them.
-// A close has no outcome that anybody could act on.
+/// TCP connections between nodes. They have their own event loop, so that a busy HTTP endpoint does
+/// not delay them.
+///
+/// Futures are ignored because the result of a close is not actionable.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class NettyNetwork implements Network, AutoCloseable {
-  /// One thread: a node has few peers, and everything they send stays in order without a lock.
+  /// One thread suffices because a node has few peers, and it keeps their frames in order without
+  /// locks.
   private static final int THREADS = 1;
 
   private static final int CONNECT_MILLIS_MAX = 2_000;
 
-  /// How long an attempt to connect waits for a name server.
+  /// How long a connection attempt waits for a DNS lookup.
   private static final int LOOKUP_MILLIS_MAX = 1_000;
 
-  /// How often the files of certificates are looked at.
+  /// How often the certificate files are polled.
   private static final long CERTIFICATES_SECONDS = 5;
 
   private static final int UNSENT_BYTES_LOW = 128 << 10;
@@ -74,7 +77,8 @@ final class NettyNetwork implements Network, AutoCloseable {
     }
   }
 
-  /// On a thread of its own: files may be slow.
+  /// Schedules the next poll of the certificate files. It runs on its own thread, because file I/O
+  /// may be slow.
   private void lookAtCertificatesLater(CertificateFiles<NodeCertificates> files) {
     group.schedule(
         () ->
@@ -106,7 +110,7 @@ final class NettyNetwork implements Network, AutoCloseable {
       throw new IOException(
           "cannot listen for other nodes on "
               + text(bind)
-              + ": the host's name has no address; correct --nodes, or look at the name server");
+              + ": the host name does not resolve; check --nodes and your DNS configuration");
     }
     ChannelFuture bound =
         new ServerBootstrap()
@@ -137,7 +141,7 @@ final class NettyNetwork implements Network, AutoCloseable {
   public void connect(int node, ConnectionListener listener) {
     @Nullable InetSocketAddress address = options.directory().apply(node);
     if (address == null) {
-      refuse(listener, new IOException("nobody knows the address of node " + node));
+      refuse(listener, new IOException("no known address for node " + node));
       return;
     }
     if (address.isUnresolved()) {
@@ -188,7 +192,7 @@ final class NettyNetwork implements Network, AutoCloseable {
     return address.getHostString() + ":" + address.getPort();
   }
 
-  /// Gives a channel its handlers.
+  /// Installs the channel's handlers.
   private static void equip(Channel channel, @Nullable SslContext tls, FrameChannel frames) {
     LinuxTcp.retransmitSooner(channel);
     if (tls != null) {
@@ -224,8 +228,8 @@ final class NettyNetwork implements Network, AutoCloseable {
       @Nullable NodeCertificates tls = certificates == null ? null : certificates.current();
       String from =
           channel.remoteAddress() instanceof InetSocketAddress address
-              ? "the node that connects from " + address.getAddress().getHostAddress()
-              : "a node that connects";
+              ? "the node connecting from " + address.getAddress().getHostAddress()
+              : "a connecting node";
       equip(
           channel,
           tls == null ? null : tls.server(),
@@ -234,7 +238,7 @@ final class NettyNetwork implements Network, AutoCloseable {
     }
   }
 
-  /// Closes every connection, and ends the thread.
+  /// Closes all connections and stops the event loop.
   @Override
   public void close() {
     lookups.close();

@@ -4,11 +4,11 @@ import dev.evenkeel.environment.Network;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 
-/// The network of a node that was given none: it reaches nobody.
+/// A network in which every connection fails, for nodes that have no network configured.
 ///
-/// @param listeners tells listeners that their connection failed
+/// @param listeners the executor that notifies listeners of the failure
 record NoNetwork(Executor listeners) implements Network {
-  private static final String REASON = "this node was given no network";
+  private static final String REASON = "this node has no network configured";
 
   @Override
   public Listening listen(Acceptor acceptor) throws IOException {

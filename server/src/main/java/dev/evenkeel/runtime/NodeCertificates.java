@@ -23,14 +23,15 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/// TLS between nodes: both sides show a certificate of the region's authority.
+/// The mutual TLS configuration between nodes. Both sides present a certificate issued by the
+/// cluster's CA.
 ///
-/// Names of hosts are not compared: a certificate names a node, which may move.
+/// Host names are not verified, because a certificate identifies a node and nodes can move.
 ///
-/// @param own what this node shows
+/// @param own this node's certificate
 /// @param all its chain and the trusted CAs
-/// @param client for connections that this node makes
-/// @param server for those that it takes
+/// @param client the context for outgoing connections
+/// @param server the context for incoming connections
 record NodeCertificates(
     X509Certificate own, List<X509Certificate> all, SslContext client, SslContext server)
     implements CertificateFiles.Read {
@@ -38,8 +39,8 @@ record NodeCertificates(
   private static final int DNS_NAME = 2;
   private static final int IP_ADDRESS = 7;
 
-  /// @param node that the certificate must name; 0 for any
-  /// @throws IOException in one sentence, when others would not take this node with these files
+  /// @param node the node that the certificate must name, or 0 for any
+  /// @throws IOException with a one-line message if peers would reject these certificates
   static NodeCertificates read(TlsFiles files, int node) throws IOException {
     try {
       OwnCertificate shown = OwnCertificate.read(files.certificate(), files.key());
@@ -68,7 +69,7 @@ record NodeCertificates(
       throw new IOException(
           String.format(
               Locale.ROOT,
-              "cannot use certificate %s, key %s and authority %s: %s",
+              "cannot use certificate %s, key %s and CA %s: %s",
               files.certificate(),
               files.key(),
               files.authority(),
@@ -102,18 +103,18 @@ record NodeCertificates(
     return PeerTrust.complaint(own, PeerTrust.Use.SERVER, PeerTrust.Use.CLIENT);
   }
 
-  /// The names in the certificate of the other side.
+  /// Returns the DNS names in the peer's certificate.
   static List<String> names(SslHandler handler) throws SSLPeerUnverifiedException {
     Certificate[] chain = handler.engine().getSession().getPeerCertificates();
     return names((X509Certificate) chain[0]);
   }
 
-  /// The alternative names of type DNS.
+  /// Returns the certificate's DNS subject alternative names.
   static List<String> names(X509Certificate certificate) {
     return names(certificate, DNS_NAME);
   }
 
-  /// The alternative names that are IP addresses, as Java writes these.
+  /// Returns the certificate's IP address subject alternative names, in Java's notation.
   static List<String> addresses(X509Certificate certificate) {
     return names(certificate, IP_ADDRESS);
   }
@@ -128,13 +129,13 @@ record NodeCertificates(
             .forEach(name -> names.add(String.valueOf(name.get(1))));
       }
     } catch (CertificateParsingException _) {
-      // It names nobody.
+      // Treat an unparsable extension as having no names.
       return List.of();
     }
     return names;
   }
 
-  /// Whether one of the names is that node's.
+  /// Whether any of the names identifies the given node.
   static boolean name(int node, List<String> names) {
     String own = "node-" + node;
     return names.stream().anyMatch(name -> name.equals(own) || name.startsWith(own + "."));

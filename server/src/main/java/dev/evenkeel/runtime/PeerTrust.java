@@ -16,23 +16,23 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Judges certificates of nodes as the JDK does, and says what is wrong with one in words for the
-/// operator.
+/// Validates node certificates with the JDK's trust manager, and explains failures in terms that an
+/// operator can act on.
 final class PeerTrust extends X509ExtendedTrustManager {
   private static final String ANY_USE = "2.5.29.37.0";
 
   private final X509ExtendedTrustManager jdk;
 
-  /// In which direction a certificate is shown.
+  /// The role in which a certificate is presented.
   enum Use {
     SERVER("server", "1.3.6.1.5.5.7.3.1", Use.OF_NODES),
     CLIENT("client", "1.3.6.1.5.5.7.3.2", Use.OF_NODES),
 
-    /// A server that is no node to those who connect.
+    /// The server role toward API clients rather than other nodes.
     ENDPOINT("server", "1.3.6.1.5.5.7.3.1", "issue one with extendedKeyUsage=serverAuth");
 
     private static final String OF_NODES =
-        "a node is both, so issue one with extendedKeyUsage=serverAuth,clientAuth";
+        "a node is both client and server, so issue one with extendedKeyUsage=serverAuth,clientAuth";
 
     private final String text;
     private final String oid;
@@ -45,7 +45,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     }
   }
 
-  /// A certificate that is not good; the cause is the [ConnectionFailure] that says why.
+  /// Returns an exception that rejects a certificate, with the [ConnectionFailure] as its cause.
   private static CertificateException refused(ConnectionFailure why) {
     return new CertificateException(why.sentence(), why);
   }
@@ -54,17 +54,18 @@ final class PeerTrust extends X509ExtendedTrustManager {
     this.jdk = jdk;
   }
 
-  /// @param authorities that issue the certificates of the region's nodes
+  /// @param authorities the CAs that issue the nodes' certificates
   static PeerTrust in(Collection<X509Certificate> authorities) throws GeneralSecurityException {
     for (TrustManager each : Authorities.judges(authorities)) {
       if (each instanceof X509ExtendedTrustManager jdk) {
         return new PeerTrust(jdk);
       }
     }
-    throw new GeneralSecurityException("the JDK judges no certificates");
+    throw new GeneralSecurityException("the JDK provides no X.509 trust manager");
   }
 
-  /// What is wrong with a certificate itself, whoever issued it; null for nothing.
+  /// Checks a certificate's validity period and key usage, but not its issuer. Returns null if it
+  /// passes.
   static @Nullable ConnectionFailure complaint(X509Certificate certificate, Use... uses) {
     Instant now = Instant.now();
     Instant until = certificate.getNotAfter().toInstant();
@@ -77,14 +78,14 @@ final class PeerTrust extends X509ExtendedTrustManager {
       return failure(
           Kind.CERTIFICATE_EXPIRED,
           certificate,
-          "is valid only from " + from + ": look at the clocks");
+          "is valid only from " + from + "; check the system clocks");
     }
     for (Use use : uses) {
       if (!allows(certificate, use)) {
         return failure(
             Kind.CERTIFICATE_FOR_ANOTHER_USE,
             certificate,
-            "is not for TLS " + use.text + "s: " + use.advice + " and keyUsage=digitalSignature");
+            "is not valid for TLS " + use.text + "s: " + use.advice + " and keyUsage=digitalSignature");
       }
     }
     return null;
@@ -107,7 +108,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     return new ConnectionFailure(kind, text(certificate) + " " + what);
   }
 
-  /// For people: which certificate it is.
+  /// Describes a certificate for use in messages.
   static String text(X509Certificate certificate) {
     List<String> names = NodeCertificates.names(certificate);
     return String.format(
@@ -116,7 +117,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
         names.isEmpty() ? certificate.getSubjectX500Principal().getName() : names.getFirst());
   }
 
-  /// What the JDK does.
+  /// A trust check performed by the JDK.
   private interface Judgement {
     void run() throws CertificateException;
   }
@@ -134,7 +135,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
           new ConnectionFailure(
               Kind.CERTIFICATE_NOT_TRUSTED,
               text(chain[0])
-                  + " is not of an authority in --node-ca, or its chain is not whole ("
+                  + " was not issued by a CA in --node-ca, or its chain is incomplete ("
                   + e.getMessage()
                   + ")",
               e));

@@ -5,14 +5,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
-/// Measures how long a task waits for an executor, by submitting an empty one. Any thread.
+/// Measures an executor's queueing delay by submitting an empty task. Thread-safe.
 final class QueueProbe {
   private final Executor executor;
   private final LongSupplier clock;
   private final AtomicBoolean pending = new AtomicBoolean();
   private volatile long delayNanos;
 
-  /// @param clock monotonic, in nanoseconds
+  /// @param clock a monotonic clock in nanoseconds
   QueueProbe(Executor executor, LongSupplier clock) {
     this.executor = executor;
     this.clock = clock;

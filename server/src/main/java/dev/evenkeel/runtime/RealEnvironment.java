@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// This machine, as one node sees it.
+/// The production [Environment] of one node, backed by the local machine.
 public final class RealEnvironment implements Environment, AutoCloseable {
   /// The clock of every real environment, for code that runs before one is open.
   public static final Clock CLOCK = new SystemClock();
@@ -25,7 +25,7 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   private final Disk disk;
   private final Network network;
 
-  /// Null where there is no network.
+  /// Null if the node has no network.
   private final @Nullable NettyNetwork sockets;
 
   private RealEnvironment(Disk disk, FatalErrors fatal, @Nullable NettyNetwork sockets) {
@@ -35,24 +35,24 @@ public final class RealEnvironment implements Environment, AutoCloseable {
     this.sockets = sockets;
     this.network = sockets == null ? new NoNetwork(tasks.serial("no-network")) : sockets;
     if (sockets != null) {
-      // Nodes that share a machine stand still together, which harms nobody.
+      // Warn only in a multi-node cluster. Nodes in one process pause together, which is harmless.
       VirtualMachine.announce();
     }
   }
 
-  /// Works on the files under that directory, which is created where it is missing; reaches no
-  /// other node.
+  /// Opens an environment without a network that stores its files in the given directory, creating
+  /// it if necessary.
   ///
-  /// @param fatal told once, of the first bug that a task threw; expected to log it and stop the
-  ///   node. Called on the thread in which it happened.
+  /// @param fatal called once with the first exception that escapes a task, on that task's thread;
+  ///     should log it and stop the node
   public static RealEnvironment open(Path dataDirectory, Consumer<Throwable> fatal)
       throws IOException {
     return new RealEnvironment(FileDisk.open(dataDirectory), new FatalErrors(fatal), null);
   }
 
-  /// The same, for a node among others.
+  /// Opens an environment with files and a network, for a node of a multi-node cluster.
   ///
-  /// @throws IOException also when certificates cannot be read
+  /// @throws IOException if the directory or the certificates are unusable
   public static RealEnvironment open(
       Path dataDirectory, NetworkOptions network, Consumer<Throwable> fatal) throws IOException {
     FatalErrors errors = new FatalErrors(fatal);
@@ -60,25 +60,25 @@ public final class RealEnvironment implements Environment, AutoCloseable {
     return new RealEnvironment(disk, errors, NettyNetwork.open(network, errors));
   }
 
-  /// Keeps its files in memory; they are gone with the process. Reaches no other node.
+  /// Creates an environment without a network that keeps its files in memory.
   ///
-  /// @param capacityBytes how much all files together may hold
+  /// @param capacityBytes the total capacity for all files
   /// @param fatal as for [#open]
   public static RealEnvironment inMemory(long capacityBytes, Consumer<Throwable> fatal) {
     return inMemory(capacityBytes, () -> 0, fatal);
   }
 
-  /// The same, where other things are kept in that memory too.
+  /// Creates an in-memory environment whose capacity is shared with other uses.
   ///
-  /// @param others bytes that they take now; any thread
+  /// @param others supplies the bytes currently used for other purposes; must be thread-safe
   public static RealEnvironment inMemory(
       long capacityBytes, LongSupplier others, Consumer<Throwable> fatal) {
     return new RealEnvironment(new MemoryDisk(capacityBytes, others), new FatalErrors(fatal), null);
   }
 
-  /// The same, for a node among others.
+  /// Creates an in-memory environment with a network, for a node of a multi-node cluster.
   ///
-  /// @throws IOException when certificates cannot be read
+  /// @throws IOException if the certificates cannot be read
   public static RealEnvironment inMemory(
       long capacityBytes, NetworkOptions network, Consumer<Throwable> fatal) throws IOException {
     FatalErrors errors = new FatalErrors(fatal);
@@ -116,7 +116,8 @@ public final class RealEnvironment implements Environment, AutoCloseable {
     return Math.max(Turn.queueDelayNanos(), Math.max(virtualThreads.poll(), reads.poll()));
   }
 
-  /// Ends threads, then connections. Tasks given later are dropped, timers do not fire any more.
+  /// Stops the threads, then closes the connections. Later tasks are dropped and timers no longer
+  /// fire.
   @Override
   public void close() {
     tasks.close();

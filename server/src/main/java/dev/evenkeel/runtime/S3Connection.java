@@ -25,32 +25,32 @@ import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
-/// How a bucket is reached: as whom, in which region, and for how long one tries.
+/// Configures the S3 client: credentials, region, timeouts and retries.
 ///
-/// Credentials and region are found as by AWS's tools: variables, the profile, and on AWS the role
-/// of the machine or container. Other servers know no such roles, so the addresses that tell them
-/// are not asked there.
+/// Credentials and region are resolved as the AWS CLI does: from environment variables, the profile
+/// and, for AWS buckets, the instance or container role. Other servers do not support such roles,
+/// so the metadata endpoints are not queried for them.
 final class S3Connection {
   static final Duration CONNECTED_WITHIN = Duration.ofSeconds(5);
 
-  /// Without a byte from the other side.
+  /// The maximum time without receiving a byte.
   static final Duration SILENT_MAX = Duration.ofSeconds(15);
 
-  /// With all tries.
+  /// The maximum duration of a call, including retries.
   static final Duration CALL_MAX = Duration.ofMinutes(2);
 
   private static final int TRIES = 3;
 
-  /// For servers that have no regions, but ask for one in a signature.
+  /// The region used for servers that have no regions but require one in signatures.
   private static final Region NO_MATTER_WHICH = Region.US_EAST_1;
 
   private static final String BUNDLE = "AWS_CA_BUNDLE";
 
   private S3Connection() {}
 
-  /// Reaches nobody yet, except for a role's credentials.
+  /// Creates a client. Makes no network calls, except to fetch a role's credentials.
   ///
-  /// @throws IOException saying what is missing
+  /// @throws IOException if configuration is missing; the message says what
   static S3Client open(S3Bucket bucket) throws IOException {
     AwsCredentialsProvider credentials = credentials(bucket);
     S3ClientBuilder builder =
@@ -60,7 +60,7 @@ final class S3Connection {
             .httpClientBuilder(http(bucket))
             .overrideConfiguration(all ->
                 all.apiCallTimeout(CALL_MAX).retryStrategy(tries -> tries.maxAttempts(TRIES)))
-            // Not all servers understand a body in signed chunks.
+            // Not all servers support bodies in signed chunks.
             .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
     if (bucket.endpoint() != null) {
       builder.endpointOverride(bucket.endpoint()).forcePathStyle(true);
@@ -82,7 +82,7 @@ final class S3Connection {
     } catch (SdkClientException e) {
       throw new IOException(
           bucket
-              + ": there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
+              + ": no credentials found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
               + " AWS_PROFILE",
           e);
     }
@@ -99,7 +99,7 @@ final class S3Connection {
       if (bucket.endpoint() != null) {
         return NO_MATTER_WHICH;
       }
-      throw new IOException(bucket + ": its region is not known; set AWS_REGION", e);
+      throw new IOException(bucket + ": cannot determine the bucket's region; set AWS_REGION", e);
     }
   }
 

@@ -14,11 +14,11 @@ import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
 
-/// What went wrong with a bucket, and what the operator can do about it. Only words of our own and
-/// S3's codes are said: what a library or a server writes may hold what is nobody's business.
+/// Converts S3 errors into messages with advice for the operator. Messages contain only our own
+/// text and S3's error codes, because text from the SDK or the server may include sensitive data.
 final class S3Failure {
   private static final String NO_ANSWER =
-      "it does not answer; see whether it is well, and what lies between";
+      "the request timed out; check the server and the network";
 
   private S3Failure() {}
 
@@ -33,7 +33,7 @@ final class S3Failure {
     return new IOException(bucket + ": " + why, failure);
   }
 
-  /// @param code one of S3's, such as `NoSuchBucket`
+  /// @param code an S3 error code, such as `NoSuchBucket`
   static IOException of(S3Bucket bucket, String code) {
     return new IOException(bucket + ": " + advice(code, 0, Optional.empty()));
   }
@@ -50,15 +50,15 @@ final class S3Failure {
 
   private static String advice(String code, int status, Optional<String> region) {
     return switch (code) {
-      case "NoSuchBucket" -> "there is no such bucket; create it, or correct --archive";
+      case "NoSuchBucket" -> "the bucket does not exist; create it, or correct --archive";
       case "InvalidAccessKeyId" ->
-          "the access key is not known there; check AWS_ACCESS_KEY_ID, or the profile";
+          "unknown access key; check AWS_ACCESS_KEY_ID, or the profile";
       case "SignatureDoesNotMatch" ->
-          "the secret is not that of the access key; check AWS_SECRET_ACCESS_KEY, or the profile";
+          "the secret does not match the access key; check AWS_SECRET_ACCESS_KEY, or the profile";
       case "ExpiredToken", "InvalidToken", "TokenRefreshRequired" ->
-          "the credentials are valid no longer; get new ones";
+          "the credentials are no longer valid; refresh them";
       case "RequestTimeTooSkewed" ->
-          "its clock and that of this machine are too far apart; set this one's";
+          "the clock skew to the server is too large; correct this machine's clock";
       case "AccessDenied" ->
           "access is denied; the credentials need s3:ListBucket for the bucket, and s3:GetObject,"
               + " s3:PutObject and s3:DeleteObject for its objects";
@@ -74,8 +74,8 @@ final class S3Failure {
 
   private static String unusual(String code, int status) {
     return code.isEmpty()
-        ? "it answers " + status + " without a reason; check that S3 is spoken there"
-        : "it answers " + code;
+        ? "the server returned HTTP " + status + " without an error code; check that it is an S3 endpoint"
+        : "the server returned " + code;
   }
 
   private static String unanswered(SdkException failure) {
@@ -83,17 +83,16 @@ final class S3Failure {
     while (cause != null) {
       switch (cause) {
         case ConnectException _ -> {
-          return "nobody listens there; start it, or correct --archive-endpoint";
+          return "connection refused; start the server, or correct --archive-endpoint";
         }
         case UnknownHostException _ -> {
-          return "no host has that name; check --archive-endpoint, or AWS_REGION";
+          return "unknown host; check --archive-endpoint, or AWS_REGION";
         }
         case SocketTimeoutException _ -> {
           return NO_ANSWER;
         }
         case SSLException _ -> {
-          return "no secure connection; AWS_CA_BUNDLE may name the file of the authority that"
-              + " issued its certificate";
+          return "TLS connection failed; if the server uses a private CA," + " set AWS_CA_BUNDLE to its PEM file";
         }
         default -> cause = cause.getCause();
       }

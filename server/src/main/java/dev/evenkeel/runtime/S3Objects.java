@@ -22,12 +22,12 @@ import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Error;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/// Objects in a bucket of Amazon S3, or of another server that speaks like it.
+/// Stores objects in a bucket on Amazon S3 or an S3-compatible server.
 ///
-/// AWS's library is loaded when the first object is asked for. Where that fails, the next call
-/// begins anew: credentials may have come meanwhile.
+/// The AWS SDK client is created on first use. If that fails, the next call retries, because
+/// credentials may have become available in the meantime.
 public final class S3Objects implements ObjectStore, AutoCloseable {
-  /// That S3 takes in one request.
+  /// The maximum number of objects that S3 deletes in one request.
   private static final int DELETED_MAX = 1_000;
 
   private final S3Bucket bucket;
@@ -43,8 +43,8 @@ public final class S3Objects implements ObjectStore, AutoCloseable {
     this.bucket = bucket;
   }
 
-  /// S3 refuses what does not have the checksum, and stores both; when the object is read, the
-  /// library compares them.
+  /// Stores the object with a CRC32C checksum. S3 verifies the checksum on upload, and the SDK
+  /// verifies it on download.
   @Override
   public void put(String name, byte[] content) throws IOException {
     CRC32C crc = new CRC32C();
@@ -80,7 +80,7 @@ public final class S3Objects implements ObjectStore, AutoCloseable {
       ListObjectsV2Request request = next.maxKeys(LISTED_MAX - found.size()).build();
       ListObjectsV2Response page = call(s3 -> s3.listObjectsV2(request));
       for (S3Object object : page.contents()) {
-        // Some tools leave an object in the place of a folder.
+        // Skip the empty marker objects that some tools create for directories.
         if (!object.key().endsWith("/")) {
           found.add(object.key().substring(bucket.root().length()));
         }
@@ -126,7 +126,7 @@ public final class S3Objects implements ObjectStore, AutoCloseable {
 
   private static void requireFolder(String folder) {
     if (folder.length() < 2 || !folder.endsWith("/")) {
-      throw new IllegalArgumentException("no folder's name: " + folder);
+      throw new IllegalArgumentException("invalid prefix: " + folder);
     }
   }
 

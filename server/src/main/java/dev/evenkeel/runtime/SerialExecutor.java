@@ -6,32 +6,32 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Runs its tasks one at a time, in order, on the threads that bring them.
+/// Runs tasks one at a time, in order, on the threads that submit them.
 ///
-/// `waiting` counts the tasks that were given and have not ended. Whoever raises it from 0 runs:
-/// its own task, then those that others left in the queue meanwhile. The atomic count also carries
-/// what one task wrote to the next one's thread.
+/// `waiting` counts the tasks that have been submitted and have not finished. The thread that
+/// raises it from 0 runs its own task, followed by any that other threads queue in the meantime.
+/// The atomic counter also makes each task's writes visible to the next task.
 ///
-/// A thread that is stopped between leaving its task and counting it lets the others run one task
-/// more than they have counted, and so lets the count reach 0 over a queue that is not empty. So a
-/// task runs at once only where nothing is queued before it.
+/// If a thread is descheduled between queueing its task and counting it, the running thread may run
+/// that task in place of a counted one. The count can then reach 0 while the queue is not empty. A
+/// task therefore runs inline only if the queue is empty.
 final class SerialExecutor implements Executor {
-  /// So many tasks one thread runs for others before it hands the rest to the pool.
+  /// The maximum number of queued tasks that one thread runs before handing the rest to the pool.
   static final int DRAIN_TASKS_MAX = 64;
 
   private final Executor pool;
   private final FatalErrors fatal;
   private final Queue<Runnable> queue;
 
-  /// Invariant: a task is in the queue before it is counted here, except the one run inline and the
-  /// one given by the thread that found others before it.
+  /// Invariant: a task is queued before it is counted here. The exceptions are a task that runs
+  /// inline, and one whose thread raised the count from 0 but found the queue non-empty.
   private final AtomicInteger waiting = new AtomicInteger();
 
   SerialExecutor(Executor pool, FatalErrors fatal) {
     this(pool, fatal, new ConcurrentLinkedQueue<>());
   }
 
-  /// `queue`: empty, used by no one else, safe for several threads.
+  /// @param queue an empty, thread-safe queue that nothing else uses
   SerialExecutor(Executor pool, FatalErrors fatal, Queue<Runnable> queue) {
     this.pool = pool;
     this.fatal = fatal;
@@ -55,8 +55,8 @@ final class SerialExecutor implements Executor {
     }
   }
 
-  /// Called by the one thread that runs, with `waiting` above 0. When a task throws, the count
-  /// stays above 0, so that nothing runs any more.
+  /// Runs queued tasks. Called only by the running thread, with `waiting` above 0. If a task
+  /// throws, the count stays above 0, so that no further tasks run.
   private void drain() {
     for (int done = 0; done < DRAIN_TASKS_MAX; done++) {
       @Nullable Runnable task = queue.poll();

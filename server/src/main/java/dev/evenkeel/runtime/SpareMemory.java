@@ -7,17 +7,19 @@ import java.lang.invoke.MethodHandle;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/// Gives memory that C's allocator keeps back to the system, when the process has come to rest.
-/// While it works, what is freed is soon taken again, and a page that comes anew from the system
-/// costs as much as a small request. One thread.
+/// Returns memory cached by `malloc` to the operating system when the process is idle.
+///
+/// It does nothing under load, because freed memory is soon reused and faulting in a new page costs
+/// as much as a small request. Not thread-safe.
 public final class SpareMemory {
-  /// How often to look.
+  /// How often to poll.
   public static final Duration LOOK = Duration.ofSeconds(10);
 
-  /// A process that takes less of the processors between two looks is at rest.
+  /// The process is idle if it uses less CPU time than this between two polls.
   private static final Duration REST = Duration.ofMillis(500);
 
-  /// More becomes free for a while, as stores write out and Java collects.
+  /// Trims several times, because memory keeps being freed as stores flush and the JVM collects
+  /// garbage.
   private static final int TIMES = 6;
 
   private final Supplier<Duration> processorTime;
@@ -25,17 +27,17 @@ public final class SpareMemory {
   private final Runnable giveBack;
   private Duration seen = Duration.ZERO;
 
-  /// How often memory is still to be given back, since the process has worked.
+  /// The number of trims still due since the process was last busy.
   private int due;
 
-  /// @param processorTime what the process has taken since it began
+  /// @param processorTime supplies the CPU time that the process has used since it started
   SpareMemory(Supplier<Duration> processorTime, Runnable letGo, Runnable giveBack) {
     this.processorTime = processorTime;
     this.letGo = letGo;
     this.giveBack = giveBack;
   }
 
-  /// @param letGo has those who hold memory for work that may come let go of it, soon
+  /// @param letGo asks components to release the memory that they hold for future work
   public static SpareMemory ofProcess(Runnable letGo) {
     return new SpareMemory(
         () -> ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO),
@@ -58,7 +60,7 @@ public final class SpareMemory {
     }
   }
 
-  /// glibc has it; elsewhere nothing happens.
+  /// Calls `malloc_trim`. Does nothing unless the C library is glibc.
   @SuppressWarnings("restricted")
   static void trim() {
     Linker linker = Linker.nativeLinker();
@@ -77,7 +79,7 @@ public final class SpareMemory {
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new AssertionError("C throws nothing", e);
+      throw new AssertionError("unexpected exception from a native call", e);
     }
   }
 }

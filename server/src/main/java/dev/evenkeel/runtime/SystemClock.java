@@ -3,9 +3,9 @@ package dev.evenkeel.runtime;
 import dev.evenkeel.environment.Clock;
 import java.time.Instant;
 
-/// The machine's clocks. The monotonic one goes on while the machine is suspended, where there is
-/// such a clock: leases and deadlines pass meanwhile as they do for everybody else. Threads and
-/// timers are woken by another, which stands still; nothing may compare the two.
+/// The system clocks. Where supported, the monotonic clock keeps running while the machine is
+/// suspended, so leases and deadlines expire as they do on other nodes. Threads and timers use a
+/// different clock that stops during suspend; never compare the two.
 final class SystemClock implements Clock {
   private static final boolean COUNTS_SUSPENSION = BootClock.isThere();
 

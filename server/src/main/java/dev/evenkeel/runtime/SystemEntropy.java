@@ -5,12 +5,12 @@ import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// Streams seeded by the operating system. Good for jitter, sampling and identities that must not
-/// collide by accident; not for secrets.
+/// Random streams seeded by the operating system. Suitable for jitter, sampling and IDs that must
+/// not collide by accident, but not for secrets.
 final class SystemEntropy implements Entropy {
   private final SecureRandom seeds = new SecureRandom();
 
-  /// A fresh stream at each call; the name matters in the simulation only.
+  /// Returns a new stream on each call. The name matters only in the simulation.
   @Override
   public RandomGenerator stream(String name) {
     return new SplittableRandom(seeds.nextLong());

@@ -14,12 +14,12 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/// The machine's threads.
+/// The production [Tasks], backed by platform and virtual threads.
 final class SystemTasks implements Tasks, AutoCloseable {
-  /// Threads that may wait for the disk at the same time.
+  /// The number of threads that can block on disk reads concurrently.
   static final int READ_THREADS = 4;
 
-  /// How long [#close] waits for threads to end.
+  /// How long [#close] waits for threads to exit.
   static final Duration CLOSE_WITHIN = Duration.ofSeconds(2);
 
   private static final Duration IDLE_THREAD_LIFE = Duration.ofSeconds(30);
@@ -131,8 +131,8 @@ final class SystemTasks implements Tasks, AutoCloseable {
     }
   }
 
-  /// A pool whose threads are started on demand, so that what is not used costs nothing. Tasks that
-  /// come after its end are dropped.
+  /// Creates a pool that starts threads on demand, so that an unused pool costs nothing. Tasks
+  /// submitted after shutdown are dropped.
   private static ThreadPoolExecutor pool(String name, int threads) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(

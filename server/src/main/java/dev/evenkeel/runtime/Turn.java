@@ -9,14 +9,15 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// The event loop that the present thread runs, and the threads to be woken when it has done what
-/// is at hand. To wake a thread is a system call and often a change of threads: once a turn instead
-/// of once a request, and what is woken finds more to do at a time.
+/// Batches the thread wake-ups requested during one event loop iteration. Waking a thread costs a
+/// system call and often a context switch. Batching pays that once per iteration instead of once
+/// per request, and gives the woken thread more work at a time.
 final class Turn {
-  /// A property of the thread itself, whichever environment wakes another from it.
+  /// Static because it is a property of the thread, regardless of which environment requests a
+  /// wake-up.
   private static final ThreadLocal<@Nullable Turn> PRESENT = new ThreadLocal<>();
 
-  /// The event loops of the process. An entry is removed when its thread has ended.
+  /// The event loops of the process. An entry is removed once its thread has exited.
   private static final Map<Thread, QueueProbe> PROBES = new ConcurrentHashMap<>();
 
   private final Executor loop;
@@ -26,20 +27,22 @@ final class Turn {
     this.loop = loop;
   }
 
-  /// The calling thread runs the tasks of `loop`, after what it was given from outside.
+  /// Registers the calling thread as the event loop that runs the tasks of `loop` after its I/O
+  /// events.
   static void join(Executor loop) {
     PRESENT.set(new Turn(loop));
     PROBES.keySet().removeIf(thread -> !thread.isAlive());
     PROBES.put(Thread.currentThread(), new QueueProbe(loop, System::nanoTime));
   }
 
-  /// The longest time that a task recently waited for one of the process's event loops.
+  /// Returns the longest time that a task recently waited for one of the process's event loops.
   static long queueDelayNanos() {
     PROBES.keySet().removeIf(thread -> !thread.isAlive());
     return PROBES.values().stream().mapToLong(QueueProbe::poll).max().orElse(0);
   }
 
-  /// Wakes the thread: at the end of the turn that the calling thread is in, or at once.
+  /// Wakes a thread: at the end of the iteration if called from an event loop, otherwise
+  /// immediately.
   static void wake(Thread thread) {
     Turn turn = PRESENT.get();
     if (turn == null) {

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Says at the start of a node among others what nothing on a virtual machine can find out: for how
-/// long its host held it, since its clocks may all stand still meanwhile.
+/// Warns when a node of a multi-node cluster starts in a virtual machine. If the hypervisor pauses
+/// the VM, all its clocks may stop, so the node cannot detect how long it was paused.
 final class VirtualMachine {
   private static final System.Logger LOGGER = System.getLogger(VirtualMachine.class.getName());
 
-  /// Linux's, where x86 processors say with their features that there is a host.
+  /// On Linux, the x86 CPU flags in this file reveal a hypervisor.
   private static final Path PROCESSORS = Path.of("/proc/cpuinfo");
 
   private static final Pattern FLAGS = Pattern.compile("flags\\s*:.*");
@@ -24,14 +24,13 @@ final class VirtualMachine {
     if (isHosted(PROCESSORS)) {
       LOGGER.log(
           System.Logger.Level.INFO,
-          "this machine is a virtual one: if its host holds it for longer than a lease, this node"
-              + " may answer consistent reads with what was true before, until it hears of another"
-              + " node; stop the node before the machine is held");
+          "running in a VM: if the hypervisor pauses it for longer than the lease duration, this" + " node may serve stale reads until it receives a message from another node;" + " stop the node before pausing the VM");
     }
   }
 
-  /// @param processors as Linux describes them; false where there is no such file, or it does not
-  ///   say
+  /// Whether the CPU flags include `hypervisor`. False if the file is missing or has no flags.
+  ///
+  /// @param processors a file in the format of `/proc/cpuinfo`
   static boolean isHosted(Path processors) {
     try (Stream<String> lines = Files.lines(processors, StandardCharsets.ISO_8859_1)) {
       return lines

@@ -1,54 +1,54 @@
-/// The real environment: this machine's clocks, threads, files, chance, sockets between nodes.
+/// The production environment: real clocks, threads, files, randomness and sockets between nodes.
 ///
 /// ```
-/// RealEnvironment ── SystemClock     BootClock, else System.nanoTime; the wall clock
-///                 ├─ SystemTasks     SerialExecutor    runs inline where idle, one task at a time
-///                 │                  DedicatedExecutor one platform thread of its own
-///                 │                  a pool for reads, a pool for long serial runs, one timer thread,
-///                 │                  virtual threads
-///                 ├─ FileDisk        a folder of this machine's file system     (or MemoryDisk)
-///                 ├─ NettyNetwork    frames over TCP, one event loop; TLS on both sides where configured
-///                 │                  FrameChannel: queue ─▶ one drain, one flush     (or NoNetwork)
-///                 │                  HostLookups: names, on threads of their own
-///                 │                  CertificateFiles, PeerTrust: read again, and judged in words
-///                 │                  Diagnosis: why a connection came to nothing
-///                 └─ SystemEntropy   streams seeded by the operating system
+/// RealEnvironment ─┬ SystemClock     BootClock or System.nanoTime, and the wall clock
+///                  ├ SystemTasks     SerialExecutor: one task at a time, inline when idle
+///                  │                 DedicatedExecutor: one platform thread
+///                  │                 a read pool, an overflow pool, a timer thread, virtual threads
+///                  ├ FileDisk        a directory in the local file system (or MemoryDisk)
+///                  ├ NettyNetwork    frames over TCP on one event loop, with optional mutual TLS
+///                  │ (or NoNetwork)  FrameChannel: queue ─▶ one drain, one flush
+///                  │                 HostResolver: DNS lookups on separate threads
+///                  │                 CertificateFiles, PeerTrust: reloading and validation
+///                  │                 ConnectionDiagnosis: why a connection failed
+///                  └ SystemEntropy   random streams seeded by the operating system
 /// ```
 ///
-/// **Suspension.** On Linux the monotonic clock is CLOCK_BOOTTIME, by the foreign function API, so
-/// that a machine which was suspended finds its leases over when it wakes up. Timers stand still
-/// meanwhile: what was to happen in a second happens a second after it woke up. The clocks of a
-/// virtual machine that its host holds may all stand still, which [VirtualMachine] says at the
-/// start.
+/// **Suspend.** On Linux, the monotonic clock is CLOCK_BOOTTIME, read through the foreign function
+/// API. A suspended machine therefore finds its leases expired when it resumes. Timers pause during
+/// suspend: a task that was due in one second runs one second after the resume. If a hypervisor
+/// pauses a virtual machine, all its clocks may stop; [VirtualMachine] warns about this at startup.
 ///
-/// **Threads.** A serial executor costs no thread: whoever finds it idle runs the task, and while
-/// that goes on others leave theirs in its queue. After [SerialExecutor#DRAIN_TASKS_MAX] tasks the
-/// runner hands the rest to a pool, so that an event loop is not captured by a busy queue.
+/// **Threads.** A serial executor has no thread of its own. A caller that finds it idle runs the
+/// task, and concurrent callers add theirs to its queue. After [SerialExecutor#DRAIN_TASKS_MAX]
+/// tasks, the running thread hands the rest to a pool, so that a busy queue cannot monopolize an
+/// event loop.
 ///
-/// **Failure.** Whatever a task throws is a bug. It is given once to the environment's fatal
-/// handler, which is expected to log it and to stop the node, and the executor in which it happened
-/// runs nothing more: what it protects may be half changed. An `IOException` of a file names the
-/// file and what was being done to it.
+/// **Errors.** Any exception that escapes a task is a bug. It is reported once to the environment's
+/// fatal error handler, which should log it and stop the node. The affected executor runs no
+/// further tasks, because the state it protects may be inconsistent. A file `IOException` names the
+/// file and the operation.
 ///
-/// **End.** [RealEnvironment#close] interrupts virtual threads, lets dedicated threads finish what
-/// they were given, and gives up waiting after [SystemTasks#CLOSE_WITHIN]. Threads that use files
-/// are never interrupted, since that would close the file under its other users.
+/// **Shutdown.** [RealEnvironment#close] interrupts virtual threads, lets dedicated threads finish
+/// their queues, and stops waiting after [SystemTasks#CLOSE_WITHIN]. Threads that use files are
+/// never interrupted, because that would close the file for its other users.
 ///
-/// **Sockets.** A frame is queued by any thread and copied, with all others that wait, into one
-/// buffer by one task of the event loop. When the socket takes nothing, the queue fills up to
-/// [NetworkOptions#queueBytesMax]; then frames are dropped. A node proves its number by its
-/// certificate ([NetworkOptions.TlsFiles]), wherever it runs. Names are looked up and certificates
-/// read on other threads than the event loop's, which carries the heartbeats that leases stand on.
+/// **Sockets.** Any thread can queue a frame. One event loop task copies all queued frames into one
+/// buffer. If the socket is not writable, the queue grows to [NetworkOptions#queueBytesMax], after
+/// which frames are dropped. A node proves its number with its certificate
+/// ([NetworkOptions.TlsFiles]), regardless of its address. DNS lookups and certificate reloads run
+/// off the event loop, because it carries the heartbeats that leases depend on.
 ///
-/// **Clients.** [EndpointTls] is what `http` shows to those who connect over TLS.
+/// **Client TLS.** [EndpointTls] provides the certificate that the HTTP endpoint presents to
+/// clients.
 ///
-/// **Objects.** [FolderObjects], [MemoryObjects], and [S3Objects] for buckets. AWS's library, which
-/// the last one uses, is loaded by its first request. [S3Connection] says how long a call may take,
-/// [S3Failure] what an operator can do where one fails.
+/// **Object stores.** [FolderObjects], [MemoryObjects] and [S3Objects] implement the archive's
+/// storage. The AWS SDK is loaded on the first S3 request. [S3Connection] sets the timeouts, and
+/// [S3Failure] turns errors into advice for the operator.
 ///
-/// **Memory.** [SpareMemory] gives back what C's allocator keeps, when the process rests.
+/// **Memory.** [SpareMemory] returns unused `malloc` memory to the system when the process is idle.
 ///
-/// Not here: what frames mean (`rpc`), sockets of clients (`http`), process exit (`node`).
+/// Out of scope: the content of frames, client sockets and process exit.
 @NullMarked
 package dev.evenkeel.runtime;
 

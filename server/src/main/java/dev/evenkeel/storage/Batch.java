@@ -1,20 +1,20 @@
 package dev.evenkeel.storage;
 
-/// Changes that a store applies together. A later call wins over an earlier one on the same key.
-/// One thread at a time; of use only with the store that made it.
+/// A set of changes that a store applies atomically. If a key is changed twice, the later change
+/// wins. Not thread-safe, and valid only for the store that created it.
 public interface Batch extends AutoCloseable {
   void put(byte[] key, byte[] value);
 
   void delete(byte[] key);
 
-  /// Deletes every key in `[from, to)`. Costs the same for one key as for a billion in the store on
-  /// disk, but every later read of that range pays a little until compaction has passed.
+  /// Deletes every key in `[from, to)`. In the on-disk store, the cost does not depend on the
+  /// number of keys, but reads of the range are slightly slower until it is compacted.
   void deleteRange(byte[] from, byte[] to);
 
-  /// Number of changes since creation or [#clear]; the deletion of a range is one.
+  /// Returns the number of changes since creation or [#clear]. A range deletion counts as one.
   int changes();
 
-  /// Forgets all changes; the batch can be filled again.
+  /// Discards all changes so that the batch can be reused.
   void clear();
 
   @Override

@@ -2,7 +2,7 @@ package dev.evenkeel.storage;
 
 import java.io.IOException;
 
-/// The bulk of a store without files: a batch like any other.
+/// A bulk writer for stores without files, backed by an ordinary batch.
 record BatchBulk(ItemStore store, Batch batch) implements Bulk {
   @Override
   public void put(byte[] key, byte[] value) {

@@ -2,21 +2,21 @@ package dev.evenkeel.storage;
 
 import java.io.IOException;
 
-/// Many pairs that go into a store at once, past its tables in memory: they are written to the disk
-/// only once, and take nothing from other writes. One thread at a time, which may wait for the
-/// disk. After a failure it can only be closed.
+/// Loads many key-value pairs into a store at once, bypassing its memtables. The data is written to
+/// disk only once and does not compete with other writes for memory. Not thread-safe; methods may
+/// block on the disk. After a failure, the writer can only be closed.
 public interface Bulk extends AutoCloseable {
-  /// @param key above all that were put before
+  /// @param key must be greater than all keys added before
   void put(byte[] key, byte[] value) throws IOException;
 
-  /// Nothing is put any more; there is a pair at least. Does all that takes long.
+  /// Finishes the input, which must contain at least one pair, and performs all the slow work.
   void seal() throws IOException;
 
-  /// Makes all pairs visible. They are durable after the next [ItemStore#flush], and may be so
-  /// before earlier writes of other keys are.
+  /// Makes all pairs visible. They are durable after the next [ItemStore#flush], and may become
+  /// durable before earlier writes to other keys.
   void commit() throws IOException;
 
-  /// What is not committed is dropped.
+  /// Discards any uncommitted data.
   @Override
   void close();
 }

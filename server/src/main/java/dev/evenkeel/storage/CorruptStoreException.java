@@ -3,7 +3,7 @@ package dev.evenkeel.storage;
 import java.io.IOException;
 import org.rocksdb.RocksDBException;
 
-/// What the store holds on the disk does not verify.
+/// Thrown when the store's data on disk fails verification.
 public final class CorruptStoreException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -2,13 +2,13 @@ package dev.evenkeel.storage;
 
 import java.io.IOException;
 
-/// A walk over a range of a store as it was when the walk began. One thread at a time. An open
-/// cursor keeps the versions that it may still show from being reclaimed: close it.
+/// Iterates over a snapshot of a key range. Not thread-safe. Always close a cursor, because it
+/// prevents old versions from being reclaimed while it is open.
 public interface Cursor extends AutoCloseable {
-  /// Moves to the next item and says whether there is one.
+  /// Advances to the next item and returns whether there is one.
   ///
-  /// @throws IOException when a block cannot be read or does not verify; the walk has then not
-  ///   reached its end, and the cursor is of no further use
+  /// @throws IOException if a block is unreadable or corrupt; the scan is then incomplete and the
+  ///     cursor unusable
   boolean next() throws IOException;
 
   /// Key of the current item; valid after [#next] returned true.
@@ -17,7 +17,7 @@ public interface Cursor extends AutoCloseable {
   /// Value of the current item; valid after [#next] returned true.
   byte[] value();
 
-  /// Whether a walk of [ItemStore#scanMemory] has ended because the disk has what comes next; valid
+  /// Whether an [ItemStore#scanMemory] cursor stopped early because the next item is on disk. Valid
   /// after [#next] returned false.
   boolean isCutShort();
 

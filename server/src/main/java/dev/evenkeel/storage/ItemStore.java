@@ -3,79 +3,80 @@ package dev.evenkeel.storage;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// An ordered map from byte strings to byte strings in unsigned byte order: what one node keeps of
-/// its items. The package's documentation holds the rules of durability, threads and failure.
+/// A map from byte strings to byte strings, sorted in unsigned byte order, that holds one node's
+/// items. See the package documentation for durability, threading and failures.
 ///
-/// Arrays are handed over, not copied: neither side changes one after it was passed or returned.
-/// Ranges are `[from, to)`; a range whose `from` is not below its `to` is empty.
+/// Arrays are shared, not copied, so neither side may modify one after it is passed or returned.
+/// Ranges are `[from, to)`, and a range is empty unless `from` is less than `to`.
 public interface ItemStore extends AutoCloseable {
-  /// The newest value of the key, or null when there is none. May wait for the disk.
+  /// Returns the key's latest value, or null if it has none. May block on the disk.
   ///
-  /// @throws IOException when the block that should hold the key cannot be read or does not verify
+  /// @throws IOException if the block that would hold the key is unreadable or corrupt
   byte @Nullable [] get(byte[] key) throws IOException;
 
-  /// What memory alone can say about the key; never waits for the disk. [Lookup#ABSENT] is as
-  /// certain as a null of [#get]: whatever leaves a doubt is [Lookup#ON_DISK].
+  /// Looks up a key in memory only, without blocking on the disk. [Lookup#ABSENT] is as definitive
+  /// as a null from [#get]; any uncertain case returns [Lookup#ON_DISK].
   Lookup lookup(byte[] key);
 
-  /// A new, empty batch of this store.
+  /// Creates an empty batch for this store.
   Batch batch();
 
-  /// A new, empty bulk of this store. May wait for the disk.
+  /// Creates an empty bulk writer for this store. May block on the disk.
   default Bulk bulk() throws IOException {
     return new BatchBulk(this, batch());
   }
 
-  /// Applies the batch atomically, in the order of its calls. It is visible when this returns, and
-  /// durable after the next [#flush]. The batch can be cleared and used again. Never waits for the
-  /// disk.
+  /// Applies the batch's changes atomically and in order. They are visible on return and durable
+  /// after the next [#flush]. The batch can then be cleared and reused. Never blocks on the disk.
+  /// If this method throws, no change is applied.
   ///
-  /// @throws StalledStoreException when it would have to, since the store is behind in writing out
-  /// @throws StoppedStoreException when the store takes no writes any more
-  /// @throws IOException when it takes none for now, for instance because the disk is full; in all
-  ///   these cases nothing of the batch is applied
+  /// @throws StalledStoreException if the write would have to wait for flushes or compactions
+  /// @throws StoppedStoreException if the store no longer accepts writes
+  /// @throws IOException if the store temporarily rejects writes, for example because the disk is
+  ///     full
   void write(Batch batch) throws IOException;
 
-  /// The same, but waits where the store is behind: for a thread that nobody waits for.
+  /// Applies the batch like [#write], but blocks during a write stall instead of failing. For
+  /// background threads.
   void writeInTime(Batch batch) throws IOException;
 
-  /// Opens a cursor over the range as it is now; later writes do not show in it. The cursor stands
-  /// before its first item.
+  /// Opens a cursor over a snapshot of the range; later writes are not visible to it. The cursor
+  /// starts before the first item.
   Cursor scan(byte[] from, byte[] to, boolean descending) throws IOException;
 
-  /// The same in ascending order, for whoever copies much and reads it once: what others read again
-  /// and again stays in memory.
+  /// Opens an ascending cursor that does not fill the cache, so that a large one-time scan does not
+  /// evict frequently read data.
   default Cursor scanOnce(byte[] from, byte[] to) throws IOException {
     return scan(from, to, false);
   }
 
-  /// The same as [#scan] over what memory holds: the walk never waits for the disk, and ends before
-  /// its range does where that would be needed, see [Cursor#isCutShort].
+  /// Opens a cursor like [#scan] that reads only from memory. It stops early instead of blocking on
+  /// the disk; see [Cursor#isCutShort].
   Cursor scanMemory(byte[] from, byte[] to, boolean descending);
 
-  /// Returns when everything written before the call is durable.
+  /// Blocks until all earlier writes are durable.
   void flush() throws IOException;
 
-  /// Whether it has enough to write out already: work that can wait should, so that the store takes
-  /// what cannot.
+  /// Whether the store has a flush or compaction backlog. Background work should then wait, so that
+  /// urgent writes are not stalled.
   default boolean isBusy() {
     return false;
   }
 
-  /// About how many bytes the range takes, in memory and on disk, after compression.
+  /// Returns the approximate size of the range in memory and on disk, after compression.
   long approximateBytes(byte[] from, byte[] to);
 
-  /// What the store uses at this moment.
+  /// Returns the store's current resource usage.
   StoreGauges gauges();
 
-  /// From now on calls fail, or know nothing. Cursors that are open go on.
+  /// Makes new calls fail or report a cache miss. Open cursors remain usable.
   ///
-  /// @return whether none is open, nor a call in progress: then the store may be closed
+  /// @return whether no cursor is open and no call is in progress, so that the store may be closed
   boolean retire();
 
-  /// Closes without making anything durable: call [#flush] first.
+  /// Closes the store without flushing. Call [#flush] first to make writes durable.
   ///
-  /// @throws IllegalStateException when a cursor is still open, or a call in progress
+  /// @throws IllegalStateException if a cursor is still open or a call is in progress
   @Override
   void close();
 }

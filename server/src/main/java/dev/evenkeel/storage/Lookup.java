@@ -1,14 +1,14 @@
 package dev.evenkeel.storage;
 
-/// What a store can say about a key without touching the disk.
+/// The result of looking up a key without reading from disk.
 public sealed interface Lookup {
-  /// There is no such key.
+  /// The key does not exist.
   Lookup ABSENT = new Absent();
 
-  /// Memory does not tell; [ItemStore#get] does.
+  /// The result is not in memory; use [ItemStore#get].
   Lookup ON_DISK = new OnDisk();
 
-  /// The newest value of the key.
+  /// The key's latest value.
   final class Found implements Lookup {
     private final byte[] value;
 

@@ -3,7 +3,7 @@ package dev.evenkeel.storage;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A batch as the list of its changes.
+/// A batch that stores its changes in a list.
 final class MemoryBatch implements Batch {
   private final List<Change> changes = new ArrayList<>();
 
@@ -41,7 +41,7 @@ final class MemoryBatch implements Batch {
     changes.clear();
   }
 
-  /// One call; never compared with another.
+  /// A single change. Changes are never compared for equality.
   sealed interface Change {}
 
   @SuppressWarnings("ArrayRecordComponent")

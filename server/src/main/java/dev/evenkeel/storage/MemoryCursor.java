@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A walk over the versions of a [MemoryItemStore] that were visible at one sequence.
+/// A cursor over the versions in a [MemoryItemStore] that were visible at a given sequence number.
 final class MemoryCursor implements Cursor {
   private final Iterator<Map.Entry<byte[], Version>> entries;
   private final long sequence;
@@ -49,7 +49,7 @@ final class MemoryCursor implements Cursor {
 
   private static byte[] current(byte @Nullable [] bytes) {
     if (bytes == null) {
-      throw new IllegalStateException("the cursor stands at no item");
+      throw new IllegalStateException("the cursor is not positioned at an item");
     }
     return bytes;
   }

@@ -11,17 +11,16 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// The ordered store in memory, with a chain of versions per key.
+/// An in-memory ordered store with a version chain per key.
 ///
-/// Each batch has a sequence; it becomes visible when [#visible] reaches it. Readers take no lock.
-/// Writers, and cursors as they open and close, share one. A version goes when a newer one is
-/// visible and no open cursor can see it: at once when no cursor is open, else when the last such
-/// cursor closes.
+/// Each batch has a sequence number and becomes visible when [#visible] reaches it. Reads take no
+/// lock. Writes share one lock with the opening and closing of cursors. A version is removed once a
+/// newer one is visible and no open cursor can see it.
 ///
-/// Made by [#forSimulation] it also remembers what each batch replaced since the last flush, and
-/// [#crash] takes that back. And it can be told to refuse writes as a store on disk may.
+/// A store created by [#forSimulation] also records the values overwritten since the last flush, so
+/// that [#crash] can restore them. It can also be set to reject writes like an on-disk store.
 public final class MemoryItemStore implements ItemStore {
-  /// Assumed for each key besides its bytes: map node, version, array headers.
+  /// Estimated per-key overhead of the map node, the version and the array headers.
   private static final int OVERHEAD_BYTES = 120;
 
   private final ConcurrentSkipListMap<byte[], Version> versions =
@@ -40,14 +39,15 @@ public final class MemoryItemStore implements ItemStore {
   /// Guarded by `lock`.
   private Writes writes = Writes.TAKEN;
 
-  /// What becomes of writes and flushes.
+  /// How the store responds to writes and flushes.
   public enum Writes {
     TAKEN,
 
-    /// As by a store that is behind: a write would have to wait.
+    /// Simulates a write stall: non-blocking writes are rejected.
     STALLED,
 
-    /// As by a store that lacked descriptors once: none is taken before a crash.
+    /// Simulates a store that ran out of file descriptors: all writes are rejected until the next
+    /// crash.
     STOPPED
   }
 
@@ -55,12 +55,13 @@ public final class MemoryItemStore implements ItemStore {
     this.undo = undo;
   }
 
-  /// A store that keeps nothing: all is gone with the process.
+  /// Creates a store whose contents are lost when the process exits.
   public static MemoryItemStore create() {
     return new MemoryItemStore(null);
   }
 
-  /// A store that stands in for one on disk: it outlives a crash of the simulated node.
+  /// Creates a store that simulates an on-disk one: flushed data survives a crash of the simulated
+  /// node.
   public static MemoryItemStore forSimulation() {
     return new MemoryItemStore(new UndoLog());
   }
@@ -72,7 +73,8 @@ public final class MemoryItemStore implements ItemStore {
   }
 
   private byte @Nullable [] newest(byte[] key) {
-    // The chain first: what is visible by then includes all of it but a batch on its way in.
+    // Read the chain before `visible`, so that all of the chain is visible except for a batch in
+    // progress.
     Version newest = versions.get(key);
     return Version.visible(newest, visible);
   }
@@ -96,7 +98,7 @@ public final class MemoryItemStore implements ItemStore {
     lock.lock();
     try {
       if (writes == Writes.STALLED) {
-        throw new StalledStoreException("the store is behind");
+        throw new StalledStoreException("writes to the store are stalled");
       }
       writeInTime(batch);
     } finally {
@@ -125,7 +127,8 @@ public final class MemoryItemStore implements ItemStore {
     }
   }
 
-  /// Only for a store made [#forSimulation]. A store that has stopped goes on after [#crash] alone.
+  /// Sets how writes are handled. Only for stores created by [#forSimulation]. A stopped store
+  /// resumes only after [#crash].
   public void writes(Writes next) {
     lock.lock();
     try {
@@ -247,7 +250,8 @@ public final class MemoryItemStore implements ItemStore {
     }
   }
 
-  /// Batches written since the last flush; only for a store made [#forSimulation].
+  /// Returns the number of batches written since the last flush. Only for stores created by
+  /// [#forSimulation].
   public int unflushedBatches() {
     lock.lock();
     try {
@@ -257,14 +261,14 @@ public final class MemoryItemStore implements ItemStore {
     }
   }
 
-  /// Goes back to the state of the last flush; only for a store made [#forSimulation].
+  /// Reverts to the state at the last flush. Only for stores created by [#forSimulation].
   public void crash() {
     crash(0);
   }
 
-  /// Goes back to the state of the last flush and the `kept` oldest batches after it, which is
-  /// where a store that also writes on its own may be found. Open cursors are dead. The store is
-  /// then open and usable again, as the restarted node finds it.
+  /// Reverts to the state at the last flush plus the first `kept` batches after it, as if the store
+  /// had flushed those automatically. Invalidates open cursors and reopens the store for the
+  /// restarted node.
   public void crash(int kept) {
     lock.lock();
     try {
@@ -306,7 +310,7 @@ public final class MemoryItemStore implements ItemStore {
     return total;
   }
 
-  /// About the memory that it takes.
+  /// Returns the approximate memory usage in bytes.
   public long heldBytes() {
     return bytes.sum();
   }

@@ -1,7 +1,7 @@
 package dev.evenkeel.storage;
 
-/// A walk of memory that comes upon nothing, though there may be something: the store is closed, or
-/// keeps nothing there.
+/// An empty memory-only cursor that always reports being cut short. Used when the store is closed
+/// or has no cached data for the range.
 public final class NoCursor implements Cursor {
   @Override
   public boolean next() {
@@ -10,7 +10,7 @@ public final class NoCursor implements Cursor {
 
   @Override
   public byte[] key() {
-    throw new IllegalStateException("the cursor stands at no item");
+    throw new IllegalStateException("the cursor is not positioned at an item");
   }
 
   @Override

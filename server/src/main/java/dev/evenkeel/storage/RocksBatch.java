@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/// A batch in RocksDB's own memory.
+/// A batch held in RocksDB's native memory.
 final class RocksBatch implements Batch {
   private final WriteBatch changes = new WriteBatch();
 
@@ -57,8 +57,9 @@ final class RocksBatch implements Batch {
     changes.close();
   }
 
-  /// A batch is memory: nothing but a bug (a batch of over 4 GB) makes it refuse a change.
+  /// A batch is only a memory buffer, so it rejects a change only because of a bug, such as a batch
+  /// over 4 GB.
   private static IllegalStateException refused(RocksDBException cause) {
-    return new IllegalStateException("the batch took no further change", cause);
+    return new IllegalStateException("cannot add a change to the batch", cause);
   }
 }

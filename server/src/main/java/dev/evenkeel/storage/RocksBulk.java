@@ -13,14 +13,13 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
 
-/// A file in RocksDB's own format, which the database takes over as it is, on the lowest level that
-/// has room for its keys.
+/// Writes an SST file that RocksDB then ingests unchanged, at the lowest level where its keys fit.
 final class RocksBulk implements Bulk {
   private static final System.Logger LOGGER = System.getLogger(RocksBulk.class.getName());
   private static final String SUFFIX = ".bulk";
 
-  /// LZ4 gives up sooner on what does not compress, which is then written in three fifths of the
-  /// time; what does compress takes a tenth more room.
+  /// LZ4 acceleration factor. It cuts the time to write incompressible data by 40%, and makes
+  /// compressible data 10% larger.
   private static final int ACCELERATION = 8;
 
   private final RocksDB database;
@@ -28,7 +27,7 @@ final class RocksBulk implements Bulk {
   private final Path file;
   private final SstFileWriter writer;
 
-  /// @param uses of the database, which may be closed while this is open
+  /// @param uses the reference count of the database, which may be closed while this writer is open
   RocksBulk(RocksDB database, Uses uses, Options options, Path file) throws IOException {
     this.database = database;
     this.uses = uses;
@@ -46,17 +45,17 @@ final class RocksBulk implements Bulk {
     }
   }
 
-  /// A new one in the folder of a store.
+  /// Creates a temporary file in the store's directory.
   static Path file(Path folder) throws IOException {
     return Files.createTempFile(folder, "", SUFFIX);
   }
 
-  /// Deletes the files that a former life has not committed.
+  /// Deletes uncommitted files left by a previous run.
   static void sweep(Path folder) {
     try (DirectoryStream<Path> left = Files.newDirectoryStream(folder, "*" + SUFFIX)) {
       left.forEach(RocksBulk::delete);
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "unfinished files may stay in " + folder + ": " + e);
+      LOGGER.log(System.Logger.Level.WARNING, "cannot delete unfinished files in " + folder + ": " + e);
     }
   }
 
@@ -107,7 +106,7 @@ final class RocksBulk implements Bulk {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, file + " stays until the next start: " + e);
+      LOGGER.log(System.Logger.Level.WARNING, file + " cannot be deleted and remains until the next start: " + e);
     }
   }
 }

@@ -7,8 +7,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 
-/// A RocksDB iterator with bounds. RocksDB pins the state of the store when it creates an iterator,
-/// which makes the snapshot.
+/// A cursor backed by a bounded RocksDB iterator. RocksDB pins the store's state when it creates an
+/// iterator, which provides the snapshot.
 final class RocksCursor implements Cursor {
   private final RocksFailure failure;
   private final Runnable whenClosed;
@@ -19,13 +19,13 @@ final class RocksCursor implements Cursor {
   private final RocksIterator items;
   private boolean started;
 
-  /// Whether it stands at an item.
+  /// Whether the cursor is positioned at an item.
   private boolean valid;
 
   private boolean cutShort;
   private boolean closed;
 
-  /// @param options this cursor's own
+  /// @param options owned and closed by this cursor
   RocksCursor(RocksStoreHandle store, ReadOptions options, Walk walk) {
     this.failure = store.failure();
     this.whenClosed = store.cursorClosed();
@@ -54,7 +54,7 @@ final class RocksCursor implements Cursor {
     return valid;
   }
 
-  /// Tells the end of the range from that of memory and from a failure.
+  /// Distinguishes the end of the range from a cache miss and from an error.
   private void requireEnd() throws IOException {
     try {
       items.status();
@@ -111,10 +111,10 @@ final class RocksCursor implements Cursor {
     whenClosed.run();
   }
 
-  /// Which items, `[from, to)`, and which way.
+  /// The range `[from, to)` and direction of a scan.
   @SuppressWarnings("ArrayRecordComponent")
   record Walk(byte[] from, byte[] to, boolean descending) {}
 
-  /// What a cursor needs of its store.
+  /// The parts of the store that a cursor uses.
   record RocksStoreHandle(RocksDB database, RocksFailure failure, Runnable cursorClosed) {}
 }

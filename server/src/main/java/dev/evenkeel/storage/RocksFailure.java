@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/// Turns RocksDB's errors into an [IOException] that says where it happened and what to do.
+/// Converts RocksDB errors into an [IOException] that names the location and the remedy.
 ///
 /// @param onFailure see [RocksItemStore#open]
 record RocksFailure(Path folder, Consumer<IOException> onFailure) {
-  /// Of a read.
+  /// Converts a read error.
   IOException of(String doing, RocksDBException cause) {
     String message = message(doing, cause);
     if (is(cause, Status.Code.Corruption)) {
@@ -22,8 +22,8 @@ record RocksFailure(Path folder, Consumer<IOException> onFailure) {
     return new IOException(message, cause);
   }
 
-  /// Of a write or a flush. But for a full disk, RocksDB takes no further write after an error of
-  /// the disk: this one, or an earlier one in the background.
+  /// Converts a write or flush error. After any I/O error other than a full disk, including an
+  /// earlier one in the background, RocksDB rejects all further writes.
   IOException ofWrite(String doing, RocksDBException cause) {
     if (is(cause, Status.Code.Incomplete)) {
       return new StalledStoreException(message(doing, cause));
@@ -43,11 +43,11 @@ record RocksFailure(Path folder, Consumer<IOException> onFailure) {
 
   private static String advice(RocksDBException cause) {
     if (is(cause, Status.Code.Corruption)) {
-      return ". The file named here holds data that does not verify: check the device; without"
-          + " peers that rebuild the node restore a backup; do not delete single files";
+      return ". This file is corrupt: check the device; if there are no"
+          + " peers to rebuild the node, restore a backup; do not delete individual files";
     }
     if (isFull(cause)) {
-      return ". The disk is full: free some space; the store goes on by itself within seconds";
+      return ". The disk is full: free some space; the store resumes automatically within seconds";
     }
     return "";
   }
@@ -57,7 +57,7 @@ record RocksFailure(Path folder, Consumer<IOException> onFailure) {
     return status != null && status.getSubCode() == Status.SubCode.NoSpace;
   }
 
-  /// Whether a read of memory alone found that the disk is needed.
+  /// Whether a memory-only read failed because it needs the disk.
   static boolean isOutsideMemory(RocksDBException cause) {
     return is(cause, Status.Code.Incomplete);
   }

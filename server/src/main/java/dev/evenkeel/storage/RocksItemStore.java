@@ -16,12 +16,13 @@ import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 import org.rocksdb.WriteOptions;
 
-/// The ordered store on disk: one RocksDB database with one column family, its own log off.
+/// The on-disk ordered store: one RocksDB database with a single column family and RocksDB's own
+/// write-ahead log disabled.
 ///
-/// With one column family and no log, what survives a crash is an exact prefix of the writes in
-/// their order: memory tables reach the disk whole and in order.
+/// In this configuration memtables are flushed whole and in order, so a crash always leaves an
+/// exact prefix of the writes.
 public final class RocksItemStore implements ItemStore {
-  /// The file in its folder that every store has, from its first moment on.
+  /// The file that exists in every store's directory from the moment it is created.
   public static final String ROOT = "CURRENT";
 
   private final Path folder;
@@ -49,14 +50,14 @@ public final class RocksItemStore implements ItemStore {
     this.database = database;
   }
 
-  /// Opens the store in the settings' folder, creating it where there is none.
+  /// Opens the store in the configured directory, creating it if necessary.
   ///
-  /// @param memory shared with other stores; closed after all of them
-  /// @param onFailure told of whatever is found later that does not verify, as
-  ///   [CorruptStoreException], and when the store takes no writes any more, as
-  ///   [StoppedStoreException]; from any thread, perhaps more than once
-  /// @throws IOException when another process has it open, or its files cannot be read
-  /// @throws CorruptStoreException when they do not verify
+  /// @param memory shared with other stores; must be closed after all of them
+  /// @param onFailure receives a [CorruptStoreException] when corruption is found later, and a
+  ///     [StoppedStoreException] when the store stops accepting writes; may be called on any thread
+  ///     and more than once
+  /// @throws IOException if another process has the store open or its files cannot be read
+  /// @throws CorruptStoreException if its files are corrupt
   public static RocksItemStore open(
       RocksSettings settings, StoreMemory memory, Consumer<IOException> onFailure)
       throws IOException {
@@ -83,10 +84,10 @@ public final class RocksItemStore implements ItemStore {
     }
   }
 
-  /// A read of the memory tier alone: cheaper than `keyMayExist`, and it tells "absent" from "do
-  /// not know". Only the latter throws, and then the disk costs more than the exception. Should a
-  /// file ever be found closed, RocksDB answers with success and an empty value: that is not
-  /// believed either.
+  /// Reads from the memory tier only. This is cheaper than `keyMayExist` and distinguishes "absent"
+  /// from "unknown". Only the latter throws, and the disk read that follows costs more than the
+  /// exception. RocksDB returns an empty value if it finds a file closed, so an empty value is also
+  /// treated as unknown.
   @Override
   public Lookup lookup(byte[] key) {
     if (!uses.begin()) {
@@ -99,7 +100,7 @@ public final class RocksItemStore implements ItemStore {
       }
       return value.length == 0 ? Lookup.ON_DISK : new Lookup.Found(value);
     } catch (RocksDBException e) {
-      // Not swallowed: the caller is sent to get(), which meets an error again and reports it.
+      // The error is not lost: the caller falls back to get(), which hits it again and reports it.
       return Lookup.ON_DISK;
     } finally {
       uses.end();
@@ -156,8 +157,8 @@ public final class RocksItemStore implements ItemStore {
         new RocksCursor.Walk(from, to, false));
   }
 
-  /// Closing such a cursor may let go of files that a compaction has replaced; they are deleted in
-  /// the background.
+  /// Closing this cursor may release files that a compaction has replaced. They are deleted in the
+  /// background.
   @Override
   public Cursor scanMemory(byte[] from, byte[] to, boolean descending) {
     if (!uses.begin()) {
@@ -170,7 +171,7 @@ public final class RocksItemStore implements ItemStore {
     return cursor(options, new RocksCursor.Walk(from, to, descending));
   }
 
-  /// The use ends with the cursor.
+  /// Creates a cursor that releases the caller's database reference when it is closed.
   private Cursor cursor(ReadOptions options, RocksCursor.Walk walk) {
     return new RocksCursor(
         new RocksCursor.RocksStoreHandle(database, failure, uses::end), options, walk);
@@ -233,7 +234,7 @@ public final class RocksItemStore implements ItemStore {
           || Integer.parseInt(database.getProperty("rocksdb.num-files-at-level0"))
               >= RocksTuning.LEVEL0_BUSY_FILES;
     } catch (RocksDBException e) {
-      throw new IllegalStateException("RocksDB does not count the files of a level", e);
+      throw new IllegalStateException("cannot read the number of level 0 files from RocksDB", e);
     } finally {
       uses.end();
     }
@@ -260,7 +261,7 @@ public final class RocksItemStore implements ItemStore {
         return;
       }
       if (!retire()) {
-        throw new IllegalStateException("cursors of " + folder + " are open, or calls in progress");
+        throw new IllegalStateException("store " + folder + " has open cursors or calls in progress");
       }
       closed = true;
       database.close();

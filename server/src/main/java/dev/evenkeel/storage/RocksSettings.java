@@ -2,12 +2,12 @@ package dev.evenkeel.storage;
 
 import java.nio.file.Path;
 
-/// How a [RocksItemStore] is opened.
+/// Settings for opening a [RocksItemStore].
 ///
-/// @param folder where its files are; created when missing, its parent must exist
-/// @param memtableBytes size at which the table in memory is written out, at the latest
-/// @param memtables how many of those may exist before writes wait for the disk
-/// @param backgroundJobs flushes and compactions at the same time
+/// @param folder the store's directory; created if missing, but its parent must exist
+/// @param memtableBytes the size at which a memtable is flushed at the latest
+/// @param memtables the number of memtables that may exist before writes stall
+/// @param backgroundJobs maximum number of concurrent flushes and compactions
 public record RocksSettings(Path folder, long memtableBytes, int memtables, int backgroundJobs) {
   public static final long DEFAULT_MEMTABLE_BYTES = 64L << 20;
   public static final int DEFAULT_MEMTABLES = 4;
@@ -15,7 +15,7 @@ public record RocksSettings(Path folder, long memtableBytes, int memtables, int 
 
   public RocksSettings {
     if (memtableBytes <= 0 || memtables < 2 || backgroundJobs < 1) {
-      throw new IllegalArgumentException("no store can be opened with these sizes");
+      throw new IllegalArgumentException("invalid memtable size, memtable count or job count");
     }
   }
 

@@ -8,26 +8,27 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 
-/// How RocksDB is set up, with the reasons. Owns the native option objects, which must outlive the
-/// database that was opened with them.
+/// The RocksDB configuration and the reasons for it. Owns the native option objects, which must
+/// outlive the database opened with them.
 ///
-/// The aim is a cost per write that stays flat from ten thousand to a million items, and a cost per
-/// read that depends only on whether the block is in memory.
+/// The goal is a write cost that stays flat from ten thousand to a million items, and a read cost
+/// that depends only on whether the block is cached.
 final class RocksTuning implements AutoCloseable {
   static {
-    // Not all of RocksDB's classes load it themselves.
+    // Not every RocksDB class loads the native library itself.
     RocksDB.loadLibrary();
   }
 
-  /// Bigger than RocksDB's 4 KB: a quarter of the index, less CPU and less writing per put.
+  /// Four times RocksDB's default of 4 KB, which shrinks the index to a quarter and reduces CPU
+  /// time and I/O per put.
   private static final long BLOCK_BYTES = 16 << 10;
 
-  /// One false positive in a hundred. Inserts ask for keys that are not there, so filters are kept
-  /// on the last level too.
+  /// Gives a 1% false positive rate. Inserts look up keys that do not exist, so the last level has
+  /// filters too.
   private static final double FILTER_BITS_PER_KEY = 10;
 
-  /// Files of level 0 that start a compaction: twice RocksDB's 4, so that half as much is rewritten
-  /// for a write, while a read for an absent key still asks few filters.
+  /// The number of level 0 files that triggers a compaction. Twice RocksDB's default of 4, which
+  /// halves write amplification while a read of an absent key still checks only a few filters.
   private static final int LEVEL0_COMPACTION_FILES = 8;
 
   /// See [ItemStore#isBusy].
@@ -36,15 +37,15 @@ final class RocksTuning implements AutoCloseable {
   private static final int LEVEL0_SLOWDOWN_FILES = 24;
   private static final int LEVEL0_STOP_FILES = 40;
 
-  /// As much as level 0 holds when its compaction starts.
+  /// Matches the size of level 0 when its compaction starts.
   private static final long BASE_LEVEL_BYTES = 512L << 20;
 
   private static final long FILE_BYTES = 64L << 20;
 
-  /// Dirty pages are handed to the device in steps of this size rather than all at the end.
+  /// Dirty pages are written back in increments of this size instead of all at the end.
   private static final long WRITE_BACK_BYTES = 1 << 20;
 
-  /// Of the memtable's bytes; some 150 bits for a key of an item of 1 KB.
+  /// The Bloom filter's share of the memtable size; about 150 bits per key for 1 KB items.
   private static final double MEMTABLE_FILTER_SHARE = 0.02;
 
   private static final int LOG_FILES = 4;
@@ -70,8 +71,8 @@ final class RocksTuning implements AutoCloseable {
     return options;
   }
 
-  /// Indexes and filters live with the open files (all files are kept open), outside the cache,
-  /// where no scan can evict them. Every block carries a checksum, verified when it is read.
+  /// Keeps indexes and filters with the files, which all stay open, instead of in the block cache,
+  /// so that scans cannot evict them. Every block has a checksum that is verified on read.
   private BlockBasedTableConfig blocks() {
     return new BlockBasedTableConfig()
         .setBlockCache(memory.blocks())
@@ -81,9 +82,9 @@ final class RocksTuning implements AutoCloseable {
         .setCacheIndexAndFilterBlocks(false);
   }
 
-  /// Batches come from few writers and are large, so one thread inserts a batch at a time, which is
-  /// cheaper than an insertion that others may join. A filter spares a read the search of every
-  /// table in memory that does not have its key.
+  /// Disables concurrent memtable writes: batches are large and come from few writers, so
+  /// single-threaded inserts are cheaper. A Bloom filter lets reads skip memtables that do not
+  /// contain the key.
   private void memtables(RocksSettings settings) {
     options
         .setWriteBufferManager(memory.memtables())
@@ -95,9 +96,9 @@ final class RocksTuning implements AutoCloseable {
         .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE);
   }
 
-  /// Young levels are rewritten soon and stay uncompressed; LZ4 below costs little and halves what
-  /// compresses. Levels fill from the last one up: the space lost to superseded values stays near a
-  /// tenth, and a young database skips the levels between.
+  /// Leaves the upper levels uncompressed because they are soon rewritten. The lower levels use
+  /// LZ4, which is cheap and halves compressible data. Levels fill from the bottom up, so obsolete
+  /// values take about 10% of the space and a small database skips the middle levels.
   private void levels() {
     CompressionType none = CompressionType.NO_COMPRESSION;
     CompressionType cheap = CompressionType.LZ4_COMPRESSION;
@@ -113,8 +114,8 @@ final class RocksTuning implements AutoCloseable {
         .setOptimizeFiltersForHits(false);
   }
 
-  /// Closing does not flush: what a caller did not ask to be durable is dropped, always, so that
-  /// the path taken after a crash is the path taken every time.
+  /// Disables the flush on close. Unflushed writes are always dropped, so every start exercises the
+  /// crash recovery path.
   private void files() {
     options
         .setMaxOpenFiles(-1)

@@ -7,8 +7,8 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 
-/// The sequences at which cursors of a [MemoryItemStore] are open, and the keys of which they keep
-/// old versions alive. Guarded by the store's lock.
+/// Tracks the sequence numbers at which cursors of a [MemoryItemStore] are open, and the keys whose
+/// old versions they keep alive. Guarded by the store's lock.
 public final class Snapshots {
   private final NavigableMap<Long, Snapshot> open = new TreeMap<>();
 
@@ -16,7 +16,8 @@ public final class Snapshots {
     open.computeIfAbsent(sequence, s -> new Snapshot()).cursors++;
   }
 
-  /// Ends one cursor; returns the keys to look at again, now that it holds nothing any more.
+  /// Releases one cursor. If it was the last on its snapshot, returns the keys that may now be
+  /// pruned.
   List<byte[]> close(long sequence) {
     Snapshot snapshot = open.get(sequence);
     if (snapshot == null || --snapshot.cursors > 0) {
@@ -26,7 +27,8 @@ public final class Snapshots {
     return snapshot.pinned;
   }
 
-  /// Has the key looked at again when the newest snapshot older than its newest version ends.
+  /// Schedules the key for pruning when the latest snapshot that predates its newest version is
+  /// closed.
   void pin(byte[] key, long newestVersion) {
     Map.Entry<Long, Snapshot> reader = open.lowerEntry(newestVersion);
     if (reader != null) {
@@ -34,7 +36,7 @@ public final class Snapshots {
     }
   }
 
-  /// Drops all snapshots; returns the keys to look at again.
+  /// Drops all snapshots and returns the keys that may now be pruned.
   List<byte[]> closeAll() {
     List<byte[]> pinned = new ArrayList<>();
     open.values().forEach(snapshot -> pinned.addAll(snapshot.pinned));

@@ -2,8 +2,8 @@ package dev.evenkeel.storage;
 
 import java.io.IOException;
 
-/// The store would have made a write wait, since it is behind in writing out what came before. The
-/// same write may succeed a moment later.
+/// Thrown when a write would have to wait for pending flushes or compactions. The same write may
+/// succeed shortly afterwards.
 public final class StalledStoreException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -3,13 +3,13 @@ package dev.evenkeel.storage;
 import java.io.IOException;
 import java.util.List;
 
-/// The store takes no write any more, and will not before it is opened anew: what was written could
-/// not be brought to the disk. Reads go on.
+/// Thrown when the store failed to write data to disk and rejects all writes until it is reopened.
+/// Reads continue to work.
 public final class StoppedStoreException extends IOException {
   private static final long serialVersionUID = 1;
 
-  /// How the operating system says that a process or its user has used up what it may have. A text
-  /// in another language is taken for a failure of the disk.
+  /// Operating system messages that indicate an exhausted process or user limit. Messages in other
+  /// languages are treated as disk failures.
   private static final List<String> WANTS =
       List.of(
           "Too many open files",
@@ -21,13 +21,14 @@ public final class StoppedStoreException extends IOException {
     super(message);
   }
 
-  /// Whether it was for want of descriptors or quota, so that the disk has all that it said it has.
-  /// Else the disk failed, and what it kept is unknown.
+  /// Whether the cause was a lack of file descriptors or quota, so that all acknowledged data is
+  /// intact. Otherwise the disk failed and its contents are unknown.
   public boolean mayReopen() {
     return isWant(this);
   }
 
-  /// The same of any failure of a file whose text ends with what the operating system said.
+  /// Whether an I/O error was caused by a resource limit, judging by the operating system message
+  /// at the end of its text.
   public static boolean isWant(IOException failure) {
     String message = String.valueOf(failure.getMessage());
     return WANTS.stream().anyMatch(message::endsWith);

@@ -1,13 +1,14 @@
 package dev.evenkeel.storage;
 
-/// What a store uses at one moment, in bytes unless said otherwise.
+/// A snapshot of a store's resource usage.
 ///
-/// @param keys about how many keys there are
-/// @param memtableBytes written but not yet on disk; what a crash would have to replay
+/// @param keys the approximate number of keys
+/// @param memtableBytes data written but not yet flushed, which would have to be replayed after a
+///     crash
 /// @param tableReaderBytes indexes and filters, which stay in memory
 /// @param fileBytes data files on disk
-/// @param pendingCompactionBytes estimate of the rewriting that is due
-/// @param stalledWrites whether writes are slowed down or stopped at this moment
+/// @param pendingCompactionBytes estimated amount of data waiting for compaction
+/// @param stalledWrites whether writes are currently delayed or stopped
 public record StoreGauges(
     long keys,
     long memtableBytes,
@@ -15,6 +16,6 @@ public record StoreGauges(
     long fileBytes,
     long pendingCompactionBytes,
     boolean stalledWrites) {
-  /// Of a store that is closed.
+  /// The gauges of a closed store.
   static final StoreGauges NONE = new StoreGauges(0, 0, 0, 0, 0, false);
 }

@@ -5,21 +5,21 @@ import org.rocksdb.HyperClockCache;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WriteBufferManager;
 
-/// What the stores of a process keep in memory, under one bound: blocks for reads, and what is
-/// written and not yet on disk. A store that is busy may take what the others leave.
+/// The memory budget shared by all stores in a process. It covers the block cache and the
+/// memtables. A busy store may use whatever the others leave free.
 ///
-/// Indexes and filters of open files come on top: some two bytes for an item of 1 KB.
+/// Indexes and filters of open files are not included. They take about two bytes per 1 KB item.
 public final class StoreMemory implements AutoCloseable {
   static {
-    // Not all of RocksDB's classes load it themselves.
+    // Not every RocksDB class loads the native library itself.
     RocksDB.loadLibrary();
   }
 
-  /// The part of all that memory tables may take before the store that writes has one written out.
-  /// They count as blocks do: while nothing is written, the blocks have it all.
+  /// Memtables may use the budget divided by this value before the writing store must flush one.
+  /// They are charged to the block cache, so it gets the whole budget while nothing is written.
   private static final int MEMTABLES_SHARE = 8;
 
-  /// The cache takes no lock on a hit, and grows its table as entries come.
+  /// Lets the cache grow its table automatically. Cache hits take no lock.
   private static final long SIZED_BY_ITSELF = 0;
 
   private static final int SHARDS_BY_CAPACITY = -1;
@@ -32,10 +32,10 @@ public final class StoreMemory implements AutoCloseable {
     memtables = new WriteBufferManager(bytes / MEMTABLES_SHARE, blocks, false);
   }
 
-  /// Taken as it fills, not at once.
+  /// Creates a budget. Memory is allocated on demand.
   ///
-  /// @param bytes for all stores that are opened with it. The first thing to raise: a read from
-  ///   here costs a fifth of a read from the page cache
+  /// @param bytes the total for all stores opened with this budget. Increase this first when
+  ///     tuning: a cache hit costs a fifth as much as a read from the page cache.
   public static StoreMemory of(long bytes) {
     return new StoreMemory(bytes);
   }
@@ -48,7 +48,7 @@ public final class StoreMemory implements AutoCloseable {
     return memtables;
   }
 
-  /// After the stores that were opened with it.
+  /// Must be called after all stores that use this budget are closed.
   @Override
   public void close() {
     memtables.close();

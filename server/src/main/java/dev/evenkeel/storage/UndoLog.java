@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What the writes since the last flush replaced, so that a simulated crash can take them back.
+/// Records the values overwritten since the last flush, so that a simulated crash can restore them.
 /// Guarded by the store's lock.
 final class UndoLog {
   private final Deque<List<Replaced>> batches = new ArrayDeque<>();
 
-  /// Starts the record of one more batch.
+  /// Starts recording a new batch.
   void begin() {
     batches.addLast(new ArrayList<>());
   }
 
-  /// Adds to the batch begun last.
+  /// Records an overwritten value for the current batch.
   void replaced(byte[] key, byte @Nullable [] value) {
     batches.getLast().add(new Replaced(key, value));
   }
@@ -30,14 +30,15 @@ final class UndoLog {
     return batches.size();
   }
 
-  /// Hands out what was replaced, newest first, until only the `keep` oldest batches stand.
+  /// Passes overwritten values to `restore`, newest first, until only the `keep` oldest batches
+  /// remain.
   void unwind(int keep, Consumer<Replaced> restore) {
     while (batches.size() > keep) {
       batches.removeLast().reversed().forEach(restore);
     }
   }
 
-  /// The value of a key before a change; null when there was none.
+  /// A key's value before a change, or null if it had none.
   @SuppressWarnings("ArrayRecordComponent")
   record Replaced(byte[] key, byte @Nullable [] value) {}
 }

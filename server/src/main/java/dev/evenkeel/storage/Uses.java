@@ -2,16 +2,18 @@ package dev.evenkeel.storage;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/// Who uses a database at this moment, so that it is not closed under them: that would end the
-/// process inside native code. Costs a read some nanoseconds, also where many threads read.
+/// Counts the active users of a database so that it is not closed while in use, which would crash
+/// the process in native code. Adds only a few nanoseconds to a read, even under contention.
 final class Uses {
   private final LongAdder begun = new LongAdder();
   private final LongAdder ended = new LongAdder();
   private volatile boolean closed;
 
-  /// @return whether one may: then [#end] has to follow, on any thread
+  /// Acquires a reference unless the database is closing.
+  ///
+  /// @return whether it succeeded, in which case [#end] must be called later, on any thread
   boolean begin() {
-    // Counted first: either this sees the end, or the end sees this.
+    // Increment first, so that either this thread sees `closed` or close() sees the increment.
     begun.increment();
     if (closed) {
       ended.increment();
@@ -24,12 +26,13 @@ final class Uses {
     ended.increment();
   }
 
-  /// From now on nobody begins.
+  /// Prevents new references.
   ///
-  /// @return whether nobody is left who began before
+  /// @return whether all earlier references have been released
   boolean close() {
     closed = true;
-    // In this order: both only rise, so where they are equal there was a moment without a use.
+    // Read `ended` first. Both counters only grow, so equal sums mean that there was a moment with
+    // no references.
     long over = ended.sum();
     return over == begun.sum();
   }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.NavigableSet;
 import org.jspecify.annotations.Nullable;
 
-/// One value of one key in a [MemoryItemStore], with what it replaced. Immutable, so that a reader
-/// that holds a version can follow it to older ones whatever a writer prunes meanwhile.
+/// One version of a key in a [MemoryItemStore], linked to the version that it replaced. Immutable,
+/// so a reader can follow the chain even while a writer prunes it.
 final class Version {
-  /// The write that made it; one number for all changes of a batch.
+  /// The sequence number of the batch that wrote this version.
   private final long sequence;
 
-  /// Null: deleted.
+  /// Null if the key was deleted.
   private final byte @Nullable [] value;
 
   private final @Nullable Version older;
@@ -30,7 +30,7 @@ final class Version {
     return value;
   }
 
-  /// What a reader at that sequence sees of this chain.
+  /// Returns the value that a reader at `sequence` sees in the chain, or null.
   static byte @Nullable [] visible(@Nullable Version newest, long sequence) {
     Version version = newest;
     while (version != null && version.sequence > sequence) {
@@ -39,8 +39,8 @@ final class Version {
     return version == null ? null : version.value;
   }
 
-  /// The chain without what no reader can see: neither one at `visible` or later, nor one of the
-  /// open `cursors`. Null when nothing is left.
+  /// Returns the chain without the versions that are invisible both to readers at `visible` or
+  /// later and to the open `cursors`. Returns null if no version remains.
   static @Nullable Version pruned(
       @Nullable Version newest, long visible, NavigableSet<Long> cursors) {
     List<Version> seen = new ArrayList<>();
@@ -69,7 +69,7 @@ final class Version {
     return cursor != null && cursor < replacedAt;
   }
 
-  /// Whether nothing but a current value is left, so that no cursor's end can shorten the chain.
+  /// Whether the chain consists of a single live value, so that closing a cursor cannot shorten it.
   boolean isSingle() {
     return older == null && value != null;
   }

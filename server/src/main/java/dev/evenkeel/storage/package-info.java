@@ -1,49 +1,48 @@
-/// The ordered item store: a map from byte strings to byte strings in unsigned byte order, one per
-/// node, that holds the items of all its partitions. What the keys and values mean is not known
-/// here (see `codec`).
+/// The ordered item store: a map from byte strings to byte strings, sorted in unsigned byte order.
+/// Each node has one store, which holds the items of all its partitions. Keys and values are opaque
+/// here; the item codec defines them.
 ///
-/// [ItemStore] has two implementations, held to one contract by one test:
+/// [ItemStore] has two implementations, which share one contract test:
 ///
-/// - [RocksItemStore]: RocksDB, for data that outlives the process. [RocksTuning] says how it is
-///   set up and why. Its native library is taken from `java.library.path` where an installation has
-///   it unpacked there under the name that it has in RocksDB's jar; else it is unpacked from the
-///   jar, 17 MB into a temporary file at every start.
-/// - [MemoryItemStore]: for `--in-memory`, and for simulation, where a crash loses what was not
-///   flushed.
+/// - [RocksItemStore] uses RocksDB, for data that outlives the process. [RocksTuning] explains its
+///   configuration. The native library is loaded from `java.library.path` if the installation has
+///   unpacked it there under the name it has in RocksDB's jar. Otherwise it is extracted from the
+///   jar into a 17 MB temporary file at every start.
+/// - [MemoryItemStore] is used for `--in-memory` and for simulation, where a crash loses unflushed
+///   writes.
 ///
-/// **Durability.** The node's write-ahead log is the truth; the store is what the log has been
-/// applied to. A write is atomic and visible when it returns, and durable after the next flush. A
-/// crash leaves an exact prefix of the writes in their order, no shorter than the last flush: it
-/// may be longer, since the store on disk writes full memory tables out on its own. So a replica
-/// stores the applied slot in the same batch as the changes of that slot, finds it again after a
-/// restart, and replays the log from there. The log may be truncated up to what was applied before
-/// a flush that returned. Only a [Bulk] may become durable out of turn: whoever commits one notes
-/// in a later write that it counts.
+/// **Durability.** The node's write-ahead log is the source of truth, and the store holds the
+/// result of applying it. A write is atomic, visible when it returns, and durable after the next
+/// flush. A crash leaves an exact prefix of the writes that includes everything up to the last
+/// flush. The prefix may be longer, because RocksDB flushes full memtables automatically. A replica
+/// therefore writes the applied slot in the same batch as that slot's changes, reads it back after
+/// a restart, and replays the log from there. The log may be truncated up to the last slot applied
+/// before a completed flush. Only a [Bulk] may become durable out of order, so its caller must
+/// record in a later write that the data is valid.
 ///
-/// **Reads.** [ItemStore#lookup] answers from memory or says that the disk is needed, so that an
-/// event loop can serve what is in memory itself and send the rest to a pool; both see the newest
-/// write. [ItemStore#scan] walks a snapshot taken at the call; [ItemStore#scanMemory] does so as
-/// far as memory reaches.
+/// **Reads.** [ItemStore#lookup] either returns a result from memory or reports that a disk read is
+/// needed. An event loop can thus serve cached data itself and hand the rest to a thread pool; both
+/// paths see the latest write. [ItemStore#scan] iterates over a snapshot taken at the time of the
+/// call. [ItemStore#scanMemory] does the same but stops when it would need the disk.
 ///
-/// **Memory.** The stores of a process share one bound ([StoreMemory]) for what they keep of their
-/// files and for what is not yet in these.
+/// **Memory.** All stores in a process share one memory budget ([StoreMemory]) for cached blocks
+/// and memtables.
 ///
-/// **Threads.** A store takes calls from any thread; a [Batch] and a [Cursor] belong to one thread
-/// at a time. Batches written at the same time are applied in some order. A write never waits for
-/// the disk: a store that is behind refuses it for now ([StalledStoreException]). Whoever has a
-/// thread of his own may wait ([ItemStore#writeInTime], [ItemStore#flush]).
+/// **Threading.** A store is thread-safe; a [Batch] or [Cursor] is not. Concurrent batches are
+/// applied in an unspecified order. A write never waits for the disk: a store with a flush or
+/// compaction backlog rejects it temporarily ([StalledStoreException]). Callers that have their own
+/// thread may wait instead ([ItemStore#writeInTime], [ItemStore#flush]).
 ///
-/// **Failure.** What the disk does wrong is an [java.io.IOException] that names the folder, and for
-/// a block that does not verify the file, the offset and what to do. A full disk makes writes and
-/// flushes fail and reads go on; nothing that was written is lost, and the store takes writes again
-/// within seconds of space being freed. Where memory cannot be written out for another reason, the
-/// store has stopped ([StoppedStoreException]): reads go on, and no write is taken before it is
-/// opened anew. A store may be closed while others still use it, in two steps: from
-/// [ItemStore#retire] on calls fail, or say that memory does not know, and when nobody is left who
-/// began before, it can be closed.
+/// **Failures.** Disk errors are reported as an [java.io.IOException] that names the directory. For
+/// a corrupt block, it also gives the file, the offset and the remedy. When the disk is full,
+/// writes and flushes fail but reads continue. No written data is lost, and writes resume within
+/// seconds after space is freed. If a flush fails for any other reason, the store stops
+/// ([StoppedStoreException]): reads continue, but writes are rejected until it is reopened.
 ///
-/// What is not here: the log (`wal`), the layout of keys (`codec`), which ranges a node holds
-/// (`replica`).
+/// A store that is still in use is closed in two steps. After [ItemStore#retire], new calls fail or
+/// report a cache miss. Once all earlier calls and cursors have finished, the store can be closed.
+///
+/// The log, the key layout and the assignment of key ranges to nodes are defined elsewhere.
 @NullMarked
 package dev.evenkeel.storage;
 

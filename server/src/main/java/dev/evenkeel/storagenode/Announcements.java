@@ -16,11 +16,12 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/// Tells others what this node leads: those who keep the map of all partitions, and who is or was a
-/// member of the group. When it changes; to a node that comes; and all of it again in a steady
-/// round, so that what was lost is there in the end, at a load that is always the same.
+/// Publishes the routes of the groups that this node leads, to the nodes that keep the partition
+/// map and to each group's current and former members. Routes are sent when they change and when a
+/// node connects. They are also republished continuously at a constant rate, so that lost messages
+/// are eventually repaired.
 final class Announcements {
-  /// In this time every group that is led here has been told once more.
+  /// Every route is republished once per round.
   static final Duration ROUND = Duration.ofMinutes(1);
 
   private final NodeParts node;
@@ -28,13 +29,14 @@ final class Announcements {
   private final RouteMap routes;
   private final Presence presence;
 
-  /// What the nodes that have been told everything had to do with the map then.
+  /// The peers that have received all routes, with their map role at that time.
   private final SortedMap<Long, About.Map> greeted = new ConcurrentSkipListMap<>();
 
-  /// Those of them that keep the map. Changed with `greeted`.
+  /// The peers that keep the partition map. Updated together with `syncedPeers`.
   private volatile List<Long> keepers = List.of();
 
-  /// How far the round has come: up to that group, of so many. The ticker's, as is the next.
+  /// The last group republished in this round. This and the next two fields are accessed only by
+  /// the ticker.
   private long reached;
 
   private long told;
@@ -48,13 +50,13 @@ final class Announcements {
     this.roundBegan = node.environment().clock().monotonicNanos();
   }
 
-  /// The replica leads, or its group has other members.
+  /// Publishes a replica's route after it becomes leader or its members change.
   void tell(StorageReplica replica) {
     Route route = replica.route();
     Set<Long> members = members(route);
     @Nullable Route before = routes.find(route.group());
     if (before != null) {
-      // Who is none any more has to hear that.
+      // Removed members must be notified too.
       members.addAll(members(before));
     }
     routes.learn(route);
@@ -75,8 +77,8 @@ final class Announcements {
     return presence.about(peer).map() != About.Map.ASKS;
   }
 
-  /// A node has said how it is: one that came, or keeps the map from now on, is told everything
-  /// that concerns it.
+  /// Handles a peer's heartbeat. A peer that is new or has changed its map role receives all routes
+  /// that concern it.
   void heard(long peer, About about) {
     if (greeted.put(peer, about.map()) == about.map()) {
       return;
@@ -102,12 +104,12 @@ final class Announcements {
             .toList();
   }
 
-  /// The other nodes that keep the map, by identity.
+  /// Returns the IDs of the peers that keep the partition map.
   List<Long> keepers() {
     return keepers;
   }
 
-  /// Goes on with the round, as far as it should be by now. The ticker's.
+  /// Republishes the routes that are due in the current round. Called by the ticker.
   void repeat(long now) {
     long passed = now - roundBegan;
     long due = Math.min(replicas.size(), replicas.size() * passed / ROUND.toNanos());

@@ -1,9 +1,10 @@
 package dev.evenkeel.storagenode;
 
-/// How much log a node keeps because the archive lacks it.
+/// Limits how much unarchived log a node retains.
 ///
-/// @param segmentsMax of the log; 0 where there is no archive
-/// @param refusesWrites whether clients' writes are refused past that, else the archive gets a gap
+/// @param segmentsMax the maximum number of log segments; 0 if there is no archive
+/// @param refusesWrites whether client writes are rejected beyond the limit; otherwise the log is
+///     truncated, leaving a gap in the archive
 public record ArchiveBacklog(int segmentsMax, boolean refusesWrites) {
   static final ArchiveBacklog NONE = new ArchiveBacklog(0, false);
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/// Opens the replicas that a split makes on a node, whose states are in the store already.
+/// Opens the replicas of a split's children, whose states are already in the store.
 final class Births {
   private static final System.Logger LOGGER = System.getLogger(Births.class.getName());
   private static final Duration AGAIN_AFTER = Duration.ofMillis(100);
@@ -19,19 +19,21 @@ final class Births {
   private final NodeParts parts;
   private final Consumer<StorageReplica> register;
 
-  /// Groups that are about to begin here.
+  /// The children that are about to be opened, by group.
   private final Map<Long, ReplicaState> due = new ConcurrentHashMap<>();
 
-  /// First groups of splits whose children this node may come to lead at once.
+  /// The first child's group ID for each split whose children this node may lead without an
+  /// election.
   private final Set<Long> expected = ConcurrentHashMap.newKeySet();
 
-  /// @param register takes a replica in before it speaks
+  /// @param register registers a replica before it sends any message
   Births(NodeParts parts, Consumer<StorageReplica> register) {
     this.parts = parts;
     this.register = register;
   }
 
-  /// Whether nobody else may open that group's replica.
+  /// Whether the group's replica is about to be opened by this class, so that no other caller may
+  /// open it.
   boolean isDue(long group) {
     return due.containsKey(group);
   }
@@ -45,13 +47,13 @@ final class Births {
     }
   }
 
-  /// Whether this node may still lead that group, of which it has no replica, in a ballot of its
-  /// own.
+  /// Whether this node may still lead the group under its own ballot, although it has no replica of
+  /// it yet.
   boolean mayLead(long group) {
     return isDue(group) || expected.contains(group) || expected.contains(group - 1);
   }
 
-  /// @param lead whether they lead their groups at once
+  /// @param lead whether the children's replicas become leaders immediately
   void open(List<ReplicaState> children, boolean lead) {
     children.forEach(child -> due.put(child.partition().group(), child));
     expected.remove(children.getFirst().partition().group());
@@ -66,7 +68,7 @@ final class Births {
       due.remove(replica.group());
       replica.start(leads);
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "a new partition waits: " + e.getMessage());
+      LOGGER.log(System.Logger.Level.WARNING, "cannot open a split child, will retry: " + e.getMessage());
       parts
           .environment()
           .tasks()

@@ -6,27 +6,28 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Which partitions clients use so much here that it matters who has them. One thread at a time.
+/// Finds the partitions on this node whose load is high enough to affect placement. Not
+/// thread-safe.
 final class BusyPartitions {
-  /// Half units a second from which on it matters.
+  /// The minimum load to report, in half units per second.
   private static final long LEAST = 200;
 
-  /// How many are told, the busiest ones.
+  /// The maximum number of partitions to report, busiest first.
   private static final int TOLD_MAX = 16;
 
-  /// What the newest seconds count for, so that some half a minute makes the number.
+  /// The weight of the latest sample, chosen so that the average covers about half a minute.
   private static final double NEWEST = 0.1;
 
-  /// By group.
+  /// The smoothed load of each group.
   private final Map<Long, Rate> rates = new HashMap<>();
 
-  /// @param wanted half units that clients have wanted so far
+  /// @param wanted the cumulative client demand in half units
   private record Rate(long wanted, double perSecond) {}
 
-  /// Looks at what was used since the last look.
+  /// Updates the averages with the usage since the last poll.
   ///
-  /// @param wanted half units that clients have wanted so far, by group, where any
-  /// @return half units a second, by group
+  /// @param wanted the cumulative client demand in half units, for each group that has any
+  /// @return the load of the busiest groups, in half units per second
   SortedMap<Long, Long> look(Map<Long, Long> wanted, double seconds) {
     Map<Long, Rate> before = new HashMap<>(rates);
     rates.clear();

@@ -16,9 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/// Lets change records go that nobody needs any more: the one place that does, since an index may
-/// still lack what a stream has no use for, and the other way round. Looks after the partitions
-/// that are led in this process.
+/// Trims change records that are no longer needed, for the partitions led by this process. All
+/// trimming happens here, because an index may still need records that a stream does not, and vice
+/// versa.
 public final class ChangeRetention implements AutoCloseable {
   private static final Duration LOOK = Duration.ofSeconds(1);
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(1);
@@ -27,18 +27,20 @@ public final class ChangeRetention implements AutoCloseable {
   private final Environment environment;
   private final List<Need> needs = new CopyOnWriteArrayList<>();
 
-  /// Up to where partitions led here let their records go, in this life.
+  /// The position up to which this process has trimmed each partition since it started.
   private final Map<Long, ChangePosition> forgotten = new ConcurrentHashMap<>();
 
   private final Routine routine;
 
-  /// Somebody who follows changes.
+  /// A consumer of change records.
   @FunctionalInterface
   public interface Need {
-    /// Up to where it needs no records of the partition any more: [ChangePosition#END] when it
-    /// needs none at all, null when it cannot say now, which keeps all.
+    /// Returns the position up to which this consumer no longer needs the partition's records.
+    /// Returns [ChangePosition#END] if it needs none, or null if it cannot tell yet, in which case
+    /// all records are kept.
     ///
-    /// @param schema of the partition; records go only if it is still that when they do
+    /// @param schema the partition's schema; records are trimmed only if it is still current at
+    ///     that time
     @Nullable ChangePosition done(StorageReplica partition, PartitionSchema schema);
   }
 
@@ -49,7 +51,8 @@ public final class ChangeRetention implements AutoCloseable {
     this.routine = new Routine(environment.tasks(), "retention", LOOK, this::look);
   }
 
-  /// From here on nothing goes that it needs; all have to be there before the start.
+  /// Registers a consumer whose records must be retained. All consumers must be registered before
+  /// the start.
   public void add(Need need) {
     needs.add(need);
   }
@@ -105,7 +108,7 @@ public final class ChangeRetention implements AutoCloseable {
       List<ChangeRecord> oldest = replica.changes(from, 1, 1);
       return !oldest.isEmpty() && oldest.getFirst().position().compareTo(upTo) <= 0;
     } catch (IOException _) {
-      // The next look tries again; until then all is kept.
+      // Keep all records. The next poll retries.
       return false;
     }
   }

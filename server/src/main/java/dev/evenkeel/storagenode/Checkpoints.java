@@ -20,12 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Keeps the log short: when it has grown over its bound, makes the store durable and releases what
-/// the store then holds.
+/// Keeps the log short. When the log exceeds its limit, flushes the store and releases the records
+/// that the store now covers.
 final class Checkpoints implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(Checkpoints.class.getName());
 
-  /// For a member that lags the log is kept so many times longer.
+  /// The log may grow to this multiple of its limit while a member lags.
   private static final int SPARE_FACTOR = 3;
 
   private final Environment environment;
@@ -36,22 +36,24 @@ final class Checkpoints implements AutoCloseable {
   private final Set<Long> ended;
   private final StorageOptions options;
 
-  /// A flush holds its thread up inside native code, and with a virtual thread all that share its
-  /// carrier.
+  /// A dedicated thread for flushes. A flush blocks in native code, which would pin the carrier of
+  /// a virtual thread.
   private final Executor flushes;
 
-  /// Held while a checkpoint is taken.
+  /// Held during a checkpoint.
   private final ReentrantLock taking = new ReentrantLock();
 
-  /// A log that is long since another replica lags brings no checkpoint on until it grows.
+  /// The log's length at the last checkpoint. A log that stays long because a replica lags triggers
+  /// no further checkpoint until it grows.
   private int keptSegments;
 
   private final Routine routine;
   private volatile boolean wanted;
   private volatile boolean waitsForArchive;
 
-  /// @param replicas a live view
-  /// @param ended groups that are no more; a group is taken out when the log has let go of it
+  /// @param replicas a live view of the node's replicas
+  /// @param ended the dropped groups; each is removed from the set once its log records are
+  ///     released
   Checkpoints(
       NodeParts node,
       Collection<StorageReplica> replicas,
@@ -73,7 +75,7 @@ final class Checkpoints implements AutoCloseable {
     routine.start();
   }
 
-  /// Takes one soon, however short the log is.
+  /// Requests a checkpoint soon, regardless of the log's length.
   void want() {
     wanted = true;
   }
@@ -83,7 +85,7 @@ final class Checkpoints implements AutoCloseable {
     return waitsForArchive;
   }
 
-  /// Returns when no checkpoint is being taken, nor will be.
+  /// Waits for any running checkpoint to finish and prevents further ones.
   @Override
   public void close() {
     taking.lock();
@@ -99,7 +101,8 @@ final class Checkpoints implements AutoCloseable {
     boolean isLong = segments > options.logSegmentsMax();
     ArchiveBacklog backlog = options.backlog();
     waitsForArchive = backlog.refusesWrites() && backlog.isFull(segments);
-    // While nobody may write only the archive makes it shorter.
+    // While writes are rejected the log cannot grow, so keep checkpointing as the archive catches
+    // up.
     if (wanted || waitsForArchive || (isLong && segments > keptSegments)) {
       wanted = false;
       checkpointUnlessClosed();
@@ -107,7 +110,7 @@ final class Checkpoints implements AutoCloseable {
     keptSegments = isLong ? Math.max(keptSegments, segments) : 0;
   }
 
-  /// Takes one now. Blocks.
+  /// Takes a checkpoint now. Blocks.
   void checkpointUnlessClosed() {
     taking.lock();
     try {
@@ -133,7 +136,7 @@ final class Checkpoints implements AutoCloseable {
     return CompletableFuture.supplyAsync(this::isFlushed, flushes).join();
   }
 
-  /// What was applied before the flush began is durable when it has finished.
+  /// Takes a checkpoint. Everything applied before the flush starts is durable when it finishes.
   private void checkpoint() {
     record Prepared(StoreProgress progress, CompletableFuture<StoreProgress.Saved> saved) {}
     LogPins pins = log.pins(options.logSegmentsMax()).join();
@@ -167,7 +170,7 @@ final class Checkpoints implements AutoCloseable {
       store.flush();
       return true;
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "checkpoint put off: " + e.getMessage());
+      LOGGER.log(System.Logger.Level.WARNING, "checkpoint postponed: " + e.getMessage());
       return false;
     }
   }

@@ -11,12 +11,12 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Keeps what is left of a partition that a split has ended, for those who still read its changes,
-/// though the disks go on which it was.
+/// Copies the remaining data of a split parent to other nodes, so that its change records survive
+/// the loss of its members' disks.
 ///
-/// Nothing of it changes any more, so nobody has to agree on it. For each member that is missing,
-/// has failed or is being drained, another node makes a copy: a replica that votes for nothing, and
-/// tells of the changes as soon as no member is there.
+/// The data no longer changes, so copying needs no consensus. For each member that is missing, has
+/// failed or is being drained, another node makes a copy. A copy is a non-voting replica that
+/// delivers the change records when no member is reachable.
 final class Copies {
   private static final System.Logger LOGGER = System.getLogger(Copies.class.getName());
   private static final int PIECE_BYTES = 512 << 10;
@@ -25,7 +25,7 @@ final class Copies {
   private final NodeParts parts;
   private final Openings openings;
 
-  /// Groups that are being copied to this node.
+  /// The groups that are being copied to this node.
   private final Set<Long> underWay = ConcurrentHashMap.newKeySet();
 
   Copies(NodeParts parts, Openings openings) {
@@ -33,7 +33,7 @@ final class Copies {
     this.openings = openings;
   }
 
-  /// Has another node make a copy, unless it has one.
+  /// Asks another node to make a copy, unless it already has one.
   void offer(StorageReplica ended, long to) {
     Partition left = ended.partition().withoutItems();
     NodeMessage.Open open =
@@ -42,7 +42,7 @@ final class Copies {
     parts.messenger().call(to, open, ASK_WITHIN, _ -> {});
   }
 
-  /// Begins to make one, unless there is one or that is under way.
+  /// Starts copying a group, unless a copy exists or is in progress.
   void make(long group, long source) {
     if (!openings.has(group) && underWay.add(group)) {
       parts
@@ -54,8 +54,8 @@ final class Copies {
                 try {
                   fetch(group, source);
                 } catch (IOException e) {
-                  // It is offered again.
-                  LOGGER.log(System.Logger.Level.WARNING, "a copy waits: " + e.getMessage());
+                  // The source will offer the copy again.
+                  LOGGER.log(System.Logger.Level.WARNING, "cannot copy a split parent, will retry: " + e.getMessage());
                 } finally {
                   underWay.remove(group);
                 }

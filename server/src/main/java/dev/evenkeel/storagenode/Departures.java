@@ -15,18 +15,19 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// How replicas go whose group does without them.
+/// Deletes replicas that are no longer members of their group.
 ///
-/// A member that was away when it was replaced still takes itself for one: it looks for its leader,
-/// and is told ([NodeMessage.NotMember]). If it has never ceased to hear that node it looks for
-/// nobody, until the region's map has the group without it. One that was there knows that it is
-/// out, and so does a replica that was to join and never did: such a one asks now and then whether
-/// it may go, and is kept while the group has less than its storage replicas
-/// ([NodeMessage.Spares]).
+/// A member that was unreachable when it was replaced still considers itself a member. It probes
+/// for its leader and receives [NodeMessage.NotMember]. If it never lost contact with the leader's
+/// node, it probes only once the partition map shows the group without it.
 ///
-/// What a member forgets it must not have voted for. So a replica votes no more from the moment at
-/// which it is found to be none, and goes only if it has accepted and promised nothing since it
-/// asked: had it become a member again meanwhile, it would have.
+/// A member that was reachable knows that it was removed, as does a replica that never finished
+/// joining. Such a replica periodically asks whether it may be deleted ([NodeMessage.Spares]). It
+/// is kept while the group is short of storage replicas.
+///
+/// Deleting a replica must not lose votes that the group relies on. A replica therefore stops
+/// voting as soon as it learns that it is not a member. It is deleted only if it has neither
+/// accepted nor promised anything since it asked, which it would have done had it rejoined.
 final class Departures {
   private static final Duration ASK_WITHIN = Duration.ofSeconds(2);
   private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
@@ -39,7 +40,7 @@ final class Departures {
     this.parts = parts;
   }
 
-  /// A leader says that this node is no member.
+  /// Handles a leader's notice that this node is not a member.
   void notMember(NodeMessage.NotMember news) {
     StorageReplica replica = node.replica(news.group());
     if (replica != null) {
@@ -53,7 +54,7 @@ final class Departures {
     }
   }
 
-  /// Sees to those of the replicas that are no members, whether they know it or not.
+  /// Starts removing the replicas that are no longer members, whether or not they know it.
   void look(List<StorageReplica> replicas) {
     node.whereabouts().renew(replicas.stream().map(StorageReplica::group).toList());
     for (StorageReplica replica : replicas) {
@@ -66,7 +67,8 @@ final class Departures {
     }
   }
 
-  /// The map may be wrong: that is only a reason to ask.
+  /// Whether the partition map shows the group without this node. The map may be wrong, so this
+  /// only triggers a probe.
   private boolean isLeftOut(StorageReplica replica) {
     @Nullable Route route = node.routes().peek(replica.group());
     return route != null
@@ -74,7 +76,7 @@ final class Departures {
         && !route.configuration().contains(parts.self());
   }
 
-  /// As a member does that has lost its leader.
+  /// Sends a leader probe, like a member that has lost its leader.
   private void askForLeader(StorageReplica replica, long knowing) {
     replica.step(_ -> {
       Message hears = new Message.Hears(replica.participant().ballot());
@@ -82,8 +84,7 @@ final class Departures {
     });
   }
 
-  /// Asks whether the group can spare a replica that knows itself to be no member, and lets it go
-  /// then.
+  /// Asks whether a replica that is known not to be a member may be deleted, and deletes it if so.
   private void ask(StorageReplica replica, long knowing) {
     replica.step(_ -> {
       long appends = replica.progress().appends();
@@ -112,8 +113,9 @@ final class Departures {
         && problem.isEmpty();
   }
 
-  /// The group's leader knows, and of a group that has ended any member. All are asked, since any
-  /// of them may have left the group unheard.
+  /// Returns the connected nodes that may know the group's membership. The leader knows it, as does
+  /// any member of a split group. All candidates are queried, because any of them may have left the
+  /// group unnoticed.
   private Set<Long> knowing(StorageReplica replica) {
     Set<Long> nodes = new TreeSet<>();
     replica.configuration().members().forEach(member -> nodes.add(member.node()));
@@ -125,7 +127,7 @@ final class Departures {
     return nodes;
   }
 
-  /// Answers whether the group can spare that node's replica, as its leader knows.
+  /// Responds to a node that asks whether it may delete its replica of the group.
   void answer(long from, long group, Consumer<NodeMessage> answer) {
     StorageReplica replica = node.replica(group);
     if (replica == null) {
@@ -137,16 +139,16 @@ final class Departures {
       if (isSpared) {
         replica.participant().part(from);
       }
-      answer.accept(new NodeMessage.Done(isSpared ? "" : "it may be needed"));
+      answer.accept(new NodeMessage.Done(isSpared ? "" : "the replica may still be needed"));
     });
   }
 
-  /// Only one that leads beyond doubt, and changes nothing at present, can tell: else the node may
-  /// be a member by now.
+  /// Whether the node's replica may be deleted. Only a leader with a lease and no reconfiguration
+  /// in progress can confirm that; otherwise the node may have become a member.
   private boolean isSpared(StorageReplica replica, long from) {
     Configuration configuration = replica.participant().configuration();
     if (replica.state().hasEnded()) {
-      // Nobody comes to a group that has ended: who was no member then is none.
+      // The membership of a split group is final.
       return !configuration.contains(from);
     }
     return replica.serves()
@@ -157,20 +159,21 @@ final class Departures {
         && !node.healing().isJoining(replica.group(), from);
   }
 
-  /// The replica cannot catch up any more, for its group has ended: what it has not voted for in
-  /// the children it cannot forget there.
+  /// Deletes a replica that cannot catch up because its group has split. It never voted in the
+  /// children, so no votes are lost.
   void outlived(StorageReplica replica) {
     replica.step(_ -> leave(replica));
   }
 
-  /// On the replica's serial executor.
+  /// Stops the replica and schedules its deletion. Runs on the replica's serial executor.
   private void leave(StorageReplica replica) {
-    replica.fail("the group does without this replica");
+    replica.fail("this replica is no longer a member of its group");
     parts.probes().hit("replica.former-member-gone");
     parts.environment().tasks().fork("remove-" + replica.group(), () -> remove(replica));
   }
 
-  /// Again while the store takes no writes: nobody else asks for it.
+  /// Deletes the replica, retrying while the store rejects writes, because nothing else would
+  /// trigger a retry.
   private void remove(StorageReplica replica) {
     try {
       while (!node.drop(replica).isEmpty()) {

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Gives away the groups that a node leads, before a planned stop. The groups go at the same time;
-/// each is given to one member after the other until one is heard to lead.
+/// Transfers leadership of all groups away from a node before a planned shutdown. The groups are
+/// transferred concurrently. For each, the members are tried in turn until one is known to lead.
 final class HandOver {
-  /// A node that stops waits no longer than this for others to lead.
+  /// How long a node that is shutting down waits for other nodes to take over.
   static final Duration AT_MOST = Duration.ofMillis(1_500);
 
-  /// Then the next member is tried.
+  /// How long to wait for one member before trying the next.
   private static final Duration ONE_TRY = Duration.ofMillis(500);
 
   private static final Duration LOOK = Duration.ofMillis(5);
@@ -25,11 +25,11 @@ final class HandOver {
   private final StorageNode node;
   private final NodeParts parts;
 
-  /// By group, how far it has come.
+  /// The current attempt for each group.
   private final Map<Long, Try> tries = new HashMap<>();
 
-  /// @param number of tries before it
-  /// @param until when it counts as failed
+  /// @param number the number of earlier attempts
+  /// @param until when the attempt times out
   private record Try(int number, long until) {}
 
   HandOver(StorageNode node, NodeParts parts) {
@@ -37,7 +37,7 @@ final class HandOver {
     this.parts = parts;
   }
 
-  /// Returns when no group that somebody else may lead is led here, or time is up. Blocks.
+  /// Blocks until this node leads no group that another member could lead, or until the timeout.
   void run() throws InterruptedException {
     long until = now() + AT_MOST.toNanos();
     node.replicas().forEach(replica -> replica.retire(0));
@@ -46,7 +46,7 @@ final class HandOver {
       parts.environment().tasks().pause(LOOK);
       open = look();
     }
-    // What has been handed over since is not taken back.
+    // Keep the replicas from taking back the leadership that they have transferred.
     node.replicas().forEach(replica -> replica.retire(0));
     parts.probes().hit(open == 0 ? "replica.handed-over" : "replica.hand-over-given-up");
   }
@@ -59,10 +59,10 @@ final class HandOver {
     return open;
   }
 
-  /// Whether the group still waits for another leader; takes it a step further.
+  /// Advances the group's transfer and returns whether it is still waiting for a new leader.
   private boolean isOpen(StorageReplica replica) {
     if (replica.state().hasEnded()) {
-      // Nobody waits for its leader.
+      // No request waits for the leader of a split group.
       return false;
     }
     boolean leads = replica.leader() == node.self();
@@ -83,7 +83,8 @@ final class HandOver {
     return true;
   }
 
-  /// Members that could lead: they have a store, and are heard and hear this node.
+  /// Returns the members that could take over: storage replicas that are reachable in both
+  /// directions and accept writes.
   private List<Long> successors(StorageReplica replica) {
     List<Long> all = new ArrayList<>();
     for (Member member : replica.configuration().members()) {

@@ -18,30 +18,30 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the groups that this node leads whole: puts a log replica in the place of a member that
-/// has failed, and a storage replica in the place of the log replica once its state is rebuilt. In
-/// the same steps members move that are not where they should be: two in one zone, one on a node
-/// that is to be emptied ([ZonePlacement]), or what autoadmin wants elsewhere ([Wishes]).
+/// Keeps the groups that this node leads fully replicated. A failed member is replaced by a log
+/// replica, which is promoted to a storage replica once its state is rebuilt. The same steps move
+/// misplaced members: two members in one zone, a member on a draining node ([ZonePlacement]), or a
+/// move that autoadmin requests ([Wishes]).
 ///
 /// ```
-/// member silent, or one ─▶ open a replica   ─▶ it hears    ─▶ replace       ─▶ it restores ─▶ storage
-/// too many in its zone     on a spare node     of the log     (log replica)    itself         replica
+/// member failed ─▶ open a replica  ─▶ send it ─▶ swap it in as ─▶ it installs ─▶ promote it to
+/// or misplaced     on a spare node    the log    a log replica    a snapshot     storage replica
 /// ```
 ///
-/// Each look takes every group a step further; there is no state that has to survive.
+/// Each pass advances every group by one step. No state needs to survive a restart.
 public final class Healing implements AutoCloseable {
   private static final Duration LOOK = Duration.ofMillis(200);
 
-  /// In case that nobody said what has changed.
+  /// The interval between full scans, in case a change notification was missed.
   private static final Duration LOOK_AT_ALL = Duration.ofSeconds(30);
 
   private static final Duration OPEN_WITHIN = Duration.ofSeconds(2);
 
-  /// A log replica may lack so many slots when it becomes a member.
+  /// The maximum number of slots by which a log replica may lag when it becomes a member.
   private static final long LAG_MAX = 64;
 
-  /// In so many groups at a time members move between zones: each one of them has a store less
-  /// until its new member is rebuilt.
+  /// The maximum number of groups with a move in progress. Each has one storage replica fewer until
+  /// its new member is rebuilt.
   private static final int MOVES_MAX = 4;
 
   private final NodeParts node;
@@ -51,30 +51,30 @@ public final class Healing implements AutoCloseable {
   private final Presence presence;
   private final Wishes wishes = new Wishes();
 
-  /// Group → the node that is about to become a member.
+  /// The node that is about to become a member, by group.
   private final Map<Long, Long> joining = new ConcurrentHashMap<>();
 
-  /// Group → the last node that was to become a member, and would not have it opened: it is about
-  /// to stop, or has to get rid of a former replica.
+  /// The last node that declined to open a replica, by group. It was shutting down or still had to
+  /// delete a former replica.
   private final Map<Long, Long> refused = new ConcurrentHashMap<>();
 
-  /// Groups that were not looked at since something changed. Any thread.
+  /// The groups that have changed since they were last checked. Thread-safe.
   private final Set<Long> changed = ConcurrentHashMap.newKeySet();
 
-  /// Groups led here that are not whole, and those that wait here for a storage replica's place, as
-  /// of the last look. The look's, of which there is one at a time.
+  /// As of the last pass, the groups led by this node that need healing, and the groups whose local
+  /// replica awaits promotion. Accessed only by the healing task.
   private final Set<Long> caring = new TreeSet<>();
 
-  /// Set by the ticker, unset by the look.
+  /// Whether a pass is running. Set by the ticker and cleared by the healing task.
   private volatile boolean looking;
 
-  /// Whether there were any. Any thread.
+  /// Whether the last pass left any active groups. May be read on any thread.
   private volatile boolean cares;
 
-  /// The region has other nodes than at the last look, or some are to leave.
+  /// Whether nodes have joined, left or started draining since the last pass.
   private volatile boolean nodesChanged;
 
-  // The ticker's.
+  // Accessed only by the ticker.
 
   private long nextLook;
   private long nextLookAtAll;
@@ -83,15 +83,15 @@ public final class Healing implements AutoCloseable {
 
   private volatile boolean closed;
 
-  /// What a look has done by others of this node.
+  /// Work that the healer delegates to other components of the node.
   interface Nearby {
-    /// Wants the stores of this node to be durable soon.
+    /// Requests a checkpoint soon.
     void checkpoint();
 
-    /// Finds out which of these replicas their groups do without.
+    /// Removes those of the replicas that are no longer members of their groups.
     void former(List<StorageReplica> replicas);
 
-    /// Has a node copy what is left of a group that has ended.
+    /// Asks a node to copy the remaining data of a split parent.
     void copy(StorageReplica ended, long to);
   }
 
@@ -117,7 +117,7 @@ public final class Healing implements AutoCloseable {
     closed = true;
   }
 
-  /// Groups in which a member is being replaced or rebuilt, as this node leads them.
+  /// Returns the groups led by this node in which a member is being replaced or rebuilt.
   public Set<Long> underWay() {
     Set<Long> groups = new HashSet<>(joining.keySet());
     for (StorageReplica replica : replicas.values()) {
@@ -128,13 +128,13 @@ public final class Healing implements AutoCloseable {
     return groups;
   }
 
-  /// Whether that node is about to become a member of a group that is led here.
+  /// Whether the node is about to join a group that this node leads.
   boolean isJoining(long group, long member) {
     return Long.valueOf(member).equals(joining.get(group));
   }
 
-  /// Groups led here that lack a storage replica: a member has failed, whether or not a node is
-  /// there to take its place, or a log replica holds that.
+  /// Returns the groups led by this node that are missing a storage replica. Either a member has
+  /// failed, whether or not a spare node is available, or a log replica is standing in for it.
   public Set<Long> lacking() {
     Set<Long> groups = new HashSet<>();
     for (StorageReplica replica : replicas.values()) {
@@ -150,23 +150,23 @@ public final class Healing implements AutoCloseable {
         .allMatch(member -> member.kind() == Member.Kind.STORAGE);
   }
 
-  /// A member says that it has no replica: it never had, or the request to open it was lost.
-  /// Whoever has one opens it there, for one of three that is left with the group alone is never
-  /// elected.
+  /// Handles a member's report that it has no replica, because it never had one or the request to
+  /// open it was lost. Any member may open it, not just the leader, because a lone replica out of
+  /// three can never be elected.
   void missing(StorageReplica replica, long member) {
     if (replica.state().hasEnded()) {
-      // It could not catch up any more, and joins the children instead.
+      // The member could not catch up, and joins the children instead.
       replica.lineage().left(member);
       return;
     }
     replica.step(now -> {
       Participant participant = replica.participant();
-      // A log may begin behind what is chosen only.
+      // A new log may start only after a chosen slot.
       boolean isBaseChosen = participant.leads() || participant.joinBase() <= participant.chosen();
       if (isBaseChosen && participant.configuration().contains(member)) {
         open(replica, member);
       } else if (participant.mayPropose() && participant.isSettled()) {
-        // It was to join, and has gone again: the next look opens it anew.
+        // The node was joining but its replica is gone. The next pass reopens it.
         participant.part(member);
       }
     });
@@ -176,7 +176,7 @@ public final class Healing implements AutoCloseable {
     return presence;
   }
 
-  /// Autoadmin wants something moved of a group that this node leads, as far as it knows.
+  /// Accepts a move request from autoadmin if this node leads the group.
   void asked(NodeMessage.Move move) {
     StorageReplica replica = replicas.get(move.group());
     if (replica != null && replica.leader() == node.self()) {
@@ -185,23 +185,24 @@ public final class Healing implements AutoCloseable {
     }
   }
 
-  /// This node has become slow or lossy, or is so no more: it gives away what it leads, or may lead
-  /// again.
+  /// Called when this node starts or stops being slow or lossy, so that it gives up leadership or
+  /// may lead again.
   void paceChanged() {
     nodesChanged = true;
   }
 
-  /// The replica's leader, configuration or state is another: the next look takes it in.
+  /// Includes the replica in the next pass, after its leader, configuration or state has changed.
   void changed(StorageReplica replica) {
     changed.add(replica.group());
   }
 
-  /// Looks, if it is time: at the groups that need care and at those that have changed; at all of
-  /// them when a node fails or comes, and now and then. So idle groups cost next to nothing. The
-  /// ticker's, which does not wait for it.
+  /// Starts a pass in the background if one is due. Called by the ticker.
   ///
-  /// @return nanoseconds until it is time for a look that cannot wait for a heartbeat;
-  ///   [Long#MAX_VALUE] when no group needs care
+  /// A pass covers only the groups that need healing or have changed, so idle groups cost almost
+  /// nothing. All groups are scanned when a node fails or joins, and periodically.
+  ///
+  /// @return the nanoseconds until the next pass is due, or [Long#MAX_VALUE] if no group needs
+  ///     healing and the pass can wait for the next heartbeat
   long look(long now) {
     if (closed) {
       return Long.MAX_VALUE;
@@ -210,7 +211,7 @@ public final class Healing implements AutoCloseable {
       nextLook = now + LOOK.toNanos();
       boolean isNews = presence.look(now);
       if (nodesChanged) {
-        // Before the look: what changes from here on has the next one.
+        // Clear the flag before the pass, so that a later change triggers another one.
         nodesChanged = false;
         isNews = true;
       }
@@ -261,8 +262,8 @@ public final class Healing implements AutoCloseable {
     looking = false;
   }
 
-  /// A split parent keeps its members, so copies stand in for those that are missing, have failed
-  /// or are being drained. Every holder offers them, because any other holder may be gone.
+  /// A split parent's membership is fixed, so copies stand in for members that are missing, have
+  /// failed or are being drained. Every holder offers copies, because any other holder may be gone.
   private void copy(StorageReplica ended, long now) {
     Configuration configuration = ended.configuration();
     Set<Long> nodes = new TreeSet<>(node.messenger().connected());
@@ -290,7 +291,7 @@ public final class Healing implements AutoCloseable {
   }
 
   private boolean needsCare(StorageReplica replica, long now) {
-    // A group that has ended keeps its members: its children are healed.
+    // A split group's membership is fixed. Its children are healed instead.
     if (replica.leader() != node.self() || replica.state().hasEnded()) {
       return false;
     }
@@ -299,7 +300,8 @@ public final class Healing implements AutoCloseable {
     return lacks(configuration) || move(replica).isPresent() || successor(replica).isPresent();
   }
 
-  /// A group changes without need only while all its members are there.
+  /// Returns the next placement move, if any. Such optional moves happen only while all members are
+  /// stable.
   private Optional<ZonePlacement.Move> move(StorageReplica replica) {
     Configuration configuration = replica.configuration();
     Set<Long> steady = presence.steady();
@@ -325,13 +327,13 @@ public final class Healing implements AutoCloseable {
         replica.group(), replica.configuration(), node.environment().clock().monotonicNanos());
   }
 
-  /// Who is to lead the group in the place of this node; empty where that may go on.
+  /// Returns the node that should take over leadership, or empty if this node should keep it.
   private Optional<Long> successor(StorageReplica replica) {
     Configuration configuration = replica.configuration();
     Set<Long> able = new TreeSet<>(presence.steady());
     boolean lossy = node.watch().isLossy();
     if (lossy) {
-      // With heavy loss no peer is ever heard without a gap.
+      // Under heavy packet loss no peer ever counts as stable.
       able.addAll(node.messenger().connected());
       able.removeAll(presence.failed());
     }
@@ -350,14 +352,14 @@ public final class Healing implements AutoCloseable {
     return gives ? placement.heir(configuration, node.self(), able) : Optional.empty();
   }
 
-  /// Whether a log replica holds a place, or a member has failed, as of the last look.
+  /// Whether the group includes a log replica or a member that had failed as of the last pass.
   private boolean lacks(Configuration configuration) {
     return !isWhole(configuration)
         || configuration.members().stream()
             .anyMatch(member -> presence.failed().contains(member.node()));
   }
 
-  /// On the replica's serial executor.
+  /// Advances the group's healing by one step. Runs on the replica's serial executor.
   private void care(StorageReplica replica, long now) {
     Participant participant = replica.participant();
     if (!participant.leads() || participant.lease() == null) {
@@ -367,7 +369,8 @@ public final class Healing implements AutoCloseable {
     Configuration configuration = participant.configuration();
     for (Member member : configuration.members()) {
       if (member.kind() == Member.Kind.LOG) {
-        // What it said of its store may be lost, or is of an earlier leader's time: it is asked.
+        // Query the log replica's progress. Its report may have been lost or sent to an earlier
+        // leader.
         participant.join(member.node(), now);
       }
       if (member.kind() == Member.Kind.LOG && participant.storedBy(member.node()) > 0) {
@@ -418,7 +421,7 @@ public final class Healing implements AutoCloseable {
     }
   }
 
-  /// Takes a group whose members are all well, but not all where they should be, a step further.
+  /// Advances the move of a misplaced member in an otherwise healthy group.
   private void spread(StorageReplica replica, long now) {
     Optional<ZonePlacement.Move> found = move(replica);
     if (found.isEmpty()) {
@@ -433,10 +436,10 @@ public final class Healing implements AutoCloseable {
     }
   }
 
-  /// Puts a log replica on that node in the place of a member, as soon as it has the log.
+  /// Replaces a member with a log replica on the spare node, once that has caught up with the log.
   ///
-  /// @param leaving 0 where the group gets a member more
-  /// @return whether that is proposed
+  /// @param leaving the member to replace, or 0 to add a member
+  /// @return whether the reconfiguration was proposed
   private boolean putInPlace(StorageReplica replica, long leaving, long spare, long now) {
     Participant participant = replica.participant();
     long lag = participant.lag(spare);
@@ -458,7 +461,7 @@ public final class Healing implements AutoCloseable {
     return isProposed;
   }
 
-  /// Opens a replica there, which then hears of the log.
+  /// Opens a replica on the node and starts sending it the log.
   private void open(StorageReplica replica, long to) {
     Participant participant = replica.participant();
     long slot = participant.joinBase();

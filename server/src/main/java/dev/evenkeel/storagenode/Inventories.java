@@ -6,12 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// Takes the [Inventory] of a node. Any thread.
+/// Builds the [Inventory] of a node. Thread-safe.
 
 public final class Inventories {
   private Inventories() {}
 
-  /// The time grows with the number of replicas, so do not call this on an event loop.
+  /// Lists the node's replicas. Takes time proportional to their number, so do not call it on an
+  /// event loop.
   public static Inventory of(StorageNode node) {
     Map<Long, Inventory.Replica> replicas = new LinkedHashMap<>();
     for (StorageReplica replica : node.replicas()) {

@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
-/// Finds out which keys of a table are used most in the whole region. Each process counts the
-/// requests that come to it, and is asked only when somebody wants to know. One that does not
-/// answer in time is left out. Any thread.
+/// Collects a table's most used keys across the region. Each process counts its own requests and is
+/// queried only on demand. Processes that do not respond in time are omitted. Thread-safe.
 public final class KeyPoll {
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(1);
 
@@ -27,13 +26,13 @@ public final class KeyPoll {
     this.presence = presence;
   }
 
-  /// @param counted what this process has met of the table with a number; quick
+  /// @param counted returns this process's key usage for a table ID; must be fast
   public void answerBy(LongFunction<List<KeyUse>> counted) {
     own = counted;
   }
 
-  /// See [KeyUse#most]. Routers are not connected to each other, so they have a MemDS server ask.
-  /// Blocks.
+  /// Returns the table's hot keys in the whole region; see [KeyUse#most]. Routers are not connected
+  /// to each other, so they delegate the query to a MemDS server. Blocks.
   public List<KeyUse> ofRegion(long table) {
     if (node.watch().about().map() != About.Map.KEEPS) {
       for (long peer : peers()) {
@@ -45,7 +44,7 @@ public final class KeyPoll {
     return ofAll(table);
   }
 
-  /// Blocks.
+  /// Responds to a peer's request for hot keys. Blocks.
   NodeMessage answer(NodeMessage.WhichKeys question) {
     return new NodeMessage.UsedKeys(
         question.ofRegion() ? ofAll(question.table()) : own.apply(question.table()));

@@ -13,27 +13,30 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Who the node is that keeps its data in this directory: file `node`, lines of `name=value`.
+/// The identity of the node that owns a data directory, stored in the file `node` as `name=value`
+/// lines.
 ///
 /// ```
-/// region=local          the region that it belongs to
-/// identity=…            number and incarnation; drawn once, when the directory is new
-/// life=…                how often it was started
-/// alone=true|false      whether all nodes of the region lived in this one's process
-/// begun=true|false      whether log and store were begun: from then on they must be there
+/// region=local          the region that the node belongs to
+/// identity=…            node number and incarnation; generated once, when the directory is new
+/// life=…                the number of times that the node has started
+/// alone=true|false      whether all nodes of the region ran in this process
+/// begun=true|false      whether the log and the store were created; if so, they must exist
 /// ```
 ///
-/// The identity vouches for what the log and the store hold: where one of them is gone, so are
-/// promises and votes, and the node must not go on under it. A first start writes the file, begins
-/// log and store, says so in the file, and only then takes part in anything; one that died before
-/// has promised nothing. A version that knew no `begun` left it out: it had begun both.
+/// The identity is valid only together with the log and the store. If either is missing, promises
+/// and votes are lost, and the node must not continue under that identity.
 ///
-/// @param life of this start, already durable
-/// @param waits whether support that a former life gave to others may still stand: not when all of
-///   them died with it
-/// @param expected what must be there of the log, and, unless that is nothing, of the store
+/// The first start writes the file, creates the log and the store, records that in the file, and
+/// only then joins any group. A node that crashes earlier has made no promises. Older releases did
+/// not write `begun`; their log and store are assumed to exist.
+///
+/// @param life the start count, including this start; already durable
+/// @param waits whether support that an earlier run gave to other nodes may still be valid; false
+///     if those nodes ran in the same process
+/// @param expected what the log must contain; unless that is nothing, the store must exist too
 public record NodeFile(String region, long identity, long life, boolean waits, Expected expected) {
-  /// Of the file in the data directory.
+  /// The name of the file in the data directory.
   public static final String NAME = "node";
 
   private static final String NEW = "node.new";
@@ -42,12 +45,12 @@ public record NodeFile(String region, long identity, long life, boolean waits, E
   private static final int BYTES_MAX = 4_096;
   private static final long INCARNATIONS = 1L << 48;
 
-  /// Reads the file, or makes one for a new directory, and counts this start.
+  /// Reads the file, or creates it in a new directory, and increments the start count.
   ///
-  /// @param number of the node, as it is told at start
-  /// @param alone whether all nodes of the region live in this process
-  /// @throws IOException when it is another node's directory, or the file is gone from one that was
-  ///   used, or cannot be read or written
+  /// @param number the node number given at startup
+  /// @param alone whether all nodes of the region run in this process
+  /// @throws IOException if the directory belongs to another node, the file is missing from a used
+  ///     directory, or it cannot be read or written
   public static NodeFile open(Environment environment, String region, int number, boolean alone)
       throws IOException {
     Disk disk = environment.disk();
@@ -56,8 +59,7 @@ public record NodeFile(String region, long identity, long life, boolean waits, E
       throw new IOException(
           "the file "
               + NAME
-              + " is missing, though there is a log or a store: put it back, or move the whole data"
-              + " directory away");
+              + " is missing, but a log or store exists: restore the file, or move the whole data" + " directory away");
     }
     Map<String, String> known = isNew ? Map.of() : read(disk);
     long drawn = 1 + environment.entropy().stream("identity").nextLong(INCARNATIONS - 1);
@@ -66,12 +68,12 @@ public record NodeFile(String region, long identity, long life, boolean waits, E
       throw new IOException(
           "this data directory belongs to node "
               + NodeIdentity.node(identity)
-              + " and not to node "
+              + ", not to node "
               + number);
     }
     if (!isNew && !region.equals(known.get("region"))) {
       throw new IOException(
-          "this data directory belongs to region " + known.get("region") + " and not to " + region);
+          "this data directory belongs to region " + known.get("region") + ", not to " + region);
     }
     long life = isNew ? 1 : number(known, "life") + 1;
     boolean wasAlone = isNew || Boolean.parseBoolean(known.get("alone"));
@@ -88,7 +90,7 @@ public record NodeFile(String region, long identity, long life, boolean waits, E
     return new NodeFile(region, identity, life, !wasAlone, expected);
   }
 
-  /// The same of a node that is opened anew in a process whose other nodes have gone on.
+  /// Returns a copy for a node that is reopened while the other nodes in its process keep running.
   public NodeFile amongOthers() {
     return new NodeFile(region, identity, life, true, expected);
   }
@@ -100,14 +102,14 @@ public record NodeFile(String region, long identity, long life, boolean waits, E
     return Boolean.parseBoolean(begun) ? Expected.RANGE : Expected.NOTHING;
   }
 
-  /// Log and store are begun: from now on no start goes on without them. Durable on return; nothing
-  /// may be promised before.
+  /// Durably records that the log and the store exist, so that later starts require them. The node
+  /// must make no promise before this returns.
   void begun(Environment environment) throws IOException {
     if (expected == Expected.RANGE) {
       return;
     }
     Disk disk = environment.disk();
-    // The folders' own names come first.
+    // Make the directory entries durable first.
     disk.syncFolder("");
     Map<String, String> values = read(disk);
     values.put(BEGUN, "true");
@@ -134,7 +136,7 @@ public record NodeFile(String region, long identity, long life, boolean waits, E
     try {
       return Long.parseLong(values.getOrDefault(name, ""));
     } catch (NumberFormatException e) {
-      throw new IOException("the file " + NAME + " has no number " + name, e);
+      throw new IOException("the file " + NAME + " has no valid number for " + name, e);
     }
   }
 

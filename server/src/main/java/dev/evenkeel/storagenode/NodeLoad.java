@@ -2,10 +2,10 @@ package dev.evenkeel.storagenode;
 
 import dev.evenkeel.replica.NodeParts;
 
-/// Measures a node's load by its queues. CPU usage would miss the limits that containers and other
-/// processes impose.
+/// Measures a node's load by its queues. CPU usage would not reflect limits imposed by containers
+/// or other processes.
 final class NodeLoad {
-  /// The bytes waiting for the log at which a node is overloaded.
+  /// The node is overloaded when this many bytes are waiting to be written to the log.
   private static final double PENDING_BYTES_MAX = 8L << 20;
 
   /// The queueing delay at which a node is overloaded. A request passes through several queues.

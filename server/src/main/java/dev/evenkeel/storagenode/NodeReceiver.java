@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Takes what other nodes say to this one.
+/// Dispatches the messages and requests that this node receives from its peers.
 final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
   private static final System.Logger LOGGER = System.getLogger(NodeReceiver.class.getName());
 
@@ -55,7 +55,8 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
         node.whereabouts().announcements().heard(from, about);
         parts.clocks().heard(from, wallMicros);
         parts.support().disks().heard(from, disks);
-        // A failing disk slows nobody down: its groups go on with the others.
+        // A peer with a failing disk must not throttle anyone, because its groups continue without
+        // it.
         parts.limits().heard(from, disks.equals(Disks.State.FINE) ? about.shed() : Map.of());
         parts
             .messenger()
@@ -91,7 +92,7 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
     }
   }
 
-  /// Tells that node what it lacks.
+  /// Merges a peer's access keys with ours, and sends the result back if the peer is missing any.
   private void joinKeys(long peer, String known) {
     Peers.@Nullable KeyExchange keys = node.peers().keys();
     if (keys != null) {
@@ -102,7 +103,7 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
             parts.messenger().send(peer, new NodeMessage.Keys(all));
           }
         } catch (IOException e) {
-          LOGGER.log(System.Logger.Level.WARNING, "access keys of others wait: " + e.getMessage());
+          LOGGER.log(System.Logger.Level.WARNING, "cannot merge access keys from a peer: " + e.getMessage());
         }
       });
     }
@@ -127,8 +128,9 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
     } else if (message instanceof Message.Hears(var ballot)
         && ballot.node() == parts.self()
         && !node.mayLead(group)) {
-      // A replica that was dropped while it was a candidate told nobody, or its word was lost. Or
-      // this node proposed the split of which the group came, and was away when others chose it.
+      // Resign on behalf of a replica that does not exist. Either it was dropped as a candidate and
+      // its resignation never arrived, or this node proposed the split that created the group and
+      // was unreachable when it was chosen.
       NodeMessage.Protocol resigned =
           new NodeMessage.Protocol(group, new Message.Resign(ballot, 0));
       parts.messenger().send(from, resigned);
@@ -177,7 +179,8 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
     }
   }
 
-  /// As far as this node knows: it has no replica of the group, nor did it lose one.
+  /// Whether the group may be bootstrapped as far as this node knows: it has no replica and has not
+  /// lost one.
   private boolean mayBeFounded(long group) {
     return node.replica(group) == null && node.founds();
   }
@@ -194,7 +197,7 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
   private NodeMessage.Piece piece(NodeMessage.Fetch fetch) {
     StorageReplica replica = node.replica(fetch.group());
     if (replica == null) {
-      return SnapshotPieces.problem("no such replica here");
+      return SnapshotPieces.problem("no such replica on this node");
     }
     try {
       return SnapshotPieces.read(parts.store(), replica, fetch.from(), fetch.bytesMax());
@@ -211,7 +214,8 @@ final class NodeReceiver implements Receiver<NodeMessage>, PeerListener {
     parts.environment().tasks().reads().execute(work);
   }
 
-  /// Of a request that comes now: the other node has waited for less time, or gives up earlier.
+  /// Returns the deadline for a request that arrives now. The sender's own deadline is no later
+  /// than this.
   private long deadline() {
     return now() + Request.DEADLINE.toNanos();
   }

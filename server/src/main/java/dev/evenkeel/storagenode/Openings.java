@@ -22,9 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Opens replicas on a node when others ask for them, and drops them; one at a time.
+/// Opens and drops a node's replicas, one at a time.
 final class Openings {
-  /// How often a store is asked again that is behind.
+  /// The delay between retries while the store is stalled.
   private static final Duration LOOK = Duration.ofMillis(5);
 
   private final NodeParts parts;
@@ -33,30 +33,30 @@ final class Openings {
   private final Around node;
   private final ReentrantLock opening = new ReentrantLock();
 
-  /// Groups that are no more here, whose records the log keeps until the store has that for good.
+  /// Dropped groups whose log records are kept until the store has durably recorded the removal.
   private final Set<Long> ended;
 
-  /// Groups of which the store has a first state, and of which no replica came: it has voted for
-  /// nothing. Guarded by `opening`.
+  /// Groups whose initial state is in the store but whose replica failed to open, and so has never
+  /// voted. Guarded by `lock`.
   private final Set<Long> unborn = new HashSet<>();
 
   private volatile boolean closed;
 
-  /// What others of the node make of it.
+  /// Callbacks to the other components of the node.
   interface Around {
-    /// Takes a replica in before it speaks.
+    /// Registers a replica before it sends any message.
     void opened(StorageReplica replica);
 
     void dropped(long group);
 
-    /// Wants the store to be durable soon.
+    /// Requests a checkpoint soon.
     void checkpoint();
 
     /// Makes the store durable now. Blocks; returns false if that failed.
     boolean flush();
   }
 
-  /// @param ended takes groups that are dropped; they are taken out when the log has let go of them
+  /// @param ended receives the dropped groups; each is removed once its log records are released
   Openings(NodeParts parts, ReplicaRegister replicas, Births births, Set<Long> ended, Around node) {
     this.parts = parts;
     this.replicas = replicas;
@@ -65,33 +65,34 @@ final class Openings {
     this.node = node;
   }
 
-  /// No group begins here any more.
+  /// Prevents further replicas from being opened.
   void close() {
     closed = true;
   }
 
-  /// Opens a replica of a group, once.
+  /// Opens a replica of a group unless one already exists.
   ///
-  /// @return empty, or why it cannot be opened now
+  /// @return an empty string on success, otherwise why it cannot be opened now
   String open(NodeMessage.Open request) {
     opening.lock();
     try {
       if (closed) {
-        return "the node is about to stop";
+        return "the node is shutting down";
       }
       if (ended.contains(request.group())) {
-        // The log still knows the former one. A node that writes little would keep it for ever.
+        // The log still has the former replica's records, and a mostly idle node would keep them
+        // forever.
         node.checkpoint();
         return "a former replica of the group is being removed";
       }
-      // In this order: what a split makes is here before the partition ends of which it comes.
+      // Order matters: a split's children are registered before their parent is marked as split.
       boolean isKept =
           births.isDue(request.group()) || replicas.isKeptByAnother(request.partition());
       if (replicas.has(request.group())) {
         return "";
       }
       if (isKept) {
-        return "the partition of which it comes has not ended here";
+        return "the parent partition has not been split on this node yet";
       }
       create(request);
       return "";
@@ -105,7 +106,7 @@ final class Openings {
   private void create(NodeMessage.Open request) throws IOException {
     Configuration configuration = request.configuration();
     if (!request.joins() && !configuration.contains(parts.self())) {
-      throw new IOException("this node is another incarnation than the member that is meant");
+      throw new IOException("the request is for a different incarnation of this node");
     }
     ReplicaState former = unborn.contains(request.group()) ? null : stateOf(request.group());
     Ballot promised = former == null ? Ballot.NONE : former.promised();
@@ -118,16 +119,17 @@ final class Openings {
                 promised.compareTo(request.promised()) < 0 ? request.promised() : promised)
             : ReplicaState.first(request.partition(), configuration);
     if (former != null && !request.joins()) {
-      throw new IOException("the group is no more");
+      throw new IOException("the group has been deleted");
     }
     if (former != null && request.unled()) {
-      // What it had voted for there is gone, and may be needed: a leader has it from others.
-      throw new IOException("only a leader has a former member join again");
+      // The node's earlier votes are gone and may be needed. Only a leader is sure to have
+      // recovered them from others.
+      throw new IOException("only the leader can add a former member back");
     }
     if (former != null) {
       markNewMembership(request);
     }
-    // What may fail comes first: a log that knows the group is not asked for it again.
+    // Do the fallible steps first, because a group can be opened in the log only once.
     try (Batch batch = parts.store().batch()) {
       batch.put(StoredKeys.replicaState(request.group()), state.encode());
       parts.store().write(batch);
@@ -146,8 +148,9 @@ final class Openings {
     replica.start();
   }
 
-  /// The marker must be durable before the store has the new state. Otherwise recovery could
-  /// combine that state with log records of the earlier membership.
+  /// Appends the membership marker and waits for it. It must be durable before the store has the
+  /// new state. Otherwise recovery could combine that state with log records of the earlier
+  /// membership.
   private void markNewMembership(NodeMessage.Open request) throws IOException {
     CompletableFuture<String> marked =
         MembershipMarker.append(parts, request.group(), request.configuration());
@@ -159,21 +162,22 @@ final class Openings {
       Thread.currentThread().interrupt();
     }
     parts.log().drop(request.group());
-    String problem = marked.getNow("the node is about to stop");
+    String problem = marked.getNow("the node is shutting down");
     if (!problem.isEmpty()) {
       throw new IOException(problem);
     }
   }
 
-  /// Whether the group has a replica here, or one that is not quite gone.
+  /// Whether the group has a replica on this node, including one that is still being removed.
   boolean has(long group) {
     return replicas.has(group) || ended.contains(group);
   }
 
-  /// Takes in a piece of what is left of a group that has ended.
+  /// Stores a chunk of a split parent's remaining data.
   ///
-  /// @param pairs as [SnapshotPieces] has them
-  /// @param isLast whether the state of a replica is among them, which is opened then
+  /// @param pairs in the format of [SnapshotPieces]
+  /// @param isLast whether this is the last chunk, which includes the replica's state; the replica
+  ///     is then opened
   void take(long group, byte[] pairs, boolean isLast) throws IOException {
     opening.lock();
     try {
@@ -201,14 +205,15 @@ final class Openings {
     return state == null ? null : ReplicaState.decode(group, state);
   }
 
-  /// Ends a replica here and deletes what it holds. Its records stay in the log until the next
-  /// checkpoint: should the store fall back in a crash, they are still there. What it promised
-  /// stays in the store, for one that is opened later: no ballot is used twice. Blocks until the
-  /// replica has ended.
+  /// Stops a replica and deletes its data. Blocks until the replica has stopped.
   ///
-  /// @return empty, or why it could not be done
+  /// Its records stay in the log until the next checkpoint, in case a crash reverts the store. Its
+  /// promise stays in the store for any later replica of the group, so that no ballot is used
+  /// twice.
+  ///
+  /// @return an empty string on success, otherwise the reason for the failure
   String drop(StorageReplica replica) {
-    // It holds no ballot any more when others are told that it is not here.
+    // The replica must give up its ballot before peers are told that it no longer exists.
     Ballot promised = replica.end().join();
     try {
       while (!isDropped(replica, promised)) {
@@ -219,14 +224,14 @@ final class Openings {
       return String.valueOf(e.getMessage());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return "the node is about to stop";
+      return "the node is shutting down";
     }
   }
 
-  /// While the store still has what the replica was, its records must stay in the log: it would
-  /// come back at the next start without what it promised and accepted.
+  /// Attempts to delete the replica's data. Its log records must stay as long as the store has its
+  /// state, or it would reappear at the next start without its promises and accepted entries.
   ///
-  /// @return false where the store is behind, and is to be asked again
+  /// @return false if the store is stalled and the caller should retry
   private boolean isDropped(StorageReplica replica, Ballot promised) throws IOException {
     long group = replica.group();
     opening.lock();

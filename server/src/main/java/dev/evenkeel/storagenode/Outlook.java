@@ -15,22 +15,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// How the groups are that have a member on a node, as that node hears the others: which stand
-/// still, and which would if a zone were lost.
+/// The quorum health of a node's groups, based on the peers that it can reach: which groups are
+/// unavailable, and which would become unavailable if a zone failed.
 ///
-/// @param stopped groups of which no quorum is heard: from here they can neither be written nor
-///   read consistently
-/// @param endangered by zone, groups that go on and would not without it
+/// @param stopped groups without a reachable quorum, which this node can neither write nor read
+///     consistently
+/// @param endangered for each zone, the available groups that would not survive its loss
 public record Outlook(List<Long> stopped, SortedMap<String, List<Long>> endangered) {
-  /// The nodes that this one reaches directly, itself among them. A connection through a relay does
-  /// not count: it may end with the loss of a third node.
+  /// Returns the nodes that this node reaches directly, including itself. Relayed connections do
+  /// not count, because they can fail with a third node.
   static Set<Long> heard(StorageNode node) {
     Set<Long> heard = reached(node);
     heard.removeAll(node.messenger().relayed());
     return heard;
   }
 
-  /// The nodes that this one reaches at present, directly or through a relay.
+  /// Returns the nodes that this node currently reaches, directly or through a relay.
   static Set<Long> reached(StorageNode node) {
     Set<Long> heard = new HashSet<>(node.messenger().connected());
     heard.removeIf(peer -> !node.hears(peer));
@@ -38,7 +38,7 @@ public record Outlook(List<Long> stopped, SortedMap<String, List<Long>> endanger
     return heard;
   }
 
-  /// Looks at every group of the node.
+  /// Evaluates every group on the node.
   static Outlook of(StorageNode node, Zones zones, Set<Long> heard, Set<Long> reached) {
     Map<String, Set<Long>> without = new TreeMap<>();
     zones
@@ -47,7 +47,7 @@ public record Outlook(List<Long> stopped, SortedMap<String, List<Long>> endanger
         .forEach(zone -> without.computeIfAbsent(zone, each -> without(heard, each, zones)));
     List<Long> stopped = new ArrayList<>();
     SortedMap<String, List<Long>> endangered = new TreeMap<>();
-    // Of many groups most have the same members.
+    // Cache the result per member list, because most groups share the same members.
     Map<List<Member>, Chances> known = new HashMap<>();
     for (StorageReplica replica : node.replicas()) {
       if (replica.state().hasEnded()) {
@@ -66,9 +66,9 @@ public record Outlook(List<Long> stopped, SortedMap<String, List<Long>> endanger
     return new Outlook(stopped, endangered);
   }
 
-  /// How groups of certain members are.
+  /// The health of the groups with a given member list.
   ///
-  /// @param needed zones without which they would not go on
+  /// @param needed the zones whose loss would make them unavailable
   private record Chances(boolean isStopped, List<String> needed) {}
 
   private static Chances chances(
@@ -86,12 +86,13 @@ public record Outlook(List<Long> stopped, SortedMap<String, List<Long>> endanger
                 .toList());
   }
 
-  /// What is wrong with none of the groups.
+  /// Whether no group is unavailable or at risk.
   public boolean isSound() {
     return stopped.isEmpty() && endangered.isEmpty();
   }
 
-  /// A replica that was away may not know yet that it is no member.
+  /// Returns the latest known configuration. A replica that was unreachable may not know yet that
+  /// it was removed.
   private static Configuration newest(StorageNode node, StorageReplica replica) {
     @Nullable Route route = node.routes().find(replica.group());
     Configuration own = replica.configuration();
@@ -100,7 +101,7 @@ public record Outlook(List<Long> stopped, SortedMap<String, List<Long>> endanger
         : own;
   }
 
-  /// A quorum decides, and one of it has the items.
+  /// Whether the reachable nodes form a quorum that includes a storage replica.
   private static boolean goesOn(Configuration configuration, Set<Long> there) {
     return configuration.isQuorum(there::contains)
         && there.stream().anyMatch(configuration::isStorage);

@@ -4,13 +4,15 @@ import dev.evenkeel.routing.Zones;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Recomputes a node's [Outlook] only when its groups or connections have changed. Any thread.
+/// Caches a node's [Outlook] and recomputes it only when its groups or connections change.
+/// Thread-safe.
 final class OutlookCache {
   private volatile @Nullable Entry last;
 
   private record Entry(long changes, Set<Long> heard, Set<Long> reached, Outlook outlook) {}
 
-  /// @param changes rises whenever the node's groups or their members may have changed
+  /// @param changes a counter that increases whenever the node's groups or their members may have
+  ///     changed
   Outlook get(StorageNode node, Zones zones, long changes) {
     Set<Long> heard = Outlook.heard(node);
     Set<Long> reached = Outlook.reached(node);

@@ -8,22 +8,23 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Detects that this node's network loses packets, from the retransmissions of its connections.
+/// Detects packet loss in this node's network from the retransmissions on its connections.
 ///
 /// Latency would be a worse signal, because an overloaded process is slow too. Both ends of a lossy
-/// link retransmit, so a node blames itself only if most of its links to other storage nodes are
-/// lossy, and at least two. The result decides who should lead. Safety does not depend on it. Any
-/// thread.
+/// link retransmit, so a node attributes the loss to itself only if most of its links to other
+/// storage nodes are lossy, and at least two. The result affects only leader placement, not safety.
+/// Thread-safe.
 final class PacketLoss {
   private static final long WINDOW_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /// A link is lossy if, within the window, this many packets and this share of all packets were
-  /// retransmitted. Healthy connections retransmit now and then, when an acknowledgment is late.
+  /// A link is lossy if at least this many packets, and this share of all packets, were
+  /// retransmitted within the window. Healthy connections also retransmit occasionally, when an
+  /// acknowledgment is late.
   private static final int RETRANSMITTED_MIN = 5;
 
   private static final double SHARE_MIN = 0.03;
 
-  /// A link that loses less than this fraction of what the worst link loses has another cause.
+  /// Loss below this fraction of the worst link's loss is assumed to have a different cause.
   private static final double OF_WORST_MIN = 0.2;
 
   /// A link stays lossy for this long, so that leadership does not move back and forth.
@@ -33,7 +34,7 @@ final class PacketLoss {
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// By the peer's identity. Guarded by `lock`.
+  /// The history of each link, by peer ID. Guarded by `lock`.
   private final Map<Long, History> links = new TreeMap<>();
 
   private record Sample(long at, PacketCounts counts) {}
@@ -66,7 +67,7 @@ final class PacketLoss {
       }
     }
 
-    /// 0 unless the link is lossy.
+    /// Returns the peak loss rate, or 0 if the link is not lossy.
     double loss(long now) {
       return lossyUntil - now > 0 ? peak : 0;
     }
@@ -82,7 +83,7 @@ final class PacketLoss {
     }
   }
 
-  /// Whether this node, rather than one of its peers, loses packets.
+  /// Whether this node, rather than one of its peers, is losing packets.
   boolean isLossy(long now) {
     lock.lock();
     try {

@@ -18,20 +18,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a node knows of the others, and has them know beside what their groups need. Any thread.
+/// A node's view of its peers, and the information that it exchanges with them outside of
+/// replication. Thread-safe.
 public final class Peers {
   private final NodeParts node;
   private final Healing healing;
   private final SelfReport report;
   private final KeyPoll keyPoll;
 
-  /// Null where access keys are not exchanged.
+  /// Null if access keys are not exchanged.
   private volatile @Nullable KeyExchange keys;
 
   private volatile Function<NodeMessage.GetVerdict, HealthVerdict> verdicts =
       _ -> HealthVerdict.unknown("the node that computes it is still starting");
 
-  /// How often one was told; one thread's.
+  /// The number of key reminders sent, used to pick the next peer. Accessed by one thread only.
   private int reminded;
 
   Peers(NodeParts node, Healing healing, SelfReport report) {
@@ -45,12 +46,12 @@ public final class Peers {
     return report.packetLoss();
   }
 
-  /// Which keys clients ask the region's processes for most.
+  /// Returns the collector of the region's hot keys.
   public KeyPoll keyPoll() {
     return keyPoll;
   }
 
-  /// Sets where the health verdict comes from when another process requests it.
+  /// Sets the source of the health verdict that is served to other processes.
   ///
   /// @param source may block
   public void serveVerdicts(Function<NodeMessage.GetVerdict, HealthVerdict> source) {
@@ -61,10 +62,11 @@ public final class Peers {
     return new NodeMessage.VerdictReport(verdicts.apply(request));
   }
 
-  /// How a node is, as it says.
+  /// The status that a node has reported.
   public record Standing(About about, Disks.State disks) {}
 
-  /// The nodes that have been there for a while, by identity, this one among them.
+  /// Returns the nodes that have been continuously reachable for a while, including this one, by
+  /// ID.
   public SortedMap<Long, Standing> steady() {
     SortedMap<Long, Standing> nodes = new TreeMap<>();
     healing.presence().steady().forEach(peer -> nodes.put(peer, standing(peer)));
@@ -72,7 +74,7 @@ public final class Peers {
     return nodes;
   }
 
-  /// As that node said last.
+  /// Returns the status that a node last reported.
   public Standing standing(long peer) {
     if (peer == node.self()) {
       NodeMessage.Beat own = node.beat();
@@ -81,14 +83,14 @@ public final class Peers {
     return new Standing(healing.presence().about(peer), node.support().disks().state(peer));
   }
 
-  /// From now on this node's heartbeats say how its part of the archive is.
+  /// Includes this node's archive status in its heartbeats from now on.
   ///
-  /// @param how null while it archives nothing; any thread, quick
+  /// @param how returns null while the node archives nothing; must be fast and thread-safe
   public void tellArchiving(Supplier<@Nullable Archiving> how) {
     report.tellArchiving(how);
   }
 
-  /// What the other nodes that are connected say of theirs, by identity.
+  /// Returns the archive reports of the connected peers, by ID.
   public SortedMap<Long, Archiving> archiving() {
     SortedMap<Long, Archiving> all = new TreeMap<>();
     for (long peer : node.messenger().connected()) {
@@ -100,7 +102,7 @@ public final class Peers {
     return all;
   }
 
-  /// The region's time, by which changes are committed.
+  /// Returns the region's clock, which is used for commit times.
   public Clock time() {
     return node.clocks();
   }
@@ -116,8 +118,8 @@ public final class Peers {
     return allSupport(feature) && healing.presence().allKnownSupport(feature);
   }
 
-  /// The servers of global admission control, by identity. While none with that role is there,
-  /// those stand in who keep the map of all partitions.
+  /// Returns the IDs of the global admission control servers. If no node with that role is
+  /// connected, the MemDS servers stand in.
   public List<Long> admitting() {
     List<Long> chosen = that(About::admits);
     return chosen.isEmpty()
@@ -131,12 +133,12 @@ public final class Peers {
         .toList();
   }
 
-  /// By how much the wall clock of that node is ahead of the middle one of all.
+  /// Returns how far a node's wall clock is ahead of the median of all nodes.
   public Duration clockAhead(long peer) {
     return peer == node.self() ? node.clocks().ahead() : node.clocks().ahead(peer);
   }
 
-  /// Has the leader of a group change who is in it, or who leads it; see [NodeMessage.Move].
+  /// Asks a group's leader to change its members or transfer leadership; see [NodeMessage.Move].
   public void ask(long leader, NodeMessage.Move move) {
     if (leader == node.self()) {
       healing.asked(move);
@@ -145,23 +147,23 @@ public final class Peers {
     }
   }
 
-  /// Joins what nodes know of the region's access keys.
+  /// Merges the access keys known to different nodes.
   @FunctionalInterface
   public interface KeyExchange {
-    /// Blocks.
+    /// Merges a peer's keys into the local ones. Blocks.
     ///
-    /// @param others what another node knows; empty for nothing
-    /// @return what both know, in the same form
+    /// @param others the peer's keys; empty if it has none
+    /// @return the merged keys, in the same format
     String join(String others) throws IOException;
   }
 
-  /// From now on this node tells the others which access keys it knows, and hears theirs. Blocks.
+  /// Starts exchanging access keys with peers. Blocks.
   public void exchangeKeys(KeyExchange exchange) throws IOException {
     keys = exchange;
     tellKeys();
   }
 
-  /// The keys that are known here have changed: the others are told. Blocks.
+  /// Sends the access keys to all peers after a local change. Blocks.
   public void tellKeys() throws IOException {
     @Nullable KeyExchange exchange = keys;
     if (exchange != null) {
@@ -170,7 +172,8 @@ public final class Peers {
     }
   }
 
-  /// Tells one of them, another each time: what a lost message said reaches all in the end. Blocks.
+  /// Sends the access keys to the next peer in rotation, so that lost messages are eventually
+  /// repaired. Blocks.
   public void remindOfKeys() throws IOException {
     @Nullable KeyExchange exchange = keys;
     List<Long> peers = List.copyOf(node.messenger().connected());

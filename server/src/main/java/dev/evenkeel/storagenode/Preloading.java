@@ -8,16 +8,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The node's side of a table that is being restored: whoever restores it asks again and again how
-/// far its replicas are, and each question takes the replica a step further. So nothing has to be
-/// remembered over a restart. Any thread.
+/// The storage node's part of a table restore. The coordinator polls the progress of each replica,
+/// and each poll advances that replica by one step, so no state needs to survive a restart.
+/// Thread-safe.
 public final class Preloading {
   private final Tasks tasks;
   private final ReplicaRegister replicas;
   private final Checkpoints checkpoints;
   private final AtomicBoolean isSaving = new AtomicBoolean();
 
-  /// Null where the process has no archive, or has not started all its parts yet.
+  /// Null if the process has no archive or has not finished starting.
   private volatile @Nullable Consumer<StorageReplica> loader;
 
   Preloading(Tasks tasks, ReplicaRegister replicas, Checkpoints checkpoints) {
@@ -26,7 +26,7 @@ public final class Preloading {
     this.checkpoints = checkpoints;
   }
 
-  /// @param lacking told of replicas that lack their items; must not block
+  /// @param lacking called with each replica that is missing its items; must not block
   public void loadBy(Consumer<StorageReplica> lacking) {
     loader = lacking;
   }
@@ -46,7 +46,7 @@ public final class Preloading {
     if (!replica.state().isServing()) {
       @Nullable Consumer<StorageReplica> lacking = loader;
       if (lacking == null) {
-        return new NodeMessage.Preloaded(0, false, "it has not opened the archive");
+        return new NodeMessage.Preloaded(0, false, "the node has not opened the archive");
       }
       lacking.accept(replica);
     } else if (!standing.isDurable()) {

@@ -11,37 +11,37 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/// Which of the other nodes are there, as far as this one hears: those that have failed lose their
-/// places in groups, and those that are steady may be given one.
+/// Classifies peers as failed or stable based on their heartbeats. Failed nodes are replaced in
+/// their groups, and stable nodes are candidates for new replicas.
 final class Presence {
   private final NodeParts node;
   private final long failedAfterNanos;
 
-  /// When a node was last known to be alive. Any thread.
+  /// When each node was last known to be alive. Thread-safe.
   private final Map<Long, Long> alive = new ConcurrentHashMap<>();
 
-  /// What a node said of itself last. Any thread.
+  /// The latest report from each node. Thread-safe.
   private final Map<Long, About> said = new ConcurrentHashMap<>();
 
-  /// Since when a node is heard without a gap. The ticker's.
+  /// Since when each node has been continuously reachable. Accessed only by the ticker.
   private final Map<Long, Long> heardSince = new ConcurrentHashMap<>();
 
-  /// Nodes that were connected at the last look. The ticker's.
+  /// The nodes that were connected at the last poll. Accessed only by the ticker.
   private Set<Long> seen = Set.of();
 
   private volatile Set<Long> failed = Set.of();
   private volatile SortedSet<Long> steady = new TreeSet<>();
 
-  /// @param failedAfter a node that is silent for so long has failed; one that was heard for twice
-  ///   as long is steady, so that one that comes and goes gets no places to lose again
+  /// @param failedAfter a node that is silent for this long has failed. A node is stable once it
+  ///     has been reachable for twice as long, so that a flapping node receives no replicas
   Presence(NodeParts node, Duration failedAfter) {
     this.node = node;
     this.failedAfterNanos = failedAfter.toNanos();
   }
 
-  /// Takes in who is there now.
+  /// Updates the sets of failed and stable nodes.
   ///
-  /// @return whether a node has failed, come, or become steady since the last time
+  /// @return whether the failed, connected or stable nodes have changed since the last poll
   boolean look(long now) {
     Set<Long> connected = node.messenger().connected();
     Set<Long> heard = new TreeSet<>(connected);
@@ -63,27 +63,27 @@ final class Presence {
     return isNews;
   }
 
-  /// A node says that of itself.
+  /// Records a peer's report.
   void heard(long peer, About about) {
     said.put(peer, about);
   }
 
-  /// What that node said of itself last. Any thread.
+  /// Returns a peer's latest report. Thread-safe.
   About about(long peer) {
     return said.getOrDefault(peer, About.NOTHING);
   }
 
-  /// See [Peers#allKnownSupport]. Any thread.
+  /// See [Peers#allKnownSupport]. Thread-safe.
   boolean allKnownSupport(Predicate<About> feature) {
     return said.values().stream().allMatch(feature);
   }
 
-  /// One that was never heard counts as alive from here on, and may fail then.
+  /// Starts the failure timeout for a member that has never been seen.
   void expect(long member, long now) {
     alive.putIfAbsent(member, now);
   }
 
-  /// Whether a node is silent for too long, or another incarnation has taken its place.
+  /// Whether a node has been silent for too long or has been replaced by another incarnation.
   boolean hasFailed(long member, long now) {
     if (member == node.self()) {
       return false;
@@ -96,12 +96,12 @@ final class Presence {
     return replaced || now - seenAlive > failedAfterNanos;
   }
 
-  /// Nodes that have failed, as of the last look. Any thread.
+  /// Returns the failed nodes as of the last poll. Thread-safe.
   Set<Long> failed() {
     return failed;
   }
 
-  /// Nodes that have been there for a while, as of the last look. Any thread.
+  /// Returns the stable nodes as of the last poll. Thread-safe.
   SortedSet<Long> steady() {
     return steady;
   }

@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/// The replicas of a node, by group and by table. Any thread.
+/// The replicas of a node, indexed by group and by table. Thread-safe.
 final class ReplicaRegister {
-  /// In their order, for those who go through all.
+  /// Sorted by group, for iteration.
   private final NavigableMap<Long, StorageReplica> byGroup = new ConcurrentSkipListMap<>();
 
-  /// The same for every message, which names its group.
+  /// The same replicas in a hash map, for the lookup that every message needs.
   private final Map<Long, StorageReplica> found = new ConcurrentHashMap<>();
 
   private final Map<Long, Set<StorageReplica>> byTable = new ConcurrentHashMap<>();
@@ -42,7 +42,7 @@ final class ReplicaRegister {
     found.put(replica.group(), replica);
   }
 
-  /// @return whether it was that one that the group has here
+  /// @return whether the replica was the one registered for its group
   boolean remove(StorageReplica replica) {
     boolean isRemoved = byGroup.remove(replica.group(), replica);
     if (isRemoved) {
@@ -63,8 +63,8 @@ final class ReplicaRegister {
     byTable.clear();
   }
 
-  /// Whether another group's replica here keeps items of that partition: of one of which it came,
-  /// and which has not ended here yet.
+  /// Whether a replica of another group owns items of the partition. That can only be an ancestor
+  /// whose split has not been applied on this node yet.
   boolean isKeptByAnother(Partition partition) {
     return byTable.getOrDefault(partition.table(), Set.of()).stream()
         .anyMatch(replica ->
@@ -77,12 +77,12 @@ final class ReplicaRegister {
     return Collections.unmodifiableCollection(byGroup.values());
   }
 
-  /// Those of higher groups, in their order; a live view.
+  /// Returns a live view of the replicas with higher group IDs, in order.
   Collection<StorageReplica> behind(long group) {
     return Collections.unmodifiableCollection(byGroup.tailMap(group, false).values());
   }
 
-  /// By group; a live view.
+  /// Returns a live view of the replicas by group.
   Map<Long, StorageReplica> view() {
     return Collections.unmodifiableMap(byGroup);
   }

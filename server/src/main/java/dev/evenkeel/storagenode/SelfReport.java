@@ -16,17 +16,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What a node says of itself with each heartbeat. Any thread; [#look] is the ticker's.
+/// Builds the status report that a node sends with each heartbeat. Thread-safe, but only the ticker
+/// may call [#look].
 final class SelfReport {
   private static final System.Logger LOGGER = System.getLogger(SelfReport.class.getName());
 
-  /// The bytes of all replicas are added up no more often: there may be many.
+  /// The minimum interval between summing the sizes of all replicas, because there may be many.
   private static final long ADDED_UP_EVERY = Duration.ofSeconds(3).toNanos();
 
-  /// A log whose syncs take this share of a lease is slow.
+  /// The log is slow if a sync takes longer than the lease duration divided by this.
   private static final int SLOW_DIVISOR = 4;
 
-  /// A log is slow from a delay on, and no more at this share of it.
+  /// Hysteresis: a slow log recovers once its sync time falls to the threshold divided by this.
   private static final int WELL_DIVISOR = 4;
 
   private final Clock clock;
@@ -47,7 +48,7 @@ final class SelfReport {
   private volatile boolean lossy;
   private volatile Supplier<@Nullable Archiving> archiving = () -> null;
 
-  /// @param keepsMap whether the node keeps the map of all partitions
+  /// @param keepsMap whether the node keeps the partition map
   SelfReport(
       NodeParts node,
       ReplicaRegister replicas,
@@ -108,10 +109,10 @@ final class SelfReport {
     return wanted;
   }
 
-  /// Checks whether other nodes should lead, because the log is slow or the network loses packets.
-  /// Neither is a failure: the node keeps its replicas and serves requests.
+  /// Checks whether other nodes should lead because this node's log is slow or its network is
+  /// losing packets. Neither counts as a failure: the node keeps its replicas and serves requests.
   ///
-  /// @return whether that has changed
+  /// @return whether either condition has changed
   boolean look() {
     long delay = log.syncNanos(clock.monotonicNanos());
     boolean before = slow;
@@ -129,7 +130,7 @@ final class SelfReport {
           System.Logger.Level.WARNING,
           "this node is losing packets to most other nodes and avoids leadership; check its network");
     } else {
-      LOGGER.log(System.Logger.Level.INFO, "this node no longer loses packets");
+      LOGGER.log(System.Logger.Level.INFO, "this node is no longer losing packets");
     }
     return true;
   }

@@ -37,12 +37,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The replicas of one node, and what they share: log, store, messages, support.
+/// The replicas of one node, together with the log, store, messenger and support state that they
+/// share.
 ///
-/// Look-ups come from any thread. A replica costs no thread, timer or file: one tick looks after
-/// those that are busy.
+/// Lookups are thread-safe. A replica has no thread, timer or file of its own; a single ticker
+/// drives the busy ones.
 public final class StorageNode implements AutoCloseable {
-  /// How often a store is looked at that is to be closed, or is behind.
+  /// How often to check whether the store can be closed.
   private static final Duration LOOK = Duration.ofMillis(5);
 
   private static final double MILLIS_PER_SECOND = 1e3;
@@ -63,12 +64,12 @@ public final class StorageNode implements AutoCloseable {
   private final Whereabouts whereabouts;
   private final GlobalAdmission admission = new GlobalAdmission();
 
-  /// Groups that are no more here, whose records the log keeps until the store has that for good.
+  /// Dropped groups whose log records are kept until the store has durably recorded the removal.
   private final Set<Long> ended = ConcurrentHashMap.newKeySet();
 
   private final Map<Long, StorageReplica> tended = new ConcurrentSkipListMap<>();
 
-  /// Groups whose writes the store refuses at present.
+  /// The groups whose writes the store is currently rejecting.
   private final Set<Long> stalled = ConcurrentHashMap.newKeySet();
 
   private final List<Consumer<StorageReplica>> followers = new CopyOnWriteArrayList<>();
@@ -78,18 +79,18 @@ public final class StorageNode implements AutoCloseable {
 
   private boolean left;
 
-  /// Raised when the members of a group, or the groups here, may be others than before.
+  /// Incremented whenever the node's groups or their members may have changed.
   private final AtomicLong changes = new AtomicLong();
 
   private final OutlookCache outlooks = new OutlookCache();
 
   private final AtomicBoolean shut = new AtomicBoolean();
 
-  /// What a node is made of.
+  /// The dependencies of a node.
   ///
   /// @param messenger not started yet
-  /// @param file who the node is
-  /// @param zones in which zone the nodes of the region are
+  /// @param file the node's identity
+  /// @param zones the zones of the region's nodes
   public record Setup(
       Environment environment,
       Telemetry telemetry,
@@ -213,7 +214,7 @@ public final class StorageNode implements AutoCloseable {
             });
     setup.telemetry.gauge(
         "clock.ahead.seconds",
-        "By how much the wall clock is ahead of the middle one of those of all nodes.",
+        "How far this node's wall clock is ahead of the median of all nodes.",
         () -> parts.clocks().ahead().toMillis() / MILLIS_PER_SECOND);
     String zone = setup.zones.of(setup.messenger.self());
     this.report =
@@ -225,7 +226,7 @@ public final class StorageNode implements AutoCloseable {
             setup.storage);
     setup.telemetry.gauge(
         "network.lossy",
-        "1 while this node avoids leadership because it loses packets, else 0.",
+        "1 while this node avoids leadership because of packet loss, otherwise 0.",
         () -> report.isLossy() ? 1 : 0);
     this.checkpoints = new Checkpoints(parts, replicas.all(), ended, setup.storage);
     this.preloading = new Preloading(setup.environment.tasks(), replicas, checkpoints);
@@ -291,10 +292,9 @@ public final class StorageNode implements AutoCloseable {
     this.ticker = new Ticker(parts, replicas.view(), healing, report, whereabouts.announcements());
   }
 
-  /// Opens the log, brings the store up to it, opens the replicas that were here before, and takes
-  /// up their part in their groups.
+  /// Opens the log, replays it into the store, and reopens and starts the node's replicas.
   ///
-  /// @throws IOException when log or store cannot be read or are damaged; the store is closed then
+  /// @throws IOException if the log or the store is unreadable or corrupt; the store is then closed
   public static StorageNode open(Setup setup) throws IOException {
     boolean opened = false;
     try {
@@ -321,7 +321,7 @@ public final class StorageNode implements AutoCloseable {
       }
       node.replicas.add(replica);
     }
-    // No replica releases these records, so they would keep every later segment for ever.
+    // No replica would release these records, so they would pin every later segment forever.
     if (node.ended.addAll(recovery.removedWithRecords())) {
       node.checkpoints.want();
     }
@@ -340,12 +340,12 @@ public final class StorageNode implements AutoCloseable {
     whereabouts.start();
   }
 
-  /// Identity of this node.
+  /// Returns this node's ID.
   public long self() {
     return parts.self();
   }
 
-  /// The replica of that group on this node, or null.
+  /// Returns this node's replica of the group, or null.
   public @Nullable StorageReplica replica(long group) {
     return replicas.get(group);
   }
@@ -360,19 +360,20 @@ public final class StorageNode implements AutoCloseable {
     return replicas.all();
   }
 
-  /// Those that have more to do than requests: changes that somebody follows, items that expire,
-  /// transactions to be finished. Of very many most have not, and cost nothing to whoever looks at
-  /// these again and again.
+  /// Returns the replicas that need background maintenance, such as delivering changes, expiring
+  /// items or finishing transactions. Most replicas do not, so periodic tasks can skip them at no
+  /// cost.
   public Collection<StorageReplica> tended() {
     return Collections.unmodifiableCollection(tended.values());
   }
 
-  /// Calls `listener` when the log is found damaged; any thread, perhaps more than once.
+  /// Sets the listener for log corruption. It may be called on any thread, and more than once.
   public void onDamage(Consumer<IOException> listener) {
     damage = listener;
   }
 
-  /// This node had a part in a region once: it waits for that, and founds no other.
+  /// Prevents this node from bootstrapping a new region. It has belonged to a region before and
+  /// must wait for that one.
   public void foundsNothing() {
     founds = false;
   }
@@ -381,8 +382,8 @@ public final class StorageNode implements AutoCloseable {
     return founds;
   }
 
-  /// Calls `follower` when a replica of this node has applied change records, and when it begins to
-  /// lead; it must not block.
+  /// Adds a listener that is called when a replica applies change records or becomes leader. The
+  /// listener must not block.
   public void onRecords(Consumer<StorageReplica> follower) {
     followers.add(follower);
   }
@@ -399,36 +400,36 @@ public final class StorageNode implements AutoCloseable {
     return preloading;
   }
 
-  /// What clients may use of the partitions here.
+  /// Returns the admission limits for this node's partitions.
   public NodeLimits limits() {
     return parts.limits();
   }
 
-  /// What a router may admit of the tables that this node follows, as a server of global admission
-  /// control.
+  /// Handles a router's usage report as a global admission control server, and returns its grants.
   ///
-  /// @param uses what it has let them be used
+  /// @param uses the router's usage since its previous report
   public List<Grant> admission(long router, List<Use> uses) {
     return admission.heard(router, uses, parts.environment().clock().monotonicNanos());
   }
 
-  /// How far tables on demand have grown that this node follows: see [GlobalAdmission#grown].
+  /// Returns the grown rates of the on-demand tables assigned to this node; see
+  /// [GlobalAdmission#grown].
   public Map<Long, Long> grown() {
     return admission.grown();
   }
 
-  /// What was consumed of provisioned tables that this node follows: see
+  /// Returns the consumption of the provisioned tables assigned to this node; see
   /// [GlobalAdmission#consumed].
   public Map<Long, Long> consumed() {
     return admission.consumed();
   }
 
-  /// Where the region's partitions are.
+  /// Returns the service that locates the region's partitions.
   public Whereabouts whereabouts() {
     return whereabouts;
   }
 
-  /// How the groups are that have a replica here. Any thread; costs little while nothing changes.
+  /// Returns the quorum health of this node's groups. Thread-safe, and cheap while nothing changes.
   public Outlook outlook(Zones zones) {
     return outlooks.get(this, zones, changes.get() + routes.changes());
   }
@@ -437,7 +438,7 @@ public final class StorageNode implements AutoCloseable {
     return parts.messenger();
   }
 
-  /// Whether that node was heard so lately that it may be expected to answer.
+  /// Whether a heartbeat from the node arrived recently enough to expect it to respond.
   public boolean hears(long node) {
     return parts.support().isGiven(node, parts.environment().clock().monotonicNanos());
   }
@@ -446,7 +447,7 @@ public final class StorageNode implements AutoCloseable {
     return healing;
   }
 
-  /// What this node knows of the others.
+  /// Returns this node's view of its peers.
   public Peers peers() {
     return peers;
   }
@@ -459,9 +460,9 @@ public final class StorageNode implements AutoCloseable {
     return departures;
   }
 
-  /// Opens a replica of a group, once.
+  /// Opens a replica of a group unless one already exists.
   ///
-  /// @return empty, or why it cannot be opened now
+  /// @return an empty string on success, otherwise why it cannot be opened now
   public String open(NodeMessage.Open request) {
     return openings.open(request);
   }
@@ -471,22 +472,22 @@ public final class StorageNode implements AutoCloseable {
     changes.incrementAndGet();
   }
 
-  /// Whether this node may still lead a group of which it has no replica: it has proposed the split
-  /// that makes it (R9).
+  /// Whether this node may still lead a group of which it has no replica, because it proposed the
+  /// split that creates the group (R9).
   boolean mayLead(long group) {
     return births.mayLead(group);
   }
 
-  /// See [Openings#drop].
+  /// Drops the replica and the route of a deleted group; see [Openings#drop].
   public String drop(long group) {
     StorageReplica replica = replicas.get(group);
     String problem = replica == null ? "" : openings.drop(replica);
-    // Not where only this node's replica goes: others lead the group then.
+    // The whole group is gone. When only the local replica is removed, the route stays.
     routes.forget(group);
     return problem;
   }
 
-  /// The same of that very replica: another one that the group has here by now stays.
+  /// Drops this specific replica. A newer replica of the same group is not affected.
   String drop(StorageReplica replica) {
     return openings.drop(replica);
   }
@@ -499,22 +500,22 @@ public final class StorageNode implements AutoCloseable {
     return parts.log();
   }
 
-  /// Has what the store keeps in memory written to its files soon, for a node that has come to
-  /// rest.
+  /// Requests that the store's in-memory data be flushed to disk soon, for example when the node
+  /// has become idle.
   public void writeOut() {
     checkpoints.want();
   }
 
-  /// Hands the leadership of all groups over to other nodes, as far as that goes, before a planned
-  /// stop; requests are served or passed on as before. Blocks, for [HandOver#AT_MOST].
+  /// Transfers leadership of as many groups as possible before a planned shutdown. Requests are
+  /// still served or forwarded. Blocks for up to [HandOver#AT_MOST].
   public void handOver() throws InterruptedException {
     openings.close();
     healing.close();
     new HandOver(this, parts).run();
   }
 
-  /// Says to the others that this node leads nothing any more; from here on nothing is answered.
-  /// Blocks until that is so: a lease ends before those who stand in for it are told.
+  /// Stops all replicas and then notifies peers that this node leads nothing. Blocks until the
+  /// replicas have stopped, because leases must end before other nodes take over.
   public void leave() {
     if (left) {
       return;
@@ -530,8 +531,7 @@ public final class StorageNode implements AutoCloseable {
         .forEach(peer -> parts.messenger().send(peer, new NodeMessage.Farewell()));
   }
 
-  /// Finishes what is in the log's queue and makes the store durable, so that the next start is
-  /// quick.
+  /// Drains the log's queue and flushes the store, so that the next start is fast.
   @Override
   public void close() throws IOException {
     if (!ended()) {
@@ -544,14 +544,17 @@ public final class StorageNode implements AutoCloseable {
     }
   }
 
-  /// The same for a node whose store takes no writes any more: what that lacks is in the log.
+  /// Closes a node whose store rejects writes, without flushing. The log holds everything that the
+  /// store is missing.
   public void abandon() {
     if (ended()) {
       closeStore();
     }
   }
 
-  /// @return false when that was done before
+  /// Stops everything except the store.
+  ///
+  /// @return false if the node was already stopped
   private boolean ended() {
     if (shut.getAndSet(true)) {
       return false;
@@ -560,13 +563,14 @@ public final class StorageNode implements AutoCloseable {
     checkpoints.close();
     whereabouts.close();
     parts.messenger().close();
-    // Nobody is told any more that a group is not here: now nobody need find it either.
+    // The messenger is closed, so clearing the replicas cannot make peers think that they are
+    // missing.
     replicas.clear();
     parts.log().close();
     return true;
   }
 
-  /// Reads that began when the node was open may still go on.
+  /// Closes the store once the reads still in progress have finished.
   private void closeStore() {
     try {
       while (!parts.store().retire()) {
@@ -578,7 +582,7 @@ public final class StorageNode implements AutoCloseable {
     }
   }
 
-  /// This node takes the place of another that was here: who followed that follows this one.
+  /// Takes over the listeners, limits and loader of this node's previous instance.
   public void succeed(StorageNode former) {
     followers.addAll(former.followers);
     limits().beginLike(former.limits());

@@ -3,15 +3,17 @@ package dev.evenkeel.storagenode;
 import dev.evenkeel.paxos.Options;
 import java.time.Duration;
 
-/// @param checkpointInterval how often the log's length is looked at
-/// @param logSegmentsMax a log of more segments than this brings a checkpoint on
-/// @param failedAfter a node that has not answered for so long is replaced in its groups
-/// @param copiedPerSecond bytes that a node fetches at most to rebuild replicas
-/// @param asksForRoutes whether the node asks others where partitions are; else it keeps the map of
-///   all of them, as a MemDS server
-/// @param admits whether the node is a server of global admission control
-/// @param backlog how long the log may become since the archive lacks something
-/// @param protocol times and bounds of the groups' protocol
+/// The settings of a storage node.
+///
+/// @param checkpointInterval how often the log's length is checked
+/// @param logSegmentsMax a log with more segments than this triggers a checkpoint
+/// @param failedAfter a node that has not responded for this long is replaced in its groups
+/// @param copiedPerSecond the maximum bytes per second that a node fetches to rebuild replicas
+/// @param asksForRoutes whether the node queries other nodes for routes; otherwise it is a MemDS
+///     server and keeps the partition map
+/// @param admits whether the node is a global admission control server
+/// @param backlog how much unarchived log the node may retain
+/// @param protocol the Paxos timeouts and limits
 public record StorageOptions(
     Duration checkpointInterval,
     int logSegmentsMax,
@@ -55,7 +57,7 @@ public record StorageOptions(
         protocol);
   }
 
-  /// The same of a node that is, or is not, a server of MemDS and of global admission control.
+  /// Returns a copy with the given MemDS and global admission control roles.
   public StorageOptions serving(boolean memds, boolean admission) {
     return new StorageOptions(
         checkpointInterval,
@@ -68,7 +70,7 @@ public record StorageOptions(
         protocol);
   }
 
-  /// The same of a node whose log is archived.
+  /// Returns a copy for a node whose log is archived.
   public StorageOptions archived(ArchiveBacklog next) {
     return new StorageOptions(
         checkpointInterval,

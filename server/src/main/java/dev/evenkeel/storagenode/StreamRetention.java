@@ -14,10 +14,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the change records that a stream still shows: those younger than the retention time, where
-/// a stream is on or has ended within it. Keeps all while the node's wall clock is not believed.
+/// Retains the change records that a stream can still return: those within the retention period, if
+/// a stream is enabled or ended within that period. Retains all records while the node's wall clock
+/// is not trusted.
 public final class StreamRetention implements ChangeRetention.Need {
-  /// Records looked at for one release.
+  /// The maximum number of records scanned per trim.
   private static final int RECORDS_MAX = 10_000;
 
   private static final long NANOS_PER_MICRO = 1_000;
@@ -26,15 +27,15 @@ public final class StreamRetention implements ChangeRetention.Need {
   private final Duration retention;
   private final int recordsMax;
 
-  /// What was found of each group: where the next look goes on, since others may keep what the
-  /// stream has no use for.
+  /// Each group's scan progress. The next scan resumes there, because other consumers may retain
+  /// records that the stream no longer needs.
   private final Map<Long, Found> found = new ConcurrentHashMap<>();
 
-  /// @param upTo the records up to here had been committed
-  /// @param sinceMicros up to then
+  /// @param upTo the last record known to be older than the cutoff
+  /// @param sinceMicros the cutoff time used for that scan
   private record Found(ChangePosition upTo, long sinceMicros) {}
 
-  /// @param retention how long a record can be read
+  /// @param retention how long a record remains readable
   public StreamRetention(Clock clock, Duration retention) {
     this(clock, retention, RECORDS_MAX);
   }
@@ -64,7 +65,7 @@ public final class StreamRetention implements ChangeRetention.Need {
     }
   }
 
-  /// Whether nobody can read the streams any more of a partition that has ended.
+  /// Whether all streams of a split partition have passed their retention period.
   public boolean isDoneWith(StorageReplica ended) {
     long since =
         ended.clocks().isAhead() ? 0 : clock.wallMicros() - retention.toNanos() / NANOS_PER_MICRO;
@@ -78,7 +79,7 @@ public final class StreamRetention implements ChangeRetention.Need {
 
   private ChangePosition newestUntil(StorageReplica partition, long since) throws IOException {
     Found before = found.get(partition.group());
-    // A clock that was set back has more to keep than it said before.
+    // If the clock moved backwards, more records must be retained, so scan from the start.
     ChangePosition from =
         before == null || before.sinceMicros > since ? ChangePosition.START : before.upTo;
     ChangePosition upTo =

@@ -4,27 +4,28 @@ import dev.evenkeel.environment.Clock;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/// Tells by the wall clock that the monotonic one has stood still: a machine that wakes up, or a
-/// virtual one that its host lets go on, has its wall clock set, at once or when it next asks for
-/// the time. One that is set for another reason looks the same. One thread.
+/// Detects that the monotonic clock has paused, by comparing it with the wall clock. When a
+/// suspended machine or VM resumes, its wall clock is stepped forward, either immediately or at the
+/// next time synchronization. A step for any other reason looks the same. Not thread-safe.
 final class Suspension {
-  /// A reading that takes longer says nothing: this thread had to wait between the two clocks.
+  /// A reading that takes longer is discarded, because the thread was delayed between the two
+  /// clocks.
   private static final Duration READING_MAX = Duration.ofMillis(10);
 
   private final Clock clock;
   private final long lossMax;
 
-  /// Wall time less monotonic time, as at the last look.
+  /// Wall time minus monotonic time at the last check.
   private long ahead;
 
-  /// @param lossMax what the monotonic clock may have lost since the last look
+  /// @param lossMax how much time the monotonic clock may lose between two checks
   Suspension(Clock clock, Duration lossMax) {
     this.clock = clock;
     this.lossMax = lossMax.toNanos();
     this.ahead = TimeUnit.MICROSECONDS.toNanos(clock.wallMicros()) - clock.monotonicNanos();
   }
 
-  /// Whether it has lost more.
+  /// Whether the monotonic clock has lost more than the allowed time since the last check.
   boolean isSeen() {
     long before = clock.monotonicNanos();
     long wall = TimeUnit.MICROSECONDS.toNanos(clock.wallMicros());

@@ -17,13 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// The one timer of a node: renews support, sees support lapse, ticks the replicas that are busy,
-/// and has healing look. Where the clock seems to have stood still it has support renewed at once;
-/// until then no lease holds.
+/// A node's only timer. It renews support, detects lapsed support, ticks busy replicas and triggers
+/// the healer. If the clock appears to have paused, it renews support immediately, and no lease is
+/// valid until then.
 ///
-/// A wake-up costs a process more than what is done in it. So where no replica is busy and nothing
-/// is healed the next one is the next heartbeat, or the moment at which support lapses; who has
-/// work for the ticker before that wakes it.
+/// A wake-up costs more than the work it does. While no replica is busy and nothing is being
+/// healed, the ticker therefore sleeps until the next heartbeat or until support lapses. Callers
+/// with earlier work wake it.
 final class Ticker implements AutoCloseable {
   static final Duration TICK = Duration.ofMillis(50);
 
@@ -36,22 +36,23 @@ final class Ticker implements AutoCloseable {
   private final Announcements announcements;
   private final Suspension suspension;
 
-  /// Those that are busy put themselves in at each step: it has to cost little.
+  /// The replicas to tick. Busy replicas add themselves at every step, so insertion must be cheap.
   private final Map<Long, StorageReplica> watched = new ConcurrentHashMap<>();
 
-  /// Monotonic, and the serial executor's, as are the three below.
+  /// A monotonic time. This and the next three fields are accessed only on the serial executor.
   private long nextBeat;
 
   private Tasks.@Nullable Timer timer;
   private long due;
 
-  /// Wake-ups set so far: one that another has replaced may come nevertheless.
+  /// The number of wake-ups scheduled so far. Used to ignore a cancelled timer that fires anyway.
   private long wakeUps;
 
-  /// When the log was last seen to have room. Monotonic; serial executor only.
+  /// When the log last had free space, on the monotonic clock. Accessed only on the serial
+  /// executor.
   private long hadRoomAt;
 
-  /// Whether the next wake-up may be further away than a tick.
+  /// Whether the next wake-up may be more than one tick away.
   private volatile boolean rests;
 
   private volatile boolean closed;
@@ -80,7 +81,7 @@ final class Ticker implements AutoCloseable {
     });
   }
 
-  /// Ticks it from now on, until it is not busy any more.
+  /// Ticks the replica until it is idle.
   void watch(StorageReplica replica) {
     watched.put(replica.group(), replica);
     if (rests) {
@@ -88,8 +89,8 @@ final class Ticker implements AutoCloseable {
     }
   }
 
-  /// Another node was heard: support of it may have ended before its time, or this node's clock has
-  /// stood still.
+  /// Called when a peer reports. Its support may have ended early, or this node's clock may have
+  /// paused.
   void heard() {
     Support support = parts.support();
     if (support.isInDoubt()
@@ -107,7 +108,7 @@ final class Ticker implements AutoCloseable {
     serial.execute(() -> {
       long now = environment.clock().monotonicNanos();
       long at = now + within.toNanos();
-      // Where the timer is late, as on a machine that was suspended, another one is set.
+      // Reschedule an overdue timer too, which happens after the machine was suspended.
       if (at - due < 0 || due - now < 0) {
         sleep(at);
       }
@@ -145,8 +146,9 @@ final class Ticker implements AutoCloseable {
     Set<Long> lapsed = new HashSet<>(parts.support().lapsed(now));
     if (!lapsed.isEmpty()) {
       parts.probes().hit("replica.support-lapsed");
-      // Whoever is silent for a lease answers no more, or too late: others may lead by now.
-      // If this node loses packets, the silence is probably its own fault and responses may follow.
+      // A peer that is silent for a whole lease will respond too late or never, and others may lead
+      // by now. If this node is losing packets, the silence is probably its own fault and responses
+      // may still arrive.
       if (!report.isLossy()) {
         lapsed.forEach(parts.messenger()::giveUp);
       }
@@ -157,10 +159,10 @@ final class Ticker implements AutoCloseable {
       }
     }
     List<StorageReplica> known = List.copyOf(watched.values());
-    // Taken out first: whoever is busy still puts itself in again.
+    // Remove them first. Replicas that are still busy add themselves again.
     known.forEach(replica -> watched.remove(replica.group(), replica));
     known.stream()
-        // Most are through with what made them busy.
+        // Most have already finished the work that made them busy.
         .filter(replica -> replica.isBusy() || lapsed.contains(replica.leader()))
         .sorted(Comparator.comparingLong(StorageReplica::group))
         .forEach(StorageReplica::tick);
@@ -168,7 +170,7 @@ final class Ticker implements AutoCloseable {
     if (watched.isEmpty()) {
       sleep(now + Math.min(next, parts.support().untilLapse(now)));
     }
-    // Asked again: before it rested nobody woke it.
+    // Check again, because callers do not wake the ticker until it is marked as idle.
     if (!watched.isEmpty() || parts.support().untilLapse(now) == 0) {
       sleep(now + TICK.toNanos());
     }
@@ -195,8 +197,9 @@ final class Ticker implements AutoCloseable {
     }
   }
 
-  /// An idle leader gets no ticks, so it would not resign from a full disk until a write failed.
-  /// Leaders without a successor stay idle. The delay lets nodes that share the disk report it too.
+  /// An idle leader gets no ticks, so with a full disk it would not resign until a write failed.
+  /// Leaders without a successor stay idle. The delay gives nodes that share the disk time to
+  /// report it too.
   private void wakeLeadersOnFullDisk(long now) {
     if (parts.log().hasRoom()) {
       hadRoomAt = now;

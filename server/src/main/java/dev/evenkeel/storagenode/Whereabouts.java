@@ -17,10 +17,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
-/// Where the region's partitions are, as this node finds out: it keeps the map of all of them, as a
-/// MemDS server, or asks those who do. Any thread.
+/// Locates the region's partitions. A MemDS server keeps the whole partition map, and other nodes
+/// query one. Thread-safe.
 public final class Whereabouts implements AutoCloseable {
-  /// In one message.
+  /// The maximum number of queries per message.
   private static final int QUESTIONS_MAX = 1_000;
 
   private final NodeParts node;
@@ -75,9 +75,9 @@ public final class Whereabouts implements AutoCloseable {
     return announcements;
   }
 
-  /// From now on this node is a MemDS server.
+  /// Makes this node a MemDS server.
   ///
-  /// @return whether it was none
+  /// @return whether it was not one already
   public boolean keepMap() {
     boolean begins = !keepsMap();
     if (begins) {
@@ -86,7 +86,7 @@ public final class Whereabouts implements AutoCloseable {
     return begins;
   }
 
-  /// All routes of the region. Blocks where this node is no MemDS server.
+  /// Returns all routes of the region. Blocks unless this node is a MemDS server.
   public List<Route> all() {
     if (!keepsMap()) {
       memds.refresh();
@@ -94,15 +94,15 @@ public final class Whereabouts implements AutoCloseable {
     return memds.map().all();
   }
 
-  /// How the groups are spread over the nodes, as of a moment ago where this node is no MemDS
-  /// server.
+  /// Returns the distribution of groups over nodes. May be slightly stale unless this node is a
+  /// MemDS server.
   public Spread spread() {
     return keepsMap() ? memds.map().spread() : memds.spread();
   }
 
-  /// Asks for the route of a group, if it is not known here.
+  /// Looks up a group's route if it is not cached.
   ///
-  /// @param done called once, on any thread, when it is known or cannot be found out soon
+  /// @param done called once, on any thread, when the route is known or the lookup has failed
   public void locate(long group, Runnable done) {
     List<Long> servers = keepsMap() || routes.find(group) != null ? List.of() : servers();
     if (servers.isEmpty()) {
@@ -118,8 +118,7 @@ public final class Whereabouts implements AutoCloseable {
     }
   }
 
-  /// Where this node is no MemDS server, has one say which routes of those groups are otherwise by
-  /// now. Returns at once.
+  /// Refreshes the cached routes of the groups asynchronously. Does nothing on a MemDS server.
   void renew(List<Long> groups) {
     List<Long> servers = keepsMap() ? List.of() : servers();
     if (!servers.isEmpty()) {
@@ -136,8 +135,8 @@ public final class Whereabouts implements AutoCloseable {
     return new Question(group, new byte[0], known == null ? 0 : known.stamp());
   }
 
-  /// The other nodes that can be asked for routes, those of this node's zone where there are any.
-  /// Nodes that lose packets are left out unless there are no others.
+  /// Returns the peers that serve routes, preferring those in this node's zone. Nodes with packet
+  /// loss are excluded unless there are no others.
   public List<Long> servers() {
     List<Long> keepers = announcements.keepers();
     List<Long> reliable = keepers.stream().filter(peer -> !presence.about(peer).lossy()).toList();
@@ -148,17 +147,19 @@ public final class Whereabouts implements AutoCloseable {
     return near.isEmpty() ? all : near;
   }
 
-  /// Whoever asks this node how far the catalogue is, is told that.
+  /// Sets the source of the catalogue position that this node reports to peers.
   ///
-  /// @param newest blocks until it knows
+  /// @param newest blocks until the position is known
   public void tellCatalogue(LongSupplier newest) {
     catalogue = newest;
   }
 
-  /// What has changed in the catalogue behind a slot, up to this call at least. Blocks.
+  /// Returns the catalogue changes after a slot, including all changes made before this call.
+  /// Blocks.
   ///
-  /// @param since 0 for one who knows nothing yet
-  /// @param source asks the system partition: MemDS servers do, and others where MemDS does not say
+  /// @param since 0 if the caller has no state yet
+  /// @param source reads from the system partition; used by MemDS servers, and by other nodes when
+  ///     MemDS cannot provide the changes
   public TogetherOutcome.News news(long since, LongFunction<TogetherOutcome.News> source) {
     List<Long> servers = keepsMap() || since == 0 ? List.of() : servers();
     TogetherOutcome.@Nullable News news =
@@ -170,7 +171,8 @@ public final class Whereabouts implements AutoCloseable {
     return news;
   }
 
-  /// Only when this node has caught up: a table that is ACTIVE anywhere is found everywhere.
+  /// Responds only once this node has caught up, so that a table that is ACTIVE anywhere is found
+  /// everywhere.
   private NodeMessage tellNews(long since) {
     long position = catalogue.getAsLong();
     TogetherOutcome.@Nullable News news = since == 0 || position < 0 ? null : names.since(since);
@@ -181,7 +183,7 @@ public final class Whereabouts implements AutoCloseable {
     return memds;
   }
 
-  /// Answers what other nodes ask; may block.
+  /// Responds to a peer's routing or catalogue request. May block.
   NodeMessage answer(NodeMessage question) {
     return switch (question) {
       case NodeMessage.Claims(var group) -> {
@@ -191,7 +193,7 @@ public final class Whereabouts implements AutoCloseable {
       case NodeMessage.Compare(var prefix, var hash) -> memds.map().compare(prefix, hash);
       case NodeMessage.HowSpread() -> new NodeMessage.Spreads(memds.map().spread());
       case NodeMessage.CatalogueAt(long since) -> tellNews(since);
-      default -> throw new IllegalArgumentException("no question for others: " + question);
+      default -> throw new IllegalArgumentException("unexpected routing request: " + question);
     };
   }
 }

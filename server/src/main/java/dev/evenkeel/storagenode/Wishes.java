@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// What autoadmin wants moved of the groups that this node leads. It says so again until it is so:
-/// what it does not repeat is forgotten. Any thread.
+/// The moves that autoadmin has requested for the groups that this node leads. Autoadmin repeats a
+/// request until it is done, and a request that is not repeated expires. Thread-safe.
 final class Wishes {
   private static final long VALID_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -20,8 +20,8 @@ final class Wishes {
     byGroup.put(move.group(), new Wish(move, now + VALID_NANOS));
   }
 
-  /// What is wanted of a group; null for nothing, and where it was decided on another
-  /// configuration.
+  /// Returns the group's requested move, or null if there is none, it has expired or it was based
+  /// on a different configuration.
   NodeMessage.@Nullable Move find(long group, Configuration configuration, long now) {
     Wish wish = byGroup.get(group);
     if (wish == null) {

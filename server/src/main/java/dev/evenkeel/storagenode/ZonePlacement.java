@@ -12,26 +12,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Where the replicas of a group belong: each in a zone of its own, as far as there are nodes, so
-/// that the loss of a zone costs a group one member.
+/// Places each replica of a group in a different zone where possible, so that a zone failure costs
+/// a group only one member.
 ///
-/// @param zones in which zone which node is
+/// @param zones the zone of each node
 public record ZonePlacement(Zones zones) {
-  /// Members of a group, as far as there are nodes.
+  /// The target number of members per group, if there are enough nodes.
   private static final int MEMBERS = 3;
 
-  /// A member that gives way to a node.
+  /// The replacement of a member by another node.
   ///
-  /// @param from 0 where the group has room for a member more
+  /// @param from the member to replace, or 0 to add a member
   public record Move(long from, long to) {}
 
-  /// The node that takes the place of a member that has failed: one of its zone, else of a zone
-  /// without a member, else any. Among those as good each group has an order of its own, so that
-  /// the groups of a lost node, or of a lost zone, go to all that are left alike.
+  /// Chooses the node that replaces a failed member: preferably one in the same zone, then one in a
+  /// zone without a member, then any. Each group breaks ties differently, so that the groups of a
+  /// lost node or zone spread evenly over the remaining nodes.
   ///
-  /// @param nodes that could
-  /// @param refused the one that would not be opened there last: others as good go before it. 0 for
-  ///   none
+  /// @param nodes the candidates
+  /// @param refused the node that last declined to open a replica, which loses ties; 0 for none
   public Optional<Long> spare(
       long group, Configuration configuration, long failed, Collection<Long> nodes, long refused) {
     String home = zones.of(failed);
@@ -47,7 +46,7 @@ public record ZonePlacement(Zones zones) {
       if (zone.isEmpty() || configuration.contains(peer)) {
         continue;
       }
-      // Each reason against a node outweighs all that come after it.
+      // Each penalty outweighs all later ones combined.
       int against =
           (zones.isLeaving(peer) ? 8 : 0)
               + (zone.equals(home) ? 0 : 4)
@@ -61,10 +60,10 @@ public record ZonePlacement(Zones zones) {
     return least == Integer.MAX_VALUE ? Optional.empty() : Optional.of(best);
   }
 
-  /// The nodes that need a copy of a split parent, whose members never change. Together with the
-  /// members that stay, they are three nodes in three zones, as far as the region has them.
+  /// Returns the nodes that need a copy of a split parent, whose membership never changes. Together
+  /// with the remaining members they make three nodes in three zones, if the region has that many.
   ///
-  /// @param nodes the members that have not failed, and the nodes that could take a copy
+  /// @param nodes the members that have not failed, and the nodes that could hold a copy
   public List<Long> copies(long group, Configuration configuration, Collection<Long> nodes) {
     List<String> covered = new ArrayList<>();
     List<Long> candidates = new ArrayList<>();
@@ -92,7 +91,7 @@ public record ZonePlacement(Zones zones) {
     return copies;
   }
 
-  /// A number by chance, always the same for the same group and node.
+  /// Returns a deterministic pseudo-random rank for the group and node.
   private static long lot(long group, long node) {
     long mixed = node + group * 0x9E37_79B9_7F4A_7C15L;
     mixed = (mixed ^ (mixed >>> 30)) * 0xBF58_476D_1CE4_E5B9L;
@@ -100,12 +99,12 @@ public record ZonePlacement(Zones zones) {
     return mixed ^ (mixed >>> 31);
   }
 
-  /// What brings a group nearer to a member in each of three zones, or takes one off a node that is
-  /// to give its replicas away. A zone that has a member never loses its last one, so no move is
-  /// ever taken back by another.
+  /// Returns a move that brings the group closer to one member in each of three zones, or takes a
+  /// member off a draining node. A zone never loses its last member, so no move is undone by a
+  /// later one.
   ///
-  /// @param leader stays where it is
-  /// @param nodes that could take a place
+  /// @param leader is never moved
+  /// @param nodes the candidates for new members
   public Optional<Move> move(
       long group, Configuration configuration, long leader, Collection<Long> nodes) {
     Set<String> taken = new HashSet<>();
@@ -131,8 +130,8 @@ public record ZonePlacement(Zones zones) {
         .or(() -> relief(group, configuration, leader, nodes));
   }
 
-  /// What takes a member off a node that is to give its replicas away, where another one of its
-  /// zone can have it, or one that makes the loss of a zone no worse.
+  /// Returns a move that takes a member off a draining node. The target must be in the same zone,
+  /// or otherwise must not make a zone failure worse.
   private Optional<Move> relief(
       long group, Configuration configuration, long leader, Collection<Long> nodes) {
     return configuration.members().stream()
@@ -149,15 +148,15 @@ public record ZonePlacement(Zones zones) {
         .findFirst();
   }
 
-  /// Whether another member than `from` is in the zone of `to`.
+  /// Whether a member other than `from` is in the same zone as `to`.
   private boolean sharesZone(Configuration configuration, long from, long to) {
     return configuration.members().stream()
         .anyMatch(member -> member.node() != from && zones.of(member.node()).equals(zones.of(to)));
   }
 
-  /// The member that leads in the place of another.
+  /// Chooses the member that should take over leadership.
   ///
-  /// @param nodes that could
+  /// @param nodes the eligible nodes
   public Optional<Long> heir(Configuration configuration, long leader, Collection<Long> nodes) {
     return configuration.members().stream()
         .filter(member -> member.kind() == Member.Kind.STORAGE && member.node() != leader)

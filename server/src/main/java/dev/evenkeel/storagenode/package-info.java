@@ -1,33 +1,46 @@
-/// The replicas of one process, and what they share: log, store, messages, ticks.
+/// A storage node: its replicas and the log, store, messenger and timer that they share.
 ///
 /// ```
-/// other nodes ─▶ NodeReceiver ─▶ StorageNode ─▶ replica.StorageReplica, one for each group here
-/// Ticker        support between nodes, replicas that are busy      Suspension: time stood still
-/// Checkpoints   flush the store, release the log                   ChangeRetention, StreamRetention
-/// Healing       a member that is lost or wanted elsewhere is replaced   Presence, ZonePlacement,
-///               by what autoadmin asks for: Wishes                      Departures
-/// Peers         what nodes know and tell of each other: SelfReport, access keys
-/// Whereabouts   where all partitions are: a MemDS server, or whom to ask   Announcements
-/// HandOver      leadership goes before a planned stop              Outlook: what a zone's loss costs
+/// other nodes ─▶ NodeReceiver ─▶ StorageNode ─▶ one StorageReplica per group on this node
+///
+/// Ticker           renews support and ticks busy replicas; uses SuspendDetector
+/// Checkpointer     flushes the store and truncates the log
+/// ChangeRetention  trims change records; uses StreamRetention
+/// Healer           replaces failed members and carries out moves; uses FailureDetector,
+///                  ZonePlacement, RequestedMoves and ReplicaRemover
+/// Peers            exchanges node reports (NodeReporter) and access keys
+/// RouteService     serves or queries the partition map (MemDS); uses RoutePublisher
+/// LeadershipDrain  transfers leadership before a planned shutdown
+/// QuorumHealth     finds the groups that are unavailable or would not survive a zone failure
 /// ```
 ///
 /// Invariants:
-/// - The node's identity vouches for its log and its store ([NodeFile]): its file says, before the
-///   node promises anything, that both were begun, and no start goes on without one of them. A
-///   directory without the file, the log and the store is new, and has a new identity.
-/// - A removed replica leaves its newest promise in the store, and has ended before others hear
-///   that it is gone: then a ballot of its node that somebody still holds to is given up. It is
-///   there until the store knows that it is not; only then may the log forget it.
-/// - A node rejoins a group in three durable steps: a marker in the log that ends the earlier
-///   membership, the new state in the store, and only then the new replica's records.
-/// - The log is released only up to the slot that a finished flush of the store covers; by a
-///   replica without a store only up to what every storage replica has flushed.
-/// - Change records go when no stream shows them and no index needs them: [ChangeRetention] asks
-///   all who follow.
 ///
-/// Threads: there is no thread, timer, file or heartbeat per replica. What looks after them is one
-/// loop a node each, straight-line code on virtual threads. Not here: what a single replica does
-/// (`replica`), and where groups begin (`autoadmin`).
+/// - A node's identity is valid only together with its log and store ([NodeFile]). The node file
+///   records that both exist before the node makes any promise, and the node does not start if
+///   either is missing. A directory without the file, the log and the store is new and gets a new
+///   identity.
+/// - A removed replica leaves its highest promise in the store. It stops before peers are told that
+///   it is gone, so they can then safely abandon any ballot of its node. The replica stays
+///   registered until the store records its removal, and only then may its log records be dropped.
+/// - A node rejoins a group in three durable steps: a log marker that ends the earlier membership,
+///   the new state in the store, and only then the new replica's records.
+/// - The log is truncated only up to the slot that a completed store flush covers. A replica
+///   without stored data truncates only up to the slot that every storage replica has flushed.
+/// - Change records are trimmed once no stream or index needs them. [ChangeRetention] checks with
+///   every consumer.
+///
+/// Splits:
+///
+/// - Children continue at the parent's slot, so stream sequence numbers and index positions never
+///   go back.
+/// - Dropping a split parent deletes only keys stored under its group; the items belong to its
+///   children.
+/// - The system table is one partition and is never split.
+///
+/// Replicas have no thread, timer, file or heartbeat of their own. Each maintenance task is one
+/// loop per node, written as sequential code on a virtual thread. The behaviour of a single replica
+/// and the placement of new groups are in other packages.
 @NullMarked
 package dev.evenkeel.storagenode;
 

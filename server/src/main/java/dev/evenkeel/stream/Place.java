@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Where a stream stands among all: by table, the newest first.
+/// A stream's position in a listing, ordered by table name and then newest first.
 record Place(String table, String label) implements Comparable<Place> {
   private static final Comparator<Place> ORDER =
       Comparator.comparing(Place::table).thenComparing(Place::label, Comparator.reverseOrder());
@@ -14,9 +14,9 @@ record Place(String table, String label) implements Comparable<Place> {
       Pattern.compile(
           "arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:[0-9]{12}:table/([a-zA-Z0-9_.-]+)/stream/([^/]+)");
 
-  /// The place of the stream of that ARN, which need not be there.
+  /// Returns the position of the stream with the given ARN. The stream need not exist.
   ///
-  /// @throws ApiException a ValidationException for what is no stream's ARN
+  /// @throws ApiException ValidationException if the string is not a stream ARN
   static Place of(String arn) {
     Matcher parts = ARN.matcher(arn);
     if (!parts.matches()) {

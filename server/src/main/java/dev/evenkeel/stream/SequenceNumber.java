@@ -3,7 +3,8 @@ package dev.evenkeel.stream;
 import dev.evenkeel.message.ChangePosition;
 import org.jspecify.annotations.Nullable;
 
-/// Positions of a partition's log as the API writes them. Format: see the package.
+/// Converts between positions in a partition's log and stream sequence numbers. See the package
+/// documentation for the format.
 public final class SequenceNumber {
   private static final int SLOT_DIGITS = 19;
   private static final int NUMBER_DIGITS = 10;
@@ -18,7 +19,7 @@ public final class SequenceNumber {
     return text.toString();
   }
 
-  /// The position; null where the text is no sequence number of ours.
+  /// Parses a sequence number, or returns null if it is malformed.
   static @Nullable ChangePosition parse(String text) {
     if (text.length() != DIGITS
         || text.charAt(0) != '1'

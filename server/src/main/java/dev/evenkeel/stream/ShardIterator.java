@@ -9,13 +9,13 @@ import java.util.Base64;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/// From where a reader of a shard goes on. Format: see the package.
+/// The position from which a shard reader resumes. See the package documentation for the format.
 ///
-/// @param after the position behind which the next record lies
-/// @param issuedMillis wall-clock milliseconds since 1970
+/// @param after the next record is the first one after this position
+/// @param issuedMillis wall-clock milliseconds since the epoch
 public record ShardIterator(
     String streamArn, String shardId, ChangePosition after, long issuedMillis) {
-  /// How long an iterator can be used.
+  /// How long an iterator stays valid.
   static final Duration LIFE = Duration.ofMinutes(15);
 
   private static final byte VERSION = 0x01;
@@ -33,7 +33,7 @@ public record ShardIterator(
         + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
   }
 
-  /// The iterator; null where the text is none.
+  /// Parses an iterator, or returns null if it is malformed.
   static @Nullable ShardIterator parse(String text) {
     String[] parts = text.split("\\|", -1);
     if (parts.length != 3) {

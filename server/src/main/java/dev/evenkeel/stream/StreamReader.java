@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the streams of this region and reads their records. All methods that read block.
+/// Finds the region's streams and reads their records. Methods that read block.
 public final class StreamReader {
-  /// Bytes of records, both images counted, that one read returns at most, but for the first.
+  /// Size limit for one read, counting both images of each record. The first record may exceed it.
   public static final long BYTES_MAX = 1024 * 1024;
 
   private static final ChangePosition END = new ChangePosition(Long.MAX_VALUE, Integer.MAX_VALUE);
@@ -38,24 +38,26 @@ public final class StreamReader {
     this.clock = clock;
   }
 
-  /// A shard as the API describes it.
+  /// A shard as described by the API.
   ///
-  /// @param parent id of the shard that ended in favour of this one and another; null for none
-  /// @param first sequence number of the oldest record that may be there
-  /// @param last no record has a higher one; null while the shard is open
+  /// @param parent the ID of the shard that this one was split from, or null
+  /// @param first the sequence number of the oldest record that may still exist
+  /// @param last an upper bound on the shard's sequence numbers; null while the shard is open
   public record Shard(String id, @Nullable String parent, String first, @Nullable String last) {}
 
-  /// Records of a shard.
+  /// A page of records from a shard.
   ///
-  /// @param group of the partition that the shard is
-  /// @param next from where to go on; null at the end of a shard that is closed
+  /// @param group the group of the shard's partition
+  /// @param next the iterator for the next page; null at the end of a closed shard
   public record Records(
       TableStream stream, long group, List<ChangeRecord> records, @Nullable ShardIterator next) {}
 
-  /// All streams that can be read, of one table or of all: by table, the newest first.
+  /// Returns the readable streams of one table or of all tables, ordered by table name and then
+  /// newest first.
   ///
-  /// @param after the ARN of the stream behind which to begin, or null
-  /// @throws ApiException a ValidationException where that is no ARN, or that of another table
+  /// @param after the ARN of the stream after which to start, or null
+  /// @throws ApiException ValidationException if `after` is not a stream ARN or belongs to another
+  ///     table
   public List<TableStream> streams(@Nullable String tableName, @Nullable String after) {
     Place start = after == null ? null : Place.of(after);
     if (start != null && tableName != null && !start.table().equals(tableName)) {
@@ -63,7 +65,7 @@ public final class StreamReader {
           "One or more parameter values were invalid: ExclusiveStartStreamArn provided is invalid: "
               + after);
     }
-    // A table that is being deleted may be among both.
+    // A table that is being deleted may appear in both sources.
     SortedMap<Place, TableStream> streams = new TreeMap<>();
     Stream.concat(catalogue.tables().stream(), deleted.all().stream())
         .filter(table -> tableName == null || tableName.equals(table.name()))
@@ -73,9 +75,9 @@ public final class StreamReader {
     return List.copyOf(streams.values());
   }
 
-  /// The stream of that ARN.
+  /// Returns the stream with the given ARN.
   ///
-  /// @throws ApiException a ResourceNotFoundException where there is none
+  /// @throws ApiException ResourceNotFoundException if it does not exist
   public TableStream stream(String arn) {
     TableStream stream = find(arn);
     if (stream == null) {
@@ -86,9 +88,9 @@ public final class StreamReader {
     return stream;
   }
 
-  /// The stream of that ARN, or null.
+  /// Returns the stream with the given ARN, or null.
   ///
-  /// @throws ApiException a ValidationException for what is no stream's ARN
+  /// @throws ApiException ValidationException if the string is not a stream ARN
   public @Nullable TableStream find(String arn) {
     Place place = Place.of(arn);
     TableStream found = find(arn, catalogue.find(place.table()));
@@ -110,11 +112,12 @@ public final class StreamReader {
         .toList();
   }
 
-  /// Shards of the stream, by id. One is not there while its partition does not know of the stream.
+  /// Returns a stream's shards, ordered by ID. Omits shards whose partition has not been configured
+  /// with the stream yet.
   ///
-  /// @param after the id behind which to begin, or null
-  /// @param parent only its children; null: all
-  /// @param shardsMax how many at most
+  /// @param after the shard ID after which to start, or null
+  /// @param parent if not null, returns only the children of this shard
+  /// @param shardsMax the maximum number of shards to return
   public List<Shard> shards(
       TableStream stream, @Nullable String after, @Nullable String parent, int shardsMax) {
     SortedMap<String, Long> groups = new TreeMap<>();
@@ -155,7 +158,7 @@ public final class StreamReader {
             end == null ? null : SequenceNumber.of(new ChangePosition(end.slot(), 0))));
   }
 
-  /// The kinds of places at which reading can begin; `name()` is the wire's word.
+  /// The shard iterator types. `name()` is the value used on the wire.
   public enum Start {
     TRIM_HORIZON,
     LATEST,
@@ -163,9 +166,9 @@ public final class StreamReader {
     AFTER_SEQUENCE_NUMBER
   }
 
-  /// An iterator for a shard.
+  /// Returns an iterator for a shard.
   ///
-  /// @param sequenceNumber where `start` needs one, and only there
+  /// @param sequenceNumber must be set if and only if `start` requires one
   public ShardIterator iterator(
       TableStream stream, String shardId, Start start, @Nullable String sequenceNumber) {
     ChangesPage page = page(group(stream, shardId), END, 1, BYTES_MAX);
@@ -182,11 +185,11 @@ public final class StreamReader {
     return new ShardIterator(stream.arn(), shardId, after, clock.wallMillis());
   }
 
-  /// Reads on from an iterator.
+  /// Reads the records that follow an iterator.
   ///
-  /// @param bytesMax not exceeded but by the first record; [#BYTES_MAX] at most
-  /// @throws ApiException a ValidationException for what is no iterator, an
-  ///   ExpiredIteratorException, a TrimmedDataAccessException, a ResourceNotFoundException
+  /// @param bytesMax the size limit, which only the first record may exceed; at most [#BYTES_MAX]
+  /// @throws ApiException ValidationException for a malformed iterator, or
+  ///     ExpiredIteratorException, TrimmedDataAccessException or ResourceNotFoundException
   public Records records(String iteratorText, int recordsMax, long bytesMax) {
     ShardIterator iterator = ShardIterator.parse(iteratorText);
     if (iterator == null) {
@@ -204,7 +207,7 @@ public final class StreamReader {
     requireKept(iterator.after(), page);
     StreamSpan span = span(stream, page);
     if (span == null) {
-      // The partition does not know of the stream yet.
+      // The partition has not been configured with the stream yet.
       return new Records(stream, group, List.of(), again(iterator, iterator.after(), now));
     }
     List<ChangeRecord> shown =
@@ -219,7 +222,7 @@ public final class StreamReader {
     return new ShardIterator(iterator.streamArn(), iterator.shardId(), after, now);
   }
 
-  /// Whether nothing of a closed shard is left.
+  /// Whether a closed shard has been read to its end.
   private static boolean isAtEnd(StreamSpan span, ChangesPage page, ChangePosition reached) {
     StreamSpan.Bound end = span.end();
     return end != null
@@ -227,8 +230,8 @@ public final class StreamReader {
             || (page.records().isEmpty() && page.applied() >= end.slot()));
   }
 
-  /// The leader is asked: another replica may be behind, and one that is no member any more stays
-  /// so.
+  /// Reads change records from the leader. Another replica may lag, and a removed one never catches
+  /// up.
   private ChangesPage page(long group, ChangePosition after, int recordsMax, long bytesMax) {
     return router.changes(new Request.ReadChanges(group, after, recordsMax, bytesMax, true));
   }
@@ -240,7 +243,7 @@ public final class StreamReader {
         .orElse(null);
   }
 
-  /// The group of the partition that a shard is.
+  /// Returns the group of a shard's partition.
   private static long group(TableStream stream, String shardId) {
     long group = stream.group(shardId);
     if (group == 0) {
@@ -251,7 +254,7 @@ public final class StreamReader {
     return group;
   }
 
-  /// What lies behind that position must still be there.
+  /// Throws if records after the given position have been trimmed.
   private static void requireKept(ChangePosition after, ChangesPage page) {
     if (after.compareTo(page.forgotten()) < 0) {
       throw ApiException.of(
@@ -260,7 +263,8 @@ public final class StreamReader {
     }
   }
 
-  /// A shard's first number may be that of a change to come, which is behind it then.
+  /// Returns the start position for AFTER_SEQUENCE_NUMBER. A shard's starting sequence number may
+  /// belong to a future change, which must not be skipped.
   private static ChangePosition behind(ChangePosition position, ChangesPage page) {
     return position.slot() > page.applied() ? before(position) : position;
   }
@@ -278,7 +282,7 @@ public final class StreamReader {
     return position;
   }
 
-  /// The first position that a stream shows.
+  /// Returns the first position that belongs to a stream.
   private static ChangePosition next(StreamSpan.Bound start) {
     return new ChangePosition(start.slot() + 1, 0);
   }

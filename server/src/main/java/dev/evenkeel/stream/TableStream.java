@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/// A stream of a table, as the catalogue knows it.
+/// A table's stream as recorded in the catalogue.
 public record TableStream(Table table, StreamSettings settings) {
   private static final String SHARD = "shardId-";
   private static final int BIRTH_DIGITS = 20;
 
-  /// Where the stream is in its life; `name()` is the wire's word.
+  /// The status of a stream. `name()` is the value used on the wire.
   public enum Status {
     ENABLING,
     ENABLED,
@@ -46,11 +46,11 @@ public record TableStream(Table table, StreamSettings settings) {
     return on ? Status.ENABLING : Status.DISABLING;
   }
 
-  /// The id of the shard that one of the table's partitions is, or was. Its first number says when
-  /// the shard was made, as DynamoDB's do: the Kinesis Client Library's adapter takes the shard's
-  /// age from it, and forgets no lease of a young one.
+  /// Returns the shard ID of a current or former partition. As in DynamoDB, the ID starts with the
+  /// shard's creation time. The Kinesis Client Library adapter derives the shard's age from it and
+  /// keeps the leases of recent shards.
   ///
-  /// @param group of the partition
+  /// @param group the partition's group
   public String shardId(long group) {
     Split origin = partitioning().origin(group);
     long born = TableStreams.birthMillis(settings.label());
@@ -60,8 +60,8 @@ public record TableStream(Table table, StreamSettings settings) {
     return id.append('-').append(HexFormat.of().toHexDigits(mark() ^ number(group))).toString();
   }
 
-  /// The group whose shard ended in favour of that one's, or null where this one began with the
-  /// stream.
+  /// Returns the group of the parent shard, or null if the given group's shard has existed since
+  /// the stream started.
   public @Nullable Long parent(long group) {
     Split origin = partitioning().origin(group);
     return origin == null || origin.millis() < TableStreams.birthMillis(settings.label())
@@ -69,7 +69,8 @@ public record TableStream(Table table, StreamSettings settings) {
         : Long.valueOf(origin.parent());
   }
 
-  /// The groups of all partitions whose changes are kept.
+  /// Returns the groups of all partitions whose change records are retained, including split
+  /// parents.
   List<Long> groups() {
     List<Long> groups = new ArrayList<>(partitioning().groups());
     partitioning().kept().forEach(former -> groups.add(former.group()));
@@ -80,8 +81,8 @@ public record TableStream(Table table, StreamSettings settings) {
     return table.schema().partitioning();
   }
 
-  /// The place of a partition with which the table began; the group of any other, which is higher
-  /// than those.
+  /// Returns the number encoded in a shard ID: the ordinal for one of the table's initial
+  /// partitions, otherwise the group number, which is higher than any ordinal.
   private int number(long group) {
     boolean isFirst = group < table.id() + Partitioning.numbers(partitioning().begun());
     return (int) (isFirst ? Math.max(0, group - table.id() - 1) : group);
@@ -93,7 +94,7 @@ public record TableStream(Table table, StreamSettings settings) {
     return (int) crc.getValue();
   }
 
-  /// The group whose shard has that id; 0 where the stream has no such shard.
+  /// Returns the group of the shard with the given ID, or 0 if the stream has no such shard.
   long group(String shardId) {
     String digits = shardId.substring(Math.max(0, shardId.length() - Integer.BYTES * 2));
     if (!digits.matches("[0-9a-f]{8}")) {

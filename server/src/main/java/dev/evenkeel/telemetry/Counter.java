@@ -2,7 +2,7 @@ package dev.evenkeel.telemetry;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/// A number that only grows. Cheap under contention.
+/// A monotonically increasing counter that is cheap under contention.
 public final class Counter {
   private final LongAdder adder = new LongAdder();
 
@@ -12,7 +12,7 @@ public final class Counter {
     adder.increment();
   }
 
-  /// @param amount not negative
+  /// @param amount must not be negative
   public void add(long amount) {
     adder.add(amount);
   }

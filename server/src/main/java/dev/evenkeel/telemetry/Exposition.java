@@ -16,14 +16,14 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
 
-/// [Telemetry] in Prometheus' text format, through Micrometer's registry, with the figures of the
-/// JVM and the process beside our own.
+/// Renders [Telemetry] in the Prometheus text format through Micrometer's registry, adding JVM and
+/// process metrics.
 ///
-/// Counters and gauges become Micrometer meters that read ours. Histograms and what has labels that
-/// are known only as they occur (errors by name, events) go through [LabelledFamilies], because
-/// Micrometer has no meter that reads a finished histogram.
+/// Counters and gauges become Micrometer meters that read our values. Histograms and metrics with
+/// dynamic labels (errors by name, events) go through [LabelledFamilies], because Micrometer has no
+/// meter that reads an existing histogram.
 ///
-/// Used under the lock of its [Telemetry].
+/// Accessed only under the lock of its [Telemetry].
 final class Exposition {
   static final String PREFIX = "evenkeel.";
 
@@ -31,7 +31,7 @@ final class Exposition {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
-  /// What the registry has already.
+  /// The meters already added to the registry.
   private final Set<MeterName> registered = new HashSet<>();
 
   Exposition(Telemetry telemetry) {
@@ -51,7 +51,8 @@ final class Exposition {
     return registry.scrape();
   }
 
-  /// Lives as long as the process, like the registry it reports to.
+  /// Binds the GC metrics. They are never closed, because the registry lives as long as the
+  /// process.
   @SuppressWarnings({"resource", "MustBeClosedChecker"})
   private void bindGarbageCollector() {
     new JvmGcMetrics().bindTo(registry);
@@ -66,7 +67,7 @@ final class Exposition {
     }
   }
 
-  /// Reads through the map, so that a gauge which took another's place is the one that shows.
+  /// Registers a gauge that is looked up on every scrape, so that a replacement gauge takes effect.
   private void register(MeterName name) {
     if (registered.add(name)) {
       Gauge.builder(PREFIX + name.name(), () -> value(name))

@@ -1,12 +1,12 @@
 package dev.evenkeel.telemetry;
 
-/// A value attached to a log line under its own name: a parameter of a call to `System.Logger`.
+/// A named value attached to a log line, passed as a parameter to `System.Logger`.
 ///
 /// ```
 /// log.log(Level.INFO, "segment sealed", Field.of("segment", 7), Field.of("bytes", size));
 /// ```
 ///
-/// @param value a number or a boolean is written as such, anything else as its text
+/// @param value written as a JSON number or Boolean if it is one, otherwise as a string
 public record Field(String name, Object value) {
   public static Field of(String name, Object value) {
     return new Field(name, value);

@@ -9,15 +9,15 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.jspecify.annotations.Nullable;
 
-/// One log record as one line of JSON.
+/// Formats each log record as one line of JSON.
 ///
 /// ```
-/// {"time":"2026-11-23T10:15:30.123Z","level":"warn","logger":"dev.evenkeel.wal","message":"torn tail truncated",
-///  "segment":7,"error":"java.io.IOException: …\n\tat …"}
+/// {"time":"2026-11-23T10:15:30.123Z","level":"warn","logger":"dev.evenkeel.wal",
+///  "message":"torn tail truncated","segment":7,"error":"java.io.IOException: …\n\tat …"}
 /// ```
 ///
-/// Members in that order; the record's [Field]s stand between `message` and `error`. Levels are
-/// `error`, `warn`, `info`, `debug` and `trace`.
+/// Members appear in this order, with the record's [Field]s between `message` and `error`. The
+/// levels are `error`, `warn`, `info`, `debug` and `trace`.
 public final class JsonLines extends Formatter {
   private static final int LINE_CHARS = 256;
 

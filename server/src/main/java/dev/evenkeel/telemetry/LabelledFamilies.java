@@ -14,8 +14,8 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The families of which Prometheus' client has to be given whole snapshots: figures of operations,
-/// named events, histograms.
+/// Collects the metric families that the Prometheus client needs as complete snapshots:
+/// per-operation metrics, named events and histograms.
 final class LabelledFamilies implements MultiCollector {
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -40,7 +40,7 @@ final class LabelledFamilies implements MultiCollector {
     HistogramSnapshot.Builder family =
         HistogramSnapshot.builder()
             .name("evenkeel_request_duration_seconds")
-            .help("Time from the whole request received to its answer handed to the socket.");
+            .help("Time from receiving a complete request to writing its response to the socket.");
     telemetry
         .operations()
         .forEach((operation, meter) ->
@@ -52,7 +52,7 @@ final class LabelledFamilies implements MultiCollector {
     CounterSnapshot.Builder family =
         CounterSnapshot.builder()
             .name("evenkeel_request_errors")
-            .help("Requests answered with an error, by its name.");
+            .help("Failed requests, by error name.");
     telemetry
         .operations()
         .forEach((operation, meter) ->
@@ -71,7 +71,7 @@ final class LabelledFamilies implements MultiCollector {
     GaugeSnapshot.Builder family =
         GaugeSnapshot.builder()
             .name("evenkeel_requests_in_flight")
-            .help("Requests that wait for their answer.");
+            .help("Requests in progress.");
     telemetry
         .operations()
         .forEach((operation, meter) ->
@@ -85,7 +85,7 @@ final class LabelledFamilies implements MultiCollector {
 
   private CounterSnapshot events() {
     CounterSnapshot.Builder family =
-        CounterSnapshot.builder().name("evenkeel_events").help("Named events of the code.");
+        CounterSnapshot.builder().name("evenkeel_events").help("Internal events, by name.");
     telemetry
         .probes()
         .counts()

@@ -2,7 +2,7 @@ package dev.evenkeel.telemetry;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counts durations in fixed buckets, 20 µs to 10 s in steps of 1, 2, 5, and one above.
+/// Counts durations in fixed buckets from 20 µs to 10 s in a 1-2-5 series, plus an overflow bucket.
 public final class LatencyHistogram {
   private static final long[] BOUNDS_NANOS = {
     20_000L,
@@ -25,8 +25,7 @@ public final class LatencyHistogram {
     10_000_000_000L
   };
 
-  /// One per bound, counting what is at most that bound and above the one before; the last counts
-  /// what is above every bound.
+  /// One bucket per inclusive upper bound, followed by the overflow bucket.
   private final LongAdder[] buckets = new LongAdder[BOUNDS_NANOS.length + 1];
 
   private final LongAdder sumNanos = new LongAdder();
@@ -42,7 +41,7 @@ public final class LatencyHistogram {
     sumNanos.add(nanos);
   }
 
-  /// How many were recorded.
+  /// Returns the number of recorded durations.
   public long count() {
     long count = 0;
     for (LongAdder bucket : buckets) {
@@ -55,7 +54,7 @@ public final class LatencyHistogram {
     return sumNanos.sum();
   }
 
-  /// The counts of the buckets, not cumulative, in the order of [#boundsSeconds].
+  /// Returns the non-cumulative bucket counts, in the order of [#boundsSeconds].
   long[] counts() {
     long[] counts = new long[buckets.length];
     for (int bucket = 0; bucket < counts.length; bucket++) {
@@ -64,7 +63,7 @@ public final class LatencyHistogram {
     return counts;
   }
 
-  /// The upper bounds of the buckets, inclusive; the last is infinite.
+  /// Returns the inclusive upper bounds of the buckets. The last one is infinite.
   static double[] boundsSeconds() {
     double[] bounds = new double[BOUNDS_NANOS.length + 1];
     for (int bucket = 0; bucket < BOUNDS_NANOS.length; bucket++) {
@@ -74,8 +73,8 @@ public final class LatencyHistogram {
     return bounds;
   }
 
-  /// First bucket whose bound is not below the time. Most requests end within the first few, so a
-  /// walk from the left is as quick as halving, and predicted better.
+  /// Returns the first bucket whose bound is at least `nanos`. Most durations fall in the first few
+  /// buckets, so a linear search is as fast as a binary search and has better branch prediction.
   private static int bucket(long nanos) {
     int bucket = 0;
     while (bucket < BOUNDS_NANOS.length && nanos > BOUNDS_NANOS[bucket]) {

@@ -7,22 +7,23 @@ import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
 
-/// Logging of the whole process: `java.util.logging`, to which `System.Logger` and Netty write.
+/// Configures process-wide logging through `java.util.logging`, which `System.Logger` and Netty
+/// use.
 public final class Logs {
   private static final String MANAGER = "java.util.logging.manager";
 
   private Logs() {}
 
-  /// A log manager that does not take the handlers away when the JVM begins to shut down, so that
-  /// what happens while a node stops is still logged.
+  /// A log manager that keeps its handlers during JVM shutdown, so that a stopping node can still
+  /// log.
   public static final class Steady extends LogManager {
     @Override
     public void reset() {}
   }
 
-  /// From now on every logger of the process writes to standard error through `formatter`, from
-  /// `level` on. Replaces what was configured before. Call it before anything else logs: only then
-  /// do lines come through to the very end of the process.
+  /// Sends all log records at `level` or above to standard error through `formatter`, replacing the
+  /// previous configuration. Call this before anything else logs; otherwise records are lost during
+  /// JVM shutdown.
   public static void toStandardError(Formatter formatter, Level level) {
     if (System.getProperty(MANAGER) == null) {
       System.setProperty(MANAGER, Steady.class.getName());

@@ -5,12 +5,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/// The figures of one API operation: requests, errors by name, latency, in flight.
+/// The metrics of one API operation: request count, errors by name, latency and in-flight requests.
 public final class OperationMeter {
   private final LatencyHistogram latency = new LatencyHistogram();
   private final LongAdder started = new LongAdder();
 
-  /// By the error's name; bounded because the names are those of `ApiException.Kind`.
+  /// Error counts by name. The map is bounded because the names come from `ApiException.Kind`.
   private final ConcurrentHashMap<String, LongAdder> errors = new ConcurrentHashMap<>();
 
   OperationMeter() {}
@@ -19,10 +19,11 @@ public final class OperationMeter {
     started.increment();
   }
 
-  /// A request that was started has its answer.
+  /// Records the completion of a started request.
   ///
-  /// @param nanos time from the whole request received to its answer handed to the socket
-  /// @param error the error's name, or empty for success
+  /// @param nanos the time from receiving the complete request to writing its response to the
+  ///     socket
+  /// @param error the error name, or empty on success
   public void finished(long nanos, String error) {
     latency.record(nanos);
     if (!error.isEmpty()) {
@@ -30,12 +31,12 @@ public final class OperationMeter {
     }
   }
 
-  /// Requests answered, with success or not.
+  /// Returns the number of completed requests, including failed ones.
   public long finished() {
     return latency.count();
   }
 
-  /// Requests that wait for their answer.
+  /// Returns the number of requests in progress.
   public long inFlight() {
     return Math.max(0, started.sum() - latency.count());
   }
@@ -44,7 +45,7 @@ public final class OperationMeter {
     return latency;
   }
 
-  /// Count of errors by name, in the order of the names.
+  /// Returns the error counts, sorted by error name.
   public Map<String, Long> errors() {
     Map<String, Long> counts = new TreeMap<>();
     errors.forEach((name, count) -> counts.put(name, count.sum()));

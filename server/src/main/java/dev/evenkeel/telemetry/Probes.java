@@ -8,9 +8,10 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counts named events: the rare paths that a campaign has to have taken before it may be believed.
+/// Counts named events. They mark rare code paths that a simulation campaign must cover for its
+/// result to be meaningful.
 ///
-/// An event's name is a constant of the code, `<package>.<what-happened>`, for example
+/// An event name is a constant of the form `<package>.<what-happened>`, such as
 /// `wal.torn-tail-truncated`.
 public final class Probes {
   private final ConcurrentHashMap<String, LongAdder> events = new ConcurrentHashMap<>();
@@ -23,20 +24,20 @@ public final class Probes {
     count.increment();
   }
 
-  /// How often it occurred; 0 for an event never seen.
+  /// Returns how often the event has occurred, which may be 0.
   public long count(String event) {
     LongAdder count = events.get(event);
     return count == null ? 0 : count.sum();
   }
 
-  /// Every event seen so far with its count, in the order of the names.
+  /// Returns the count of every event that has occurred, sorted by name.
   public SortedMap<String, Long> counts() {
     SortedMap<String, Long> counts = new TreeMap<>();
     events.forEach((event, count) -> counts.put(event, count.sum()));
     return counts;
   }
 
-  /// Those of `expected` that never occurred, in the order of the names.
+  /// Returns the events in `expected` that have never occurred, sorted by name.
   public SortedSet<String> missing(Collection<String> expected) {
     SortedSet<String> missing = new TreeSet<>(expected);
     missing.removeIf(event -> count(event) > 0);

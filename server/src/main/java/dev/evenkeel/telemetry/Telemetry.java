@@ -9,8 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The figures of one process, or of one node in it. What the nodes of a process count and time
-/// adds up; of a gauge each node has its own.
+/// The metrics of a process, or one node's view of them. Counters and histograms are shared by all
+/// nodes in the process, while each node has its own gauges.
 public final class Telemetry {
   private static final String NODE = "node";
 
@@ -18,19 +18,19 @@ public final class Telemetry {
   private final ConcurrentSkipListMap<String, OperationMeter> operations;
   private final ReentrantLock lock;
 
-  /// Guarded by `lock`, as are the two below.
+  /// This map and the next two are guarded by `lock`.
   private final Map<MeterName, Counter> counters;
 
   private final Map<MeterName, DoubleSupplier> gauges;
   private final Map<MeterName, LatencyHistogram> histograms;
 
-  /// Keys and values in turn, in front of those that a gauge has by itself.
+  /// Alternating label keys and values, prepended to each gauge's own labels.
   private final List<String> gaugeLabels;
 
-  /// Made at the first scrape; guarded by `lock`.
+  /// Created on the first scrape. Guarded by `lock`.
   private @Nullable Exposition exposition;
 
-  /// Of a process.
+  /// Creates the root instance for a process.
   public Telemetry() {
     probes = new Probes();
     operations = new ConcurrentSkipListMap<>();
@@ -51,31 +51,31 @@ public final class Telemetry {
     this.gaugeLabels = gaugeLabels;
   }
 
-  /// That of a node in this process: all meters are the process's, but gauges are labelled with the
-  /// node, because one in the place of another would hide it.
+  /// Returns a view for one node in this process. It shares the process's meters, but adds a node
+  /// label to gauges so that they do not replace those of other nodes.
   ///
-  /// @param number of the node
+  /// @param number the node number
   public Telemetry ofNode(int number) {
     return new Telemetry(this, List.of(NODE, Integer.toString(number)));
   }
 
-  /// The named events of this node.
+  /// Returns the named event counters.
   public Probes probes() {
     return probes;
   }
 
-  /// The meter of an API operation; the same one for the same name. Ask once, keep it.
+  /// Returns the meter of an API operation, creating it on first use. Callers should cache it.
   ///
-  /// @param name the operation, of a closed set
+  /// @param name the operation name, from a fixed set
   public OperationMeter operation(String name) {
     return operations.computeIfAbsent(name, key -> new OperationMeter());
   }
 
-  /// The counter of that name and those labels; the same one when asked again.
+  /// Returns the counter with this name and these labels, creating it on first use.
   ///
-  /// @param name dotted, without prefix and without `total`, for example `wal.syncs`
-  /// @param help what it counts, one sentence
-  /// @param labels keys and values in turn, values of a closed set
+  /// @param name a dotted name without the prefix or `total` suffix, such as `wal.syncs`
+  /// @param help a one-sentence description
+  /// @param labels alternating keys and values; the values must come from a fixed set
   public Counter counter(String name, String help, String... labels) {
     lock.lock();
     try {
@@ -85,9 +85,9 @@ public final class Telemetry {
     }
   }
 
-  /// The histogram of that name and those labels; the same one when asked again.
+  /// Returns the histogram with this name and these labels, creating it on first use.
   ///
-  /// @param name dotted, without prefix and without unit, for example `wal.sync`
+  /// @param name a dotted name without the prefix or unit, such as `wal.sync`
   public LatencyHistogram latency(String name, String help, String... labels) {
     lock.lock();
     try {
@@ -98,11 +98,10 @@ public final class Telemetry {
     }
   }
 
-  /// Shows what `value` yields at each scrape. A second gauge of the same name and labels takes the
-  /// place of the first (a part that was closed and opened again); gauges of different nodes stand
-  /// side by side.
+  /// Registers a gauge that reads `value` on each scrape. A gauge with the same name and labels
+  /// replaces the earlier one, as when a component is reopened. Gauges of different nodes coexist.
   ///
-  /// @param value called by any thread; must not block
+  /// @param value called from any thread; must not block
   public void gauge(String name, String help, DoubleSupplier value, String... labels) {
     lock.lock();
     try {
@@ -114,8 +113,8 @@ public final class Telemetry {
     }
   }
 
-  /// Everything in Prometheus' text format (version 0.0.4). Takes milliseconds, the first time some
-  /// hundred: not for an event loop.
+  /// Renders all metrics in the Prometheus text format (version 0.0.4). This takes milliseconds, or
+  /// hundreds of milliseconds the first time, so do not call it on an event loop.
   public String scrape() {
     lock.lock();
     try {
@@ -144,10 +143,9 @@ public final class Telemetry {
     return histograms;
   }
 
-  /// What tells one meter from another. Two with the same name and labels are the same whatever
-  /// their help says.
+  /// The identity of a meter. Equality depends on the name and labels, but not on the help text.
   ///
-  /// @param labels keys and values in turn
+  /// @param labels alternating keys and values
   record MeterName(String name, List<String> labels, String help) {
     static MeterName of(String name, String help, String... labels) {
       if (labels.length % 2 != 0) {

@@ -1,33 +1,33 @@
-/// What one process tells about itself: counters, gauges, latency histograms, named events, log
+/// A process's metrics and logs: counters, gauges, latency histograms, named events and JSON log
 /// lines.
 ///
 /// ```
-/// hot path ──add──▶ Counter, LatencyHistogram, OperationMeter, Probes     (striped adders, no lookup)
-///                                   │ read at a scrape only
-/// GET /metrics ──▶ Telemetry.scrape ▼ Exposition: Micrometer's Prometheus registry, made at the first scrape
+/// hot path ──add──▶ Counter, LatencyHistogram, OperationMeter, Probes   (striped adders, no lookup)
+///                                   │ read only during a scrape
+///                                   ▼
+/// GET /metrics ──▶ Telemetry.scrape ──▶ Exposition (Micrometer's Prometheus registry)
 /// ```
 ///
-/// - [Telemetry] is the root, one instance per process, passed in. It hands out [Counter]s, gauges,
-///   [LatencyHistogram]s and one [OperationMeter] per API operation. Whoever counts keeps what it
-///   was given in a field: nothing is looked up by name while a request runs. Each storage node
-///   gets a view of it: what the nodes of a process count and time adds up, their gauges carry the
-///   label `node`.
-/// - [Probes] counts named events, for example `wal.torn-tail-truncated`. After a campaign the
-///   simulation fails when an event that should have occurred never did; operators see the same
-///   events as `evenkeel_events_total`.
-/// - [JsonLines] formats a log record as one line of JSON; [Logs] installs it for the whole
+/// - [Telemetry] is the root, with one injected instance per process. It creates [Counter]s,
+///   gauges, [LatencyHistogram]s and one [OperationMeter] per API operation. Callers keep these in
+///   fields, so nothing is looked up by name during a request. Each storage node gets its own view:
+///   counters and histograms are summed across the nodes of a process, while gauges get a `node`
+///   label.
+/// - [Probes] counts named events, such as `wal.torn-tail-truncated`. A simulation campaign fails
+///   if an expected event never occurred. Operators see the same events as `evenkeel_events_total`.
+/// - [JsonLines] formats a log record as one line of JSON, and [Logs] installs it for the whole
 ///   process. Code logs through `System.Logger` and attaches values as [Field] parameters.
 ///
-/// Names: dotted, lower case, without prefix (`wal.syncs`); the exposition writes
-/// `evenkeel_wal_syncs_total`. Labels come from closed sets only (operations, names of errors,
-/// states), never from what a client sends: the number of series is bounded. Times are in seconds
-/// where they are shown, in nanoseconds where they are counted.
+/// Metric names are lowercase, dotted and unprefixed: `wal.syncs` is exposed as
+/// `evenkeel_wal_syncs_total`. Label values come only from fixed sets (operations, error names,
+/// states) and never from client input, which bounds the number of series. Durations are recorded
+/// in nanoseconds and exposed in seconds.
 ///
-/// Threads: everything may be called from every thread and never blocks. No clock is read here: who
-/// measures a time passes it in.
+/// Threading: recording is thread-safe and never blocks. This package reads no clock; callers pass
+/// in the durations they measure.
 ///
-/// Micrometer's classes are loaded at the first scrape, not at start: a node that is not scraped
-/// pays only for its adders.
+/// Micrometer is loaded on the first scrape rather than at startup, so a node that is never scraped
+/// pays only for the adders.
 @NullMarked
 package dev.evenkeel.telemetry;
 

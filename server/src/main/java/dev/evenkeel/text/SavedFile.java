@@ -10,14 +10,14 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 
-/// How a text file of any length is encoded, found as [SavedText] finds it.
+/// The encoding of a text file of any size, detected by the same rules as [SavedText].
 ///
-/// @param markBytes how long its byte-order mark is
-/// @param isGuess whether nothing tells the encoding; then letters other than ASCII may be wrong
+/// @param markBytes the length of the byte order mark
+/// @param isGuess whether the encoding was guessed, in which case non-ASCII characters may be wrong
 public record SavedFile(Charset encoding, int markBytes, boolean isGuess) {
   private static final int BEGINNING_BYTES = 64 * 1024;
 
-  /// Reads a file, to its end where only that tells.
+  /// Detects a file's encoding, reading to the end only if necessary.
   public static SavedFile of(InputStream file) throws IOException {
     byte[] beginning = file.readNBytes(BEGINNING_BYTES);
     SavedText.Mark mark = SavedText.mark(beginning);
@@ -41,7 +41,7 @@ public record SavedFile(Charset encoding, int markBytes, boolean isGuess) {
         bytes.position(bytes.limit());
       }
       while (decoder.decode(bytes, letters.clear(), false).isOverflow()) {
-        // Only whether they can be read counts.
+        // Discard the output; only validity matters.
       }
       if (bytes.remaining() >= Integer.BYTES) {
         return false;
@@ -53,7 +53,8 @@ public record SavedFile(Charset encoding, int markBytes, boolean isGuess) {
     return !decoder.decode(bytes.flip(), letters.clear(), true).isError();
   }
 
-  /// Most of most files; looking is much faster than decoding.
+  /// Whether all bytes are ASCII. This is the common case, and checking is much faster than
+  /// decoding.
   private static boolean isAscii(byte[] bytes, int length) {
     int signs = 0;
     for (int at = 0; at < length; at++) {
@@ -62,7 +63,7 @@ public record SavedFile(Charset encoding, int markBytes, boolean isGuess) {
     return signs >= 0;
   }
 
-  /// The text of that file, from its first byte on.
+  /// Returns a reader that skips the byte order mark. The stream must be at the start of the file.
   public Reader reader(InputStream file) throws IOException {
     file.skipNBytes(markBytes);
     return new InputStreamReader(file, encoding);

@@ -7,17 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a text file says, whichever way it was saved.
+/// The decoded content of a text file whose encoding was detected automatically.
 ///
-/// @param text without a byte-order mark
-/// @param isGuess whether nothing tells the encoding; then letters other than ASCII may be wrong
+/// @param text the content, without a byte order mark
+/// @param isGuess whether the encoding was guessed, in which case non-ASCII characters may be wrong
 public record SavedText(String text, boolean isGuess) {
   static final Charset WINDOWS = Charset.forName("windows-1252");
 
-  /// In UTF-16 at least one byte in so many is a zero; fewer stand in a damaged file.
+  /// UTF-16 is assumed if more than one in this many bytes is zero. Fewer zeros suggest a damaged
+  /// file.
   private static final int ZEROS_MIN = 32;
 
-  /// The longer ones first: that of UTF-32 begins like that of UTF-16.
+  /// Longest first, because the UTF-32LE byte order mark starts with that of UTF-16LE.
   private static final List<Mark> MARKS =
       List.of(
           new Mark(StandardCharsets.UTF_32LE, "\u00FF\u00FE\0\0"),
@@ -26,7 +27,7 @@ public record SavedText(String text, boolean isGuess) {
           new Mark(StandardCharsets.UTF_16LE, "\u00FF\u00FE"),
           new Mark(StandardCharsets.UTF_16BE, "\u00FE\u00FF"));
 
-  /// @param bytes that say how a file is encoded when it begins with them, a letter each
+  /// @param bytes the byte order mark, with one character per byte
   record Mark(Charset encoding, String bytes) {}
 
   public static SavedText of(byte[] file) {
@@ -35,7 +36,7 @@ public record SavedText(String text, boolean isGuess) {
     return read(ByteBuffer.wrap(file, length, file.length - length), mark.encoding(), file);
   }
 
-  /// How a file that begins so seems to be encoded.
+  /// Detects the likely encoding from the first bytes of a file.
   static Mark mark(byte[] file) {
     String beginning =
         new String(file, 0, Math.min(file.length, Integer.BYTES), StandardCharsets.ISO_8859_1);
@@ -45,7 +46,8 @@ public record SavedText(String text, boolean isGuess) {
         .orElseGet(() -> new Mark(encoding(file), ""));
   }
 
-  /// Text without a mark has no zeros in UTF-8, and in UTF-16 one beside each letter of ASCII.
+  /// Detects the encoding of a file without a byte order mark. UTF-8 text has no zero bytes, while
+  /// UTF-16 has one for every ASCII character.
   private static Charset encoding(byte[] file) {
     int[] zeros = new int[2];
     for (int i = 0; i < file.length; i++) {
@@ -66,7 +68,7 @@ public record SavedText(String text, boolean isGuess) {
         : new SavedText(text, false);
   }
 
-  /// Null when the bytes are not of that encoding.
+  /// Decodes the bytes strictly. Returns null if they are invalid in this encoding.
   private static @Nullable String decoded(ByteBuffer letters, Charset encoding) {
     try {
       return encoding.newDecoder().decode(letters).toString();

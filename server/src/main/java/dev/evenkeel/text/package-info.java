@@ -1,19 +1,18 @@
-/// Text files that people write for the server, in whatever encoding their editor saved them.
+/// Decodes text files written by users, in whichever encoding their editor chose.
 ///
 /// ```
-/// mark        EF BB BF ─▶ UTF-8     FF FE, FE FF ─▶ UTF-16     with 00 00 ─▶ UTF-32
-/// no mark     zeros at every other byte ─▶ UTF-16     else UTF-8 ─▶ else Windows-1252, a guess
+/// BOM      EF BB BF ─▶ UTF-8     FF FE, FE FF ─▶ UTF-16     with 00 00 ─▶ UTF-32
+/// no BOM   alternating zero bytes ─▶ UTF-16     else valid UTF-8 ─▶ UTF-8     else Windows-1252
 /// ```
 ///
-/// A guess is right for ASCII. What else it holds may be another letter than the one that was
-/// typed, so whoever acts on such text asks [SavedText#isGuess] first, and has the file saved anew
-/// rather than open a folder of another name.
+/// Windows-1252 is a guess. It is correct for ASCII, but may decode other characters wrongly.
+/// Callers should check [SavedText#isGuess] and ask the user to save the file as UTF-8 rather than,
+/// for example, open the wrong directory.
 ///
-/// [SavedFile] does the same for files that are too long to be held in memory. [Decoding] finds the
-/// lines of such a file that contradict an encoding.
+/// [SavedFile] detects the encoding of files that are too large to hold in memory. [Decoding] finds
+/// the lines of such a file that are invalid in a given encoding.
 ///
-/// Not here: what the text means (`cli` for settings, `runtime` for keys and certificates,
-/// `transfer` for items).
+/// Interpreting the text is left to the callers.
 @NullMarked
 package dev.evenkeel.text;
 

@@ -8,12 +8,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 
-/// Since when this node has seen transactions that are not finished: wall clocks, by which others
-/// say when they began, may be wrong by any time. One thread.
+/// Tracks when this node first saw each unfinished transaction. The start times recorded by other
+/// nodes come from wall clocks, which can be arbitrarily wrong. Not thread-safe.
 final class Ages {
   private final Clock clock;
 
-  /// Monotonic.
+  /// First-seen times, on the monotonic clock.
   private final Map<TransactionId, Long> sinceNanos = new HashMap<>();
 
   Ages(Clock clock) {
@@ -24,7 +24,7 @@ final class Ages {
     sinceNanos.putIfAbsent(id, clock.monotonicNanos());
   }
 
-  /// Those are seen now, and no others.
+  /// Tracks exactly the given transactions, adding new ones and dropping all others.
   void keep(Collection<TransactionId> all) {
     sinceNanos.keySet().retainAll(new HashSet<>(all));
     all.forEach(this::see);

@@ -17,17 +17,17 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// What is written down after the caller has his answer, many transactions at a time: that they
-/// have happened everywhere, and that marks may go. What is lost with a crash,
-/// [TransactionRecovery] makes up for.
+/// Performs batched cleanup after the caller has its response: marks transactions as done in the
+/// ledger and removes their commit markers. [TransactionRecovery] redoes any cleanup lost in a
+/// crash.
 final class Bookkeeping implements AutoCloseable {
-  /// Transactions in one entry.
+  /// Maximum number of transactions per batch.
   private static final int BATCH_MAX = 100;
 
-  /// Those that wait at most; what comes beyond is left to [TransactionRecovery].
+  /// Maximum queue length. Any overflow is left to [TransactionRecovery].
   private static final int QUEUE_MAX = 20_000;
 
-  /// So that entries gather a few.
+  /// Delay before writing, so that batches can accumulate.
   private static final Duration REST = Duration.ofMillis(20);
 
   private final Tasks tasks;
@@ -40,7 +40,9 @@ final class Bookkeeping implements AutoCloseable {
 
   private final Routine routine;
 
-  /// @param marked the group in which it left a mark; 0 for none
+  /// A transaction awaiting cleanup.
+  ///
+  /// @param marked the group that holds its commit marker, or 0 if there is none
   private record Finished(Transaction transaction, long marked) {}
 
   Bookkeeping(Tasks tasks, PartitionCalls partitions, Ledger ledger) {
@@ -59,7 +61,7 @@ final class Bookkeeping implements AutoCloseable {
     routine.close();
   }
 
-  /// The transaction has happened everywhere.
+  /// Queues the cleanup of a transaction that has been applied in all its groups.
   void finished(LedgerEntry entry) {
     lock.lock();
     try {

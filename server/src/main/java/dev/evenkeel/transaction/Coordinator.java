@@ -31,13 +31,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Carries transactions out, each on the virtual thread of its request. The protocol, and why it is
-/// safe, is in `docs/transactions.md`.
+/// Executes transactions, each on its request's virtual thread. See
+/// `docs/internals/transactions.md` for the protocol and its safety argument.
 public final class Coordinator {
-  /// Times that a transaction begins anew, because its token was in use or its group had gone on.
+  /// Maximum number of attempts to begin a transaction. It restarts if its token was in use or its
+  /// group's epoch has advanced.
   private static final int BEGINS_MAX = 5;
 
-  /// Times that a read is tried while others are in the way.
+  /// Maximum number of attempts for a read that conflicts with concurrent writes.
   private static final int LOOKS_MAX = 7;
 
   private static final Duration LOOK_AGAIN_FIRST = Duration.ofMillis(1);
@@ -49,12 +50,12 @@ public final class Coordinator {
   private final Bookkeeping books;
   private final Probes probes;
 
-  /// Of groups, as far as this node knows; see `replica.Mark`.
+  /// The latest known epoch of each group; see `CommitMarker`.
   private final Map<Long, Long> epochs = new ConcurrentHashMap<>();
 
   private final ReentrantLock drawing = new ReentrantLock();
 
-  /// Guarded by the lock.
+  /// Guarded by `randomLock`.
   private final RandomGenerator chance;
 
   Coordinator(
@@ -73,10 +74,10 @@ public final class Coordinator {
     this.chance = environment.entropy().stream("transactions");
   }
 
-  /// Does all of the actions, or none. Blocks.
+  /// Applies all of the actions or none of them. Blocks.
   ///
-  /// @param token what makes the request known if it comes again, or null
-  /// @param actions at most [Limits#TRANSACTION_ACTIONS_MAX], no two on the same item
+  /// @param token the client's idempotency token, or null
+  /// @param actions at most [Limits#TRANSACTION_ACTIONS_MAX], each on a different item
   public WriteResult write(@Nullable String token, List<TransactionAction> actions) {
     boolean fits = true;
     @Nullable Long only = token == null ? onlyGroup(actions) : null;
@@ -90,15 +91,15 @@ public final class Coordinator {
     return begin(token, actions, digest(actions), fits);
   }
 
-  /// Whether a partition was split that the request named: then it is to be looked up anew which
-  /// groups take part.
+  /// Whether the request addressed a partition that has been split. If so, the participating groups
+  /// must be looked up again.
   private static boolean isDivided(WriteOutcome outcome) {
     return outcome instanceof NotLeader notLeader && notLeader.isDivided();
   }
 
-  /// What a transaction is to do.
+  /// A transaction's actions, grouped by partition.
   ///
-  /// @param places of the actions of each group
+  /// @param places the indexes into `actions` for each group
   private record Work(
       List<TransactionAction> actions, SequencedMap<Long, List<Integer>> places, Bytes digest) {
     List<Long> groups() {
@@ -110,7 +111,7 @@ public final class Coordinator {
     }
   }
 
-  /// The group that has all items, or null where there are several.
+  /// Returns the group that holds all the items, or null if they span several groups.
   private @Nullable Long onlyGroup(List<TransactionAction> actions) {
     SequencedMap<Long, List<Integer>> places = byGroup(actions);
     return places.size() == 1 ? places.firstEntry().getKey() : null;
@@ -131,13 +132,15 @@ public final class Coordinator {
       case WriteOutcome.Canceled(var reasons) -> new WriteResult.Canceled(reasons);
       case WriteOutcome.Rejected(var error) -> new WriteResult.Refused(error);
       case WriteOutcome.Unavailable(var reason) -> new WriteResult.Unavailable(reason);
-      case NotLeader _ -> new WriteResult.Unavailable("the partition has no leader that is known");
+      case NotLeader _ -> new WriteResult.Unavailable("the partition has no known leader");
       case WriteOutcome.Unknown(var reason) -> new WriteResult.Unknown(reason);
-      default -> throw new IllegalStateException("no answer to a transaction: " + outcome);
+      default -> throw new IllegalStateException("unexpected transaction outcome: " + outcome);
     };
   }
 
-  /// @param fits whether one entry may carry it, where it is of one group
+  /// Runs a transaction through the ledger.
+  ///
+  /// @param fits whether a single-group transaction may fit into one log entry
   private WriteResult begin(
       @Nullable String token, List<TransactionAction> actions, Bytes digest, boolean fits) {
     boolean mayBeAlone = fits;
@@ -164,7 +167,7 @@ public final class Coordinator {
           }
           WriteOutcome outcome = transact(entry, work);
           switch (outcome) {
-            // These begin anew, under the same key.
+            // These outcomes restart the transaction under the same key.
             case WriteOutcome.OtherEpoch(long now) ->
                 epochs.merge(entry.groups().getFirst(), now, Math::max);
             case WriteOutcome.TooLarge _ -> mayBeAlone = false;
@@ -181,7 +184,7 @@ public final class Coordinator {
             return met;
           }
         }
-        // Whatever the ledger has, nobody will carry it out.
+        // Even if the ledger entry was written, no coordinator will execute it.
         case WriteOutcome.Unknown(var reason) -> {
           return new WriteResult.Unavailable(reason);
         }
@@ -190,10 +193,11 @@ public final class Coordinator {
         }
       }
     }
-    return new WriteResult.Unavailable("others were in the way");
+    return new WriteResult.Unavailable("the transaction could not start because of concurrent activity");
   }
 
-  /// The token is known: what its transaction has come to. Null where it did not happen.
+  /// Handles a token that is already in the ledger. Returns the earlier transaction's result, or
+  /// null if it was canceled.
   private @Nullable WriteResult meet(LedgerEntry other, Bytes digest) {
     if (!other.digest().equals(digest)) {
       return new WriteResult.Mismatch();
@@ -216,7 +220,7 @@ public final class Coordinator {
     }
   }
 
-  // One group.
+  // Single-group transactions.
 
   private WriteOutcome transact(LedgerEntry entry, Work work) {
     return partitions.change(
@@ -238,9 +242,10 @@ public final class Coordinator {
     return result(outcome);
   }
 
-  // Several groups.
+  // Multi-group transactions.
 
-  /// @return null where a partition was split meanwhile, and nothing has happened
+  /// Runs two-phase commit. Returns null, with nothing applied, if a partition was split in the
+  /// meantime.
   private @Nullable WriteResult phases(LedgerEntry entry, Work work) {
     SequencedMap<Long, WriteOutcome> prepared =
         partitions.changes(
@@ -265,14 +270,15 @@ public final class Coordinator {
     return decide(entry.committed(micros), work, prepared);
   }
 
-  /// The transaction happens if the ledger takes that it does.
+  /// Tries to commit. The transaction takes effect if and only if the ledger records the commit.
   private WriteResult decide(
       LedgerEntry committed, Work work, SequencedMap<Long, WriteOutcome> prepared) {
     WriteOutcome decision = ledger.commit(committed, committed.commitMicros());
     State state =
         decision instanceof WriteOutcome.Applied
             ? settlement.finish(committed)
-            // Canceled by another, or not known to be anything; whoever cancels gives up, too.
+            // Another node canceled the transaction, or the outcome is unknown. Try to cancel it,
+            // which also releases its locks.
             : settlement.cancel(committed);
     return switch (state) {
       case DONE -> {
@@ -280,9 +286,9 @@ public final class Coordinator {
         yield new WriteResult.Committed(effects(work, prepared));
       }
       case CANCELED ->
-          new WriteResult.Unavailable("the transaction took too long, and was given up");
+          new WriteResult.Unavailable("the transaction took too long and was aborted");
       case BEGUN, COMMITTED ->
-          new WriteResult.Unknown("what became of the transaction is not known yet");
+          new WriteResult.Unknown("the outcome of the transaction is not known yet");
     };
   }
 
@@ -307,12 +313,13 @@ public final class Coordinator {
     return all;
   }
 
-  /// Nothing happens: what is prepared is unlocked before the caller hears of it.
+  /// Aborts the transaction, releasing prepared locks before the caller gets the result.
   private WriteResult canceled(
       LedgerEntry entry, Work work, SequencedMap<Long, WriteOutcome> prepared) {
     State state = settlement.cancel(entry);
     if (state == State.BEGUN) {
-      // The ledger does not answer; only this coordinator could have committed.
+      // The ledger is unavailable. Releasing the locks is safe, because only this coordinator could
+      // commit.
       settlement.giveUp(entry);
     }
     List<WriteOutcome.Reason> reasons =
@@ -331,7 +338,8 @@ public final class Coordinator {
         other = new WriteResult.Unavailable(reason);
       } else if (each.getValue() instanceof WriteOutcome.Rejected(var error)
           && error.kind() == ApiException.Kind.VALIDATION) {
-        // The reasons would be incomplete without this partition's.
+        // The cancellation reasons would be incomplete without this partition's, so return its
+        // error.
         return new WriteResult.Refused(error);
       } else if (!(each.getValue() instanceof WriteOutcome.Transacted)) {
         other = result(each.getValue());
@@ -358,7 +366,7 @@ public final class Coordinator {
 
   // Reads.
 
-  /// Reads all of the items as they are at one moment between the call and the answer. Blocks.
+  /// Reads all the items as of a single instant during this call. Blocks.
   ///
   /// @param keys at most [Limits#TRANSACTION_ACTIONS_MAX]
   public ReadResult read(List<ItemKey> keys) {
@@ -370,7 +378,7 @@ public final class Coordinator {
         environment.tasks().pause(pause);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        return new ReadResult.Failed("the node stops");
+        return new ReadResult.Failed("the node is shutting down");
       }
       pause = pause.multipliedBy(2);
       result = look(keys);
@@ -378,8 +386,8 @@ public final class Coordinator {
     return result;
   }
 
-  /// Reads in every group, then asks every group whether what was read still is so: if it is, all
-  /// of it was so between the two.
+  /// Reads from every group, then has every group confirm that its items are unchanged. If they
+  /// are, all values were current at once between the two phases.
   private ReadResult look(List<ItemKey> keys) {
     SequencedMap<Long, List<Integer>> places = new LinkedHashMap<>();
     for (int i = 0; i < keys.size(); i++) {
@@ -421,12 +429,12 @@ public final class Coordinator {
       case Refused(var error) ->
           error.isBusyPartition() ? new ReadResult.Busy(places) : new ReadResult.Rejected(error);
       case Unreadable(var reason) -> new ReadResult.Failed(reason);
-      // Split meanwhile: the next look asks its children.
+      // The partition was split. The retry reads from its children.
       case NotLeader(_, var children) when !children.isEmpty() ->
           new ReadResult.Conflict(places.getFirst());
-      case NotLeader _ -> new ReadResult.Failed("the partition has no leader that is known");
+      case NotLeader _ -> new ReadResult.Failed("the partition has no known leader");
       case TogetherOutcome.Items _, TogetherOutcome.News _ ->
-          throw new IllegalArgumentException("nothing has failed");
+          throw new IllegalArgumentException("not a failure outcome");
     };
   }
 }

@@ -4,14 +4,14 @@ import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.message.Transaction;
 import org.jspecify.annotations.Nullable;
 
-/// What the ledger's entry says of a transaction, for whoever reads an old one.
+/// Determines a transaction's outcome from a historical ledger entry.
 public final class Happened {
   private Happened() {}
 
-  /// Whether the transaction had happened by a time.
+  /// Whether the transaction had committed by the given time.
   ///
-  /// @param micros the time, µs since 1970
-  /// @param item under its key in the ledger, or null
+  /// @param micros the time, in µs since the epoch
+  /// @param item the ledger item stored under the transaction's key, or null
   public static boolean by(long micros, Transaction transaction, @Nullable BinaryItem item) {
     if (item == null) {
       return false;

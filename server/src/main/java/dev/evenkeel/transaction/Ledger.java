@@ -34,10 +34,10 @@ import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// What became of each transaction, and of each client token: a table of this database with
-/// partitions of its own. All methods block.
+/// Records the outcome of each transaction and the use of each client token. The ledger is an
+/// internal table with its own partitions. All methods block.
 final class Ledger {
-  /// How long an entry is remembered after its transaction has ended.
+  /// How long an entry is retained after its transaction has ended.
   static final Duration KEPT = Duration.ofMinutes(10);
 
   private static final String FREE = "attribute_not_exists(k) OR s = :canceled";
@@ -53,7 +53,9 @@ final class Ledger {
   private final Clock clock;
   private final Expressions expressions = new Expressions();
 
-  /// @param ledger how it is divided
+  /// Creates a client of the ledger.
+  ///
+  /// @param ledger the ledger's partitioning
   Ledger(Partitioning ledger, PartitionCalls partitions, RequestRouter router, Clock clock) {
     this.schema =
         new TableSchema(
@@ -67,16 +69,16 @@ final class Ledger {
     this.clock = clock;
   }
 
-  /// Writes the entry of a transaction that begins, unless its key is in use.
+  /// Writes the entry of a new transaction unless its key is in use.
   ///
-  /// @return `Applied`; `ConditionFailed` with the entry that is in the way; or why not
+  /// @return `Applied`, `ConditionFailed` with the conflicting entry, or another failure
   WriteOutcome begin(LedgerEntry entry) {
     Map<String, AttributeValue> values = new LinkedHashMap<>();
     values.put(":canceled", State.CANCELED.value());
     return write(entry, condition(FREE, values), new ItemWrite.Change.Put(entry.item()));
   }
 
-  /// The transaction happens, unless somebody has canceled it.
+  /// Commits the transaction unless it has been canceled.
   WriteOutcome commit(LedgerEntry entry, long commitMicros) {
     Map<String, AttributeValue> values = begun(entry);
     values.put(":to", State.COMMITTED.value());
@@ -84,7 +86,7 @@ final class Ledger {
     return change(entry, "SET s = :to, c = :c", values);
   }
 
-  /// The transaction does not happen, unless it is committed.
+  /// Cancels the transaction unless it has been committed.
   WriteOutcome cancel(LedgerEntry entry) {
     Map<String, AttributeValue> values = begun(entry);
     values.put(":to", State.CANCELED.value());
@@ -108,9 +110,9 @@ final class Ledger {
         new ItemWrite.Change.Modify(expressions.update(update, scope)));
   }
 
-  /// Says of several that they have happened everywhere, as one entry.
+  /// Marks transactions as done, using one log entry per ledger partition.
   ///
-  /// @return those of which it says so now
+  /// @return the transactions that are now marked as done
   List<Transaction> finished(List<Transaction> transactions) {
     SequencedMap<Transaction, TransactionAction> actions = new LinkedHashMap<>();
     for (Transaction transaction : transactions) {
@@ -130,7 +132,7 @@ final class Ledger {
     return all(actions);
   }
 
-  /// Lets entries of transactions that have ended go, as one entry.
+  /// Deletes the entries of ended transactions, using one log entry per ledger partition.
   void forget(List<Transaction> transactions) {
     SequencedMap<Transaction, TransactionAction> actions = new LinkedHashMap<>();
     for (Transaction transaction : transactions) {
@@ -145,7 +147,8 @@ final class Ledger {
     all(actions);
   }
 
-  /// Does those whose conditions hold, those of each partition as one entry.
+  /// Applies the actions whose conditions hold, using one log entry per partition, and returns
+  /// their transactions.
   private List<Transaction> all(SequencedMap<Transaction, TransactionAction> actions) {
     SequencedMap<Long, SequencedMap<Transaction, TransactionAction>> byGroup =
         new LinkedHashMap<>();
@@ -184,16 +187,16 @@ final class Ledger {
     return new TransactionAction(new ItemWrite(schema, key, null, condition, change), false);
   }
 
-  /// A read of the ledger.
+  /// The result of a ledger read.
   sealed interface Found {
-    /// @param entry null where there is none
+    /// A successful read. `entry` is null if the key has no entry.
     record Entry(@Nullable LedgerEntry entry) implements Found {}
 
-    /// The ledger does not answer.
+    /// The ledger is unavailable.
     record Failed(String reason) implements Found {}
   }
 
-  /// The entry under that key.
+  /// Reads the entry with the given key.
   Found read(String key) {
     ReadOutcome outcome = partitions.read(schema, new S(key));
     return switch (outcome) {
@@ -205,15 +208,17 @@ final class Ledger {
     };
   }
 
-  /// Some of the entries that have not ended, and of those that ended long ago.
+  /// A page of entries that are unfinished or past their retention period.
   ///
-  /// @param next where to go on; null at the end
+  /// @param next where the next page starts; null after the last page
   @SuppressWarnings("ArrayRecordComponent")
   record Leavings(List<LedgerEntry> entries, byte @Nullable [] next) {}
 
-  /// @param from where to begin; null for the beginning
-  /// @param beforeMillis ended before this is long ago, ms since 1970
-  /// @throws ApiException when the ledger does not answer
+  /// Scans for entries that are unfinished or past their retention period.
+  ///
+  /// @param from where to start; null for the beginning
+  /// @param beforeMillis entries that ended before this time have expired; ms since the epoch
+  /// @throws ApiException if the ledger is unavailable
   Leavings leavings(byte @Nullable [] from, long beforeMillis, int entriesMax) {
     StoredKeys.Range all = StoredKeys.all(schema.id(), StoredKeys.Kind.ITEM);
     StoredKeys.Range range = from == null ? all : new StoredKeys.Range(from, all.to());
@@ -247,7 +252,8 @@ final class Ledger {
     return partitions.change(new Request.Write(write.group(), write));
   }
 
-  /// Whether this process looks after the ledger: it leads the first partition.
+  /// Whether this process leads the ledger's first partition and is therefore responsible for
+  /// cleaning up the ledger.
   boolean leadsHere() {
     return router.isLedHere(schema.partitioning().group(0));
   }

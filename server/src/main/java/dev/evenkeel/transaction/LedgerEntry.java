@@ -16,20 +16,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What the ledger says of one transaction. Format: see the package.
+/// The ledger's record of one transaction. See the package documentation for the format.
 ///
-/// @param digest of its actions
-/// @param scope where it takes place
-/// @param commitMicros its commit time, µs since 1970; 0 unless it is committed
+/// @param digest the digest of the transaction's actions
+/// @param scope the participating groups
+/// @param commitMicros the commit time in µs since the epoch; 0 unless committed
 record LedgerEntry(
     Transaction transaction, Bytes digest, State state, Scope scope, long commitMicros) {
   static final String KEY = "k";
 
-  /// Where a transaction takes place.
+  /// The groups in which a transaction runs.
   ///
-  /// @param groups that take part
-  /// @param alone whether it is one entry of its only group
-  /// @param epoch of that group; see [Mark]
+  /// @param groups the participating groups
+  /// @param alone whether the transaction is a single log entry in its only group
+  /// @param epoch that group's epoch; see [Mark]
   record Scope(List<Long> groups, boolean alone, long epoch) {}
 
   List<Long> groups() {
@@ -40,20 +40,20 @@ record LedgerEntry(
     return scope.alone;
   }
 
-  /// What it leaves in its only group.
+  /// Returns the commit marker that a single-group transaction leaves in its group.
   Mark mark() {
     return new Mark(transaction, scope.epoch);
   }
 
-  /// How far a transaction has come.
+  /// The state of a transaction.
   enum State {
-    /// Whether it happens is open.
+    /// The outcome is undecided.
     BEGUN("begun"),
-    /// It happens; a group may not have finished.
+    /// Committed, but some groups may not have finished.
     COMMITTED("committed"),
-    /// It has happened everywhere.
+    /// Applied in every group.
     DONE("done"),
-    /// It does not happen.
+    /// Aborted. The transaction will never be applied.
     CANCELED("canceled");
 
     private final String text;
@@ -62,7 +62,7 @@ record LedgerEntry(
       this.text = text;
     }
 
-    /// As an item has it.
+    /// Returns the stored attribute value of this state.
     AttributeValue value() {
       return new S(text);
     }
@@ -95,7 +95,9 @@ record LedgerEntry(
     return BinaryItem.of(item);
   }
 
-  /// @throws IllegalStateException when it is no entry
+  /// Decodes a ledger item.
+  ///
+  /// @throws IllegalStateException if the item is not a valid entry
   static LedgerEntry of(BinaryItem item) {
     List<Long> groups = new ArrayList<>();
     if (item.get("g") instanceof L(var list)) {
@@ -121,13 +123,13 @@ record LedgerEntry(
         return state;
       }
     }
-    throw new IllegalStateException("an entry of the ledger in the unknown state " + stored);
+    throw new IllegalStateException("ledger entry has unknown state " + stored);
   }
 
   private static String text(@Nullable AttributeValue value) {
     if (value instanceof S(var text)) {
       return text;
     }
-    throw new IllegalStateException("an entry of the ledger without a text");
+    throw new IllegalStateException("ledger entry is missing a string attribute");
   }
 }

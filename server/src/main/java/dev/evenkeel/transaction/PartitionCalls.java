@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/// Asks partitions and waits for their answers. All methods block.
+/// Sends requests to partitions and waits for their responses. All methods block.
 final class PartitionCalls {
   private final RequestRouter router;
 
@@ -26,12 +26,12 @@ final class PartitionCalls {
     this.router = router;
   }
 
-  /// The group that keeps the item of a write, as far as is known.
+  /// Returns the group that holds the written item, according to the cached routes.
   long group(ItemWrite write) {
     return router.group(write);
   }
 
-  /// The group that keeps an item, as far as is known.
+  /// Returns the group that holds the item, according to the cached routes.
   long group(ItemKey key) {
     return router.group(key.table().partitioning(), key.stored());
   }
@@ -40,9 +40,7 @@ final class PartitionCalls {
     return await(begin(change), WriteOutcome.Unknown::new);
   }
 
-  /// Asks several at once.
-  ///
-  /// @return what each says, in the order given
+  /// Sends a change to several groups in parallel and returns their outcomes in the given order.
   SequencedMap<Long, WriteOutcome> changes(List<Long> groups, LongFunction<Request.Change> each) {
     List<CompletableFuture<WriteOutcome>> outcomes = new ArrayList<>();
     groups.forEach(group -> outcomes.add(begin(each.apply(group))));
@@ -53,9 +51,7 @@ final class PartitionCalls {
     return all;
   }
 
-  /// Asks several at once.
-  ///
-  /// @return what each says, in the order given
+  /// Sends several reads in parallel and returns their outcomes in the given order.
   List<TogetherOutcome> looks(List<? extends Request.Together> requests) {
     List<CompletableFuture<TogetherOutcome>> outcomes = new ArrayList<>();
     for (Request.Together request : requests) {
@@ -68,7 +64,7 @@ final class PartitionCalls {
     return all;
   }
 
-  /// A consistent read.
+  /// Performs a strongly consistent read.
   ReadOutcome read(TableSchema table, AttributeValue partition) {
     CompletableFuture<ReadOutcome> outcome = new CompletableFuture<>();
     router.read(table, partition, null, true, outcome::complete);
@@ -81,15 +77,15 @@ final class PartitionCalls {
     return outcome;
   }
 
-  /// A node that is told to stop waits for nobody.
+  /// Waits for the outcome. The wait is interruptible so that it cannot delay shutdown.
   private static <O> O await(CompletableFuture<O> outcome, Function<String, O> unknown) {
     try {
       return outcome.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return unknown.apply("the node stops");
+      return unknown.apply("the node is shutting down");
     } catch (ExecutionException e) {
-      throw new IllegalStateException("nothing completes this future with a failure", e);
+      throw new IllegalStateException("this future should never complete exceptionally", e);
     }
   }
 }

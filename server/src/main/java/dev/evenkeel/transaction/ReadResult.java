@@ -5,22 +5,22 @@ import dev.evenkeel.model.ApiException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What became of a transaction that reads.
+/// The result of a read transaction.
 public sealed interface ReadResult {
-  /// The items as they were at one moment within the request, in order; null where there is none.
+  /// The items as of a single instant during the request, in request order. Missing items are null.
   record Items(List<@Nullable BinaryItem> items) implements ReadResult {}
 
-  /// Other transactions and writes were in the way, again and again.
+  /// Every attempt conflicted with other transactions or writes.
   ///
-  /// @param place of an item for which that is so
+  /// @param place the index of a conflicting item
   record Conflict(int place) implements ReadResult {}
 
-  /// The partition of the items at these places has all that it takes.
+  /// The partition holding the items at these indexes is throttling requests.
   record Busy(List<Integer> places) implements ReadResult {}
 
-  /// A partition rejected the read, because its items exceed the size limit.
+  /// A partition rejected the read because its items exceed the size limit.
   record Rejected(ApiException error) implements ReadResult {}
 
-  /// They cannot be read now, for our fault.
+  /// The items cannot be read right now because of a server-side failure.
   record Failed(String reason) implements ReadResult {}
 }

@@ -7,8 +7,8 @@ import dev.evenkeel.telemetry.Probes;
 import dev.evenkeel.transaction.LedgerEntry.State;
 import java.util.function.LongPredicate;
 
-/// Finds out what became of a transaction, and brings it to its end: for whoever comes after its
-/// coordinator. Repeatable, and done by several at once without harm. All methods block.
+/// Determines a transaction's outcome and drives it to completion, on any node. Idempotent and safe
+/// to run concurrently. All methods block.
 final class Settlement {
   private final PartitionCalls partitions;
   private final Ledger ledger;
@@ -16,7 +16,9 @@ final class Settlement {
   private final Probes probes;
   private final LongPredicate exists;
 
-  /// @param exists whether there is a table of that group; what is not known is taken to be there
+  /// Creates the resolver.
+  ///
+  /// @param exists whether a group's table still exists; must return true if that is unknown
   Settlement(
       PartitionCalls partitions,
       Ledger ledger,
@@ -30,8 +32,10 @@ final class Settlement {
     this.exists = exists;
   }
 
-  /// @param ends whether one that is only begun is to be given up
-  /// @return its state: `DONE` only if every group has finished
+  /// Resolves a transaction as far as possible.
+  ///
+  /// @param ends whether to abort the transaction if it is still undecided
+  /// @return the resulting state, which is `DONE` only if every group has finished
   State settle(LedgerEntry entry, boolean ends) {
     return switch (entry.state()) {
       case DONE, CANCELED -> entry.state();
@@ -53,13 +57,13 @@ final class Settlement {
     return ends && isGone(group, outcome) ? cancel(entry) : State.BEGUN;
   }
 
-  /// Whether nothing of a transaction is in a group, nor will be: its table is gone, or it was
-  /// split, which waits until nothing is left.
+  /// Whether the group holds no state of the transaction and never will. That is the case if its
+  /// table was deleted, or if it was split, which waits for pending transactions.
   private boolean isGone(long group, WriteOutcome outcome) {
     return (outcome instanceof NotLeader notLeader && notLeader.isDivided()) || !exists.test(group);
   }
 
-  /// Has the ledger say that it does not happen, unless it says otherwise already.
+  /// Cancels the transaction in the ledger unless it is already decided.
   State cancel(LedgerEntry entry) {
     WriteOutcome outcome = ledger.cancel(entry);
     if (outcome instanceof WriteOutcome.Applied) {
@@ -72,13 +76,13 @@ final class Settlement {
     }
     LedgerEntry now = item == null ? null : LedgerEntry.of(item);
     if (now == null || !now.isOf(entry.transaction())) {
-      // It had ended, and its entry is gone.
+      // The transaction had already ended and its entry is gone.
       return State.CANCELED;
     }
     return now.state() == State.COMMITTED ? finish(now) : now.state();
   }
 
-  /// Unlocks what it has locked; what is not reached, [TransactionRecovery] finds.
+  /// Releases the transaction's locks. [TransactionRecovery] handles any group that is unreachable.
   void giveUp(LedgerEntry entry) {
     if (!entry.alone()) {
       partitions.changes(
@@ -86,7 +90,7 @@ final class Settlement {
     }
   }
 
-  /// Finishes in every group what is committed.
+  /// Applies a committed transaction in every group.
   State finish(LedgerEntry entry) {
     boolean all = true;
     for (var answer :

@@ -3,10 +3,11 @@ package dev.evenkeel.transaction;
 import dev.evenkeel.environment.Clock;
 import java.time.Duration;
 
-/// Tells what was long ago, and nothing when the wall clock has jumped, or may have before this
-/// node started: then it waits until it has been steady for that long. One thread.
+/// Computes expiry cutoffs that are safe against wall-clock jumps. After a jump, and after startup,
+/// when an earlier jump cannot be ruled out, nothing expires until the clock has been stable for
+/// the whole retention period. Not thread-safe.
 final class SteadyTime {
-  /// By how much wall and monotonic clock may drift apart before it counts as a jump.
+  /// Drift between the wall clock and the monotonic clock beyond this counts as a jump.
   private static final Duration JUMP = Duration.ofSeconds(30);
 
   private static final long NANOS_PER_MICRO = 1_000;
@@ -14,7 +15,7 @@ final class SteadyTime {
   private final Clock clock;
   private long steadySinceNanos;
 
-  /// Wall time less monotonic time.
+  /// Wall-clock time minus monotonic time.
   private long offsetMicros;
 
   SteadyTime(Clock clock) {
@@ -27,7 +28,8 @@ final class SteadyTime {
     return clock.wallMicros() - clock.monotonicNanos() / NANOS_PER_MICRO;
   }
 
-  /// What was before this is longer ago than `age`, ms since 1970; 0 when that is not known.
+  /// Returns the time before which events are older than `age`, in ms since the epoch, or 0 if the
+  /// clock has not been stable for that long.
   long longAgoMillis(Duration age) {
     if (Math.abs(offset() - offsetMicros) > JUMP.toNanos() / NANOS_PER_MICRO) {
       steadySinceNanos = clock.monotonicNanos();

@@ -22,15 +22,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Finishes what coordinators have left: one loop a node, that looks at the locks of the partitions
-/// that lead here, and at the ledger if that does. Costs nothing where nothing is left.
+/// Resolves transactions abandoned by their coordinators. One loop per node checks the locks of
+/// locally led partitions, and the ledger if that is led locally. It costs nothing while no
+/// transaction is pending.
 final class TransactionRecovery implements AutoCloseable {
-  /// A transaction that is older is finished, or given up, by whoever finds it.
+  /// Any node that finds a transaction older than this finishes or aborts it.
   static final Duration AGE_MAX = Duration.ofSeconds(2);
 
   private static final Duration LOOK = Duration.ofMillis(250);
 
-  /// Looks from one walk through the ledger to the next.
+  /// Number of polls between two scans of the ledger.
   private static final int LOOKS_A_WALK = 20;
 
   private static final int ENTRIES_A_PAGE = 1_000;
@@ -43,20 +44,20 @@ final class TransactionRecovery implements AutoCloseable {
   private final Probes probes;
   private final Routine routine;
 
-  // Of the loop only.
+  // The following fields are accessed only by the background task.
 
-  /// Since when what is left in each group has been seen.
+  /// When each group's pending transactions were first seen.
   private final Map<Long, Ages> locks = new HashMap<>();
 
-  /// Since when entries that have not ended have been seen in the ledger.
+  /// When each unfinished ledger entry was first seen.
   private final Ages begun;
 
   private final SteadyTime steady;
 
-  /// Those that this walk through the ledger has met.
+  /// The unfinished transactions found by the current ledger scan.
   private final List<TransactionId> walked = new ArrayList<>();
 
-  /// Where the walk through the ledger goes on; null at its beginning.
+  /// Where the ledger scan resumes; null at its start.
   private byte @Nullable [] next;
 
   private int looks;
@@ -123,11 +124,13 @@ final class TransactionRecovery implements AutoCloseable {
     try {
       return all.get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("nothing completes this future with a failure", e);
+      throw new IllegalStateException("this future should never complete exceptionally", e);
     }
   }
 
-  /// @return whether it is a mark of which the ledger knows
+  /// Resolves one lock or commit marker.
+  ///
+  /// @return whether it is a marker that can be removed, because the ledger no longer depends on it
   private boolean settle(long group, Unsettled left) {
     Transaction transaction = left.transaction();
     if (!(ledger.read(transaction.ledgerKey()) instanceof Ledger.Found.Entry(var entry))) {
@@ -153,7 +156,7 @@ final class TransactionRecovery implements AutoCloseable {
     return false;
   }
 
-  /// Takes the walk through the ledger one page further.
+  /// Advances the ledger scan by one page.
   private void walk() {
     if (next == null && ++looks < LOOKS_A_WALK) {
       return;
@@ -163,7 +166,7 @@ final class TransactionRecovery implements AutoCloseable {
     try {
       page = ledger.leavings(next, steady.longAgoMillis(Ledger.KEPT), ENTRIES_A_PAGE);
     } catch (ApiException _) {
-      // The ledger does not answer; the next look comes.
+      // The ledger is unavailable. Retry on the next poll.
       return;
     }
     List<Transaction> ended = new ArrayList<>();

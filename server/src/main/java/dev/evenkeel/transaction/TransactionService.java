@@ -9,7 +9,8 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The transactions of one node: a coordinator, and the loops that clean up behind all of them.
+/// A node's transaction machinery: the coordinator and the background loops for cleanup and
+/// recovery.
 public final class TransactionService implements AutoCloseable {
   private final Coordinator coordinator;
   private final Bookkeeping books;
@@ -22,11 +23,12 @@ public final class TransactionService implements AutoCloseable {
     this.recovery = recovery;
   }
 
-  /// Does nothing before [#start] but what is asked of its coordinator.
+  /// Creates the service. The coordinator is usable immediately, but background work begins only
+  /// with [#start].
   ///
-  /// @param here replicas of this process in which transactions may have left something
-  /// @param ledger how the ledger is divided
-  /// @param exists whether there is a table of that group
+  /// @param here the local replicas that may hold locks or commit markers
+  /// @param ledger the ledger's partitioning
+  /// @param exists whether a group's table still exists
   public static TransactionService of(
       Environment environment,
       Telemetry telemetry,
@@ -46,7 +48,7 @@ public final class TransactionService implements AutoCloseable {
     return new TransactionService(coordinator, books, recovery);
   }
 
-  /// Starts the loops; returns at once.
+  /// Starts the loops without blocking.
   public void start() {
     books.start();
     recovery.start();
@@ -56,7 +58,7 @@ public final class TransactionService implements AutoCloseable {
     return coordinator;
   }
 
-  /// Ends the loops after what they are at.
+  /// Stops the loops after their current work.
   @Override
   public void close() {
     books.close();

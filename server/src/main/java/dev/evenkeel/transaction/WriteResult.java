@@ -4,33 +4,34 @@ import dev.evenkeel.message.WriteOutcome;
 import dev.evenkeel.model.ApiException;
 import java.util.List;
 
-/// What became of a transaction that writes.
+/// The result of a write transaction.
 public sealed interface WriteResult {
-  /// It has happened.
+  /// The transaction committed.
   ///
-  /// @param effects one for each action, in order
+  /// @param effects one per action, in order
   record Committed(List<WriteOutcome.Effect> effects) implements WriteResult {}
 
-  /// It had happened before, under the same token; this time nothing changed.
+  /// A transaction with the same token had already committed, so this request changed nothing.
   record Repeated() implements WriteResult {}
 
-  /// It does not happen.
+  /// The transaction was canceled.
   ///
-  /// @param reasons one for each action, in order
+  /// @param reasons one per action, in order
   record Canceled(List<WriteOutcome.Reason> reasons) implements WriteResult {}
 
-  /// One with the same token is under way.
+  /// A transaction with the same token is in progress.
   record InProgress() implements WriteResult {}
 
-  /// The token belongs to a transaction with other actions.
+  /// The token belongs to a transaction with different actions.
   record Mismatch() implements WriteResult {}
 
-  /// It does not happen, and the caller is told so.
+  /// The transaction was rejected with the given error and not applied.
   record Refused(ApiException error) implements WriteResult {}
 
-  /// It does not happen, for our fault: try again later.
+  /// The transaction was not applied because of a server-side failure. The caller may retry.
   record Unavailable(String reason) implements WriteResult {}
 
-  /// It may have happened, or may yet: the caller must not take it for a failure.
+  /// The transaction may have committed or may still commit. The caller must not treat this as a
+  /// failure.
   record Unknown(String reason) implements WriteResult {}
 }

@@ -1,40 +1,42 @@
-/// Transactions: writes of several items that happen together or not at all, and reads of several
-/// items as they were at one moment.
+/// Transactions: atomic writes of several items, and reads of several items as of a single instant.
 ///
 /// ```
 /// TransactWriteItems ─▶ Coordinator ──┬─▶ Ledger: begun ─▶ committed ─▶ done
-///                                     └─▶ PartitionCalls: Prepare ─▶ Finish at each group
-/// TransactionRecovery  whatever a coordinator left, at any leader
-/// Bookkeeping          what need not be waited for
+///                                     └─▶ PartitionClient: Prepare ─▶ Finish in each group
+/// TransactionRecovery  resolves transactions abandoned by a coordinator; runs on every leader
+/// AsyncCleanup         bookkeeping that the caller does not wait for
 /// ```
 ///
-/// A transaction of one group is one entry of that group. One of several locks its items in each
-/// group first; it **happens with the entry of the ledger that says so**, and then is finished in
-/// each group. The caller hears of it when it is finished everywhere. The ledger also remembers
-/// client tokens, for ten minutes after a transaction has ended.
+/// A single-group transaction is one log entry in that group. A multi-group transaction first locks
+/// its items in each group. It **commits when its ledger entry is marked committed**, and is then
+/// finished in each group. The caller gets a response once every group has finished. The ledger
+/// also remembers client tokens for ten minutes after a transaction ends.
 ///
 /// ```
-/// ledger entry (an item of the ledger's table):
-///   k key: "token/" ‖ client token, or "id/" ‖ transaction's id      i transaction's id
+/// ledger entry (an item of the ledger table):
+///   k key: "token/" ‖ client token, or "id/" ‖ transaction ID      i transaction ID
 ///   d digest: SHA-256 of the actions      s state: begun | committed | done | canceled
-///   g groups [text…]      a whether it is of one group alone      e the group's epoch, then
-///   t when it began, ms since 1970
-///   c commit time, µs since 1970 ?        f when it ended, ms since 1970 ?
+///   g groups [string…]      a whether it is single-group      e if so, that group's epoch
+///   t start time, ms since the epoch
+///   c commit time, µs since the epoch ?   f end time, ms since the epoch ?
 /// ```
 ///
-/// Invariants (the argument why they suffice is in `docs/transactions.md`):
-/// - Nothing is prepared before the ledger has the entry; nothing but its coordinator commits a
-///   transaction of several groups; an entry leaves *begun* once.
-/// - A committed entry stays until every group has finished, so that a lock whose entry is gone, or
-///   is another transaction's, belongs to one that did not happen.
-/// - A transaction of one group happens only in the group's epoch of which its entry in the ledger
-///   tells; whoever gives it up has the group go on to the next one before he cancels the entry.
-/// - A mark stays until the ledger's entry has left *begun*, so that a transaction of one group is
-///   never thought not to have happened when it has.
+/// Invariants (see `docs/internals/transactions.md` for why they suffice):
 ///
-/// Nobody waits for a lock: who meets one is refused. Threads: straight-line code on the virtual
-/// threads of requests, one loop a node for recovery and one for bookkeeping. Not here: the wire
-/// (`api`), what happens within a group (`partition`).
+/// - Nothing is prepared before the ledger has the entry. Only its coordinator commits a
+///   multi-group transaction. An entry leaves *begun* only once.
+/// - A committed entry is kept until every group has finished. A lock whose entry is missing, or
+///   belongs to another transaction, therefore comes from a transaction that did not commit.
+/// - A single-group transaction can commit only in the group epoch recorded in its ledger entry. To
+///   abort it, a node advances the group's epoch before canceling the entry.
+/// - A commit marker is kept until the ledger entry has left *begun*, so a committed single-group
+///   transaction is never mistaken for an aborted one.
+///
+/// Requests never wait for a lock; a request that encounters one is rejected.
+///
+/// Threading: blocking code on the requests' virtual threads, plus one recovery loop and one
+/// cleanup loop per node. The wire format and the processing within a group are implemented in
+/// other packages.
 @NullMarked
 package dev.evenkeel.transaction;
 

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.exc.StreamConstraintsException;
 
-/// Writes items by parallel requests of 25. Items with the same key are written in the order in
-/// which they came, so the last one stays.
+/// Writes items in parallel batches of 25. Items with the same key are written in input order, so
+/// the last one wins.
 final class BatchWriter implements AutoCloseable {
   private static final int ITEMS_MAX = 25;
 
@@ -48,20 +48,20 @@ final class BatchWriter implements AutoCloseable {
   private final BiConsumer<Entry, String> refusals;
   private final Tally tally;
 
-  /// A request takes one out and puts it back when it is answered.
+  /// The idle clients. A request takes one and returns it when it completes.
   private final BlockingQueue<DynamoClient> clients = new ArrayBlockingQueue<>(REQUESTS);
 
   private final ExecutorService workers = Executors.newFixedThreadPool(REQUESTS);
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-  /// Keys since the last time that all was answered.
+  /// The keys added since the last drain.
   private final Set<String> keys = new HashSet<>();
 
   private List<Entry> batch = new ArrayList<>();
   private long batchBytes;
 
-  /// @param patience how long a throttled or lost request is tried again
-  /// @param refusals told of each item that the server does not take; any thread
+  /// @param patience how long to retry a throttled or lost request
+  /// @param refusals called, from any thread, for each item that the server rejects
   BatchWriter(
       DynamoClient client,
       String table,
@@ -77,7 +77,7 @@ final class BatchWriter implements AutoCloseable {
     }
   }
 
-  /// @param key the same text for the same key
+  /// @param key a string that uniquely identifies the item's key
   /// @param bytes the approximate size of the item
   void add(Entry entry, String key, long bytes) throws CallFailure, InterruptedException {
     if (keys.size() == KEYS_MAX || !keys.add(key)) {
@@ -91,7 +91,7 @@ final class BatchWriter implements AutoCloseable {
     }
   }
 
-  /// Waits until all that was added is written or refused.
+  /// Waits until every added item has been written or rejected.
   void drain() throws CallFailure, InterruptedException {
     if (!batch.isEmpty()) {
       send();
@@ -135,7 +135,8 @@ final class BatchWriter implements AutoCloseable {
     });
   }
 
-  /// Where one item is bad the service refuses all: then halves are tried until it stands alone.
+  /// Writes a batch. One invalid item fails the whole request, so the batch is bisected to isolate
+  /// it.
   private void write(DynamoClient client, List<Entry> entries)
       throws CallFailure, InterruptedException {
     try {
@@ -180,7 +181,7 @@ final class BatchWriter implements AutoCloseable {
         end = System.nanoTime() + patience.toNanos();
         before = count;
       } else if (System.nanoTime() - end > 0) {
-        throw new CallFailure("ThrottlingException", "the table takes no more writes for now");
+        throw new CallFailure("ThrottlingException", "the table is still throttling writes; retry later");
       }
       left = JsonText.bytes(AttributeValue.M.of(Map.of("RequestItems", back)));
       Thread.sleep(wait);
@@ -213,7 +214,7 @@ final class BatchWriter implements AutoCloseable {
     return body.toByteArray();
   }
 
-  /// Gives up what is not written yet.
+  /// Abandons any items that have not been written yet.
   @Override
   public void close() {
     workers.shutdownNow();

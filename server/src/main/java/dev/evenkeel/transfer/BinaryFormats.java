@@ -28,7 +28,7 @@ final class BinaryFormats {
 
   private BinaryFormats() {}
 
-  /// @param prefix the first [#PREFIX_BYTES] of a file
+  /// @param prefix the first [#PREFIX_BYTES] bytes of a file
   static void reject(byte[] prefix) throws TextFault {
     String start = new String(prefix, ISO_8859_1);
     if (start.startsWith(ZIP) && (start.contains("xl/") || start.contains("[Content_Types]"))) {

@@ -12,22 +12,22 @@ import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// How far a copy has come, in a small file beside the large one, so that the same command goes on
-/// there after an interruption.
+/// Records a transfer's progress in a small file next to the data file, so that the same command
+/// can resume after an interruption.
 final class Bookmark {
   private static final String JOB = "job";
 
   private final Path file;
   private final String job;
 
-  /// @param of the file that is read or written
-  /// @param job all that has to be the same for a copy to go on
+  /// @param of the file being read or written
+  /// @param job identifies the transfer; it can resume only if this is unchanged
   Bookmark(Path of, String job) {
     this.file = of.resolveSibling(of.getFileName() + ".progress");
     this.job = job;
   }
 
-  /// What was kept last; empty when there is nothing, or it is of another job.
+  /// Returns the saved state, or an empty map if there is none or it belongs to a different job.
   Map<String, AttributeValue> read() throws IOException {
     try {
       Map<String, AttributeValue> kept = Answers.members(JsonText.parse(Files.readAllBytes(file)));
@@ -37,7 +37,7 @@ final class Bookmark {
     }
   }
 
-  /// Takes the place of what was kept before, as a whole.
+  /// Atomically replaces the saved state.
   void keep(Map<String, AttributeValue> state) throws IOException {
     Map<String, AttributeValue> kept = new LinkedHashMap<>(state);
     kept.put(JOB, new AttributeValue.S(job));
@@ -46,7 +46,7 @@ final class Bookmark {
     Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /// The copy is complete.
+  /// Deletes the saved state once the transfer is complete.
   void remove() throws IOException {
     Files.deleteIfExists(file);
   }

@@ -9,17 +9,17 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What a cell of a CSV file says, and how text stays text in it.
+/// Infers the types of CSV cells, and escapes strings so that they remain strings.
 ///
-/// An apostrophe in front marks a text that a spreadsheet would take for a formula, or this program
-/// for something else; it is no part of the text.
+/// A leading apostrophe marks a string that a spreadsheet would treat as a formula, or that an
+/// import would treat as another type. The apostrophe is not part of the value.
 final class Cells {
   private static final String FORMULA = "=+-@\t\r";
 
   /// A spreadsheet's exponent always has a sign, unlike the part number `1E5`.
   static final String EXPONENT = "([eE][-+]\\d+)?";
 
-  /// No plus sign and no leading zeros: those are telephone numbers and postal codes.
+  /// Excludes plus signs and leading zeros, which indicate phone numbers and postal codes.
   private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?" + EXPONENT);
 
   private static final Pattern SIGNED = Pattern.compile("[-+]?\\d+(\\.\\d+)?");
@@ -28,7 +28,7 @@ final class Cells {
 
   private Cells() {}
 
-  /// What all cells of a column are, if nothing else is said.
+  /// The type of a column's cells.
   enum Kind {
     TEXT("text"),
     NUMBER("number"),
@@ -48,7 +48,7 @@ final class Cells {
     }
   }
 
-  /// What a cell alone looks like.
+  /// Infers the type of a single cell.
   static Kind kind(String cell) {
     String content = cell.strip();
     if (NUMBER.matcher(content).matches() && TypedForm.number(content) != null) {
@@ -60,7 +60,7 @@ final class Cells {
     return json(content) == null ? Kind.TEXT : Kind.JSON;
   }
 
-  /// The value of a cell that is an array or an object; null for any other.
+  /// Parses a cell that contains a JSON array or object. Returns null for any other cell.
   static @Nullable AttributeValue json(String cell) {
     if (!cell.startsWith("{") && !cell.startsWith("[")) {
       return null;
@@ -72,7 +72,7 @@ final class Cells {
     }
   }
 
-  /// The value of a cell that names its own type, as `{"N":"5"}` does; null for any other.
+  /// Parses a cell in DynamoDB JSON, such as `{"N":"5"}`. Returns null for any other cell.
   static @Nullable AttributeValue typed(String cell) {
     AttributeValue json = cell.startsWith("{\"") ? json(cell) : null;
     return json == null ? null : TypedForm.value(json);
@@ -89,7 +89,7 @@ final class Cells {
         .replaceAll("\\p{Cc}", " ");
   }
 
-  /// Whether the apostrophe in front of a cell is a mark.
+  /// Whether the cell starts with an apostrophe that is an escape mark rather than data.
   static boolean isMarked(String cell) {
     int start = 0;
     while (start < cell.length() && cell.charAt(start) == '\'') {
@@ -98,21 +98,21 @@ final class Cells {
     return start > 0 && start < cell.length() && needsMark(cell.substring(start));
   }
 
-  /// The text of a cell, without its mark.
+  /// Returns a cell's text without its escape mark.
   static String text(String cell) {
     return isMarked(cell) ? cell.substring(1) : cell;
   }
 
-  /// The cell of a text.
+  /// Returns the cell for a string, escaped if necessary.
   ///
-  /// @param isAlike whether the whole column looks like something else than text
+  /// @param isAlike whether every string in the column looks like the same non-string type
   static String marked(String text, boolean isAlike) {
     boolean isFormula = needsMark(text) && kind(text) == Kind.TEXT;
     boolean isTyped = typed(text) != null;
     return isFormula || isTyped || (isAlike && kind(text) != Kind.TEXT) ? "'" + text : text;
   }
 
-  /// Whether text must be told from a formula, a value, or a text with a mark.
+  /// Whether the text could be mistaken for a formula, another type or an already escaped string.
   private static boolean needsMark(String text) {
     boolean isFormula = FORMULA.indexOf(text.charAt(0)) >= 0 && !SIGNED.matcher(text).matches();
     return isFormula || kind(text) != Kind.TEXT || isMarked(text);

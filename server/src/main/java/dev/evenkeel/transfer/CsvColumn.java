@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A column of a CSV file: first it sees all its cells and finds what they are, then it reads them.
+/// A column of a CSV file. The first pass infers its type from all its cells, and the second
+/// converts them.
 ///
-/// A column is a number only where every cell is one. What could be two things is never guessed:
-/// where `1.234` may be a thousand and more, the person has to say.
+/// A column is numeric only if every cell is a number. Ambiguous values are never guessed: if the
+/// point in `1.234` could be a thousands separator, the user must specify the decimal separator.
 final class CsvColumn {
   private static final Pattern WITH_COMMA =
       Pattern.compile("-?(0|[1-9]\\d*|[1-9]\\d{0,2}(\\.\\d{3})+)(,\\d+)?" + Cells.EXPONENT);
@@ -25,7 +26,7 @@ final class CsvColumn {
   private final boolean readsTypedValues;
   private final @Nullable Decimal decimal;
 
-  /// What it is by the table's key or the person's word; null where the cells decide.
+  /// The type dictated by the table's key or by `--types`; null if it is inferred from the cells.
   private final @Nullable Kind given;
 
   private @Nullable Kind seen;
@@ -35,7 +36,7 @@ final class CsvColumn {
   private long numbers;
   private long others;
 
-  /// The first cell that is no number.
+  /// Describes the first cell that is not a number.
   private String odd = "";
 
   /// The first cell that loses a trailing zero when it is stored as a number.
@@ -65,7 +66,7 @@ final class CsvColumn {
     return given != null ? given : seen == null ? Kind.TEXT : seen;
   }
 
-  /// @param isForeign whether the file is of a country that writes commas for points
+  /// @param isForeign whether the file probably comes from a locale that uses decimal commas
   void see(long line, String cell, boolean isForeign) {
     hasValues |= !cell.isBlank();
     if (cell.isBlank() || name.isEmpty() || (readsTypedValues && Cells.typed(cell) != null)) {
@@ -73,7 +74,7 @@ final class CsvColumn {
     }
     String content = cell.strip();
     if (decimal == null && isForeign && MAYBE_THOUSANDS.matcher(content).matches()) {
-      ambiguous = ambiguous == null ? "line " + line + ": " + content : ambiguous;
+      ambiguous = ambiguous == null ? "line " + line + ": ambiguous number '" + content + "'" : ambiguous;
     } else {
       hasOtherPoints |= content.indexOf('.') >= 0;
     }
@@ -96,29 +97,27 @@ final class CsvColumn {
     seen = seen == null || seen == kind ? kind : Kind.TEXT;
   }
 
-  /// @throws TextFault when its numbers may be others than they seem
+  /// @throws TextFault if the column's numbers are ambiguous
   void decide() throws TextFault {
     if (kind() == Kind.NUMBER && ambiguous != null && !hasOtherPoints) {
       throw new TextFault(
           ambiguous
-              + " in column "
-              + name
-              + " may be a thousand and more, or a number below; say --decimal comma or --decimal"
-              + " point");
+              + " in column '" + name + "'; pass --decimal comma or --decimal point");
     }
   }
 
-  /// What a person should know who expects numbers; empty where there is nothing.
+  /// Explains why a column that looks numeric is imported as text. Empty if there is nothing to
+  /// report.
   String hint() {
     if (kind() != Kind.TEXT || given != null) {
       return "";
     }
     if (hasCommas && decimal == null) {
       return name
-          + " has commas in its numbers and stays text (--decimal comma or point reads them)";
+          + " is imported as text because its numbers contain commas (pass --decimal comma or point)";
     }
     return numbers > 0 && numbers >= others
-        ? name + " stays text, for " + odd + " among its numbers"
+        ? name + " is imported as text because " + odd + ", which is not a number"
         : "";
   }
 
@@ -141,7 +140,7 @@ final class CsvColumn {
         : List.of();
   }
 
-  /// The number as DynamoDB writes it; what is none stays as it is.
+  /// Normalizes a number to DynamoDB's notation. Other content does not become a valid number.
   private String pointed(String content) {
     if (decimal == Decimal.POINT && WITH_POINT.matcher(content).matches()) {
       return content.replace(",", "");
@@ -149,13 +148,13 @@ final class CsvColumn {
     if (decimal != Decimal.COMMA) {
       return content;
     }
-    // A point that parts no thousands is no number here.
+    // With decimal commas, a point that is not a thousands separator makes the cell non-numeric.
     return WITH_COMMA.matcher(content).matches()
         ? content.replace(".", "").replace(',', '.')
         : content.replace('.', ' ');
   }
 
-  /// @throws TextFault when the cell is not what the column is
+  /// @throws TextFault if the cell does not have the column's type
   AttributeValue value(long line, String cell, TypeConversions conversions) throws TextFault {
     AttributeValue typed = readsTypedValues ? Cells.typed(cell) : null;
     if (typed != null) {
@@ -185,13 +184,8 @@ final class CsvColumn {
     if (value == null) {
       boolean hasComma = kind() == Kind.NUMBER && WITH_COMMA.matcher(content).matches();
       throw new TextFault(
-          name
-              + " is "
-              + kind()
-              + ", and '"
-              + Cells.brief(content)
-              + "' is none"
-              + (hasComma ? " (--decimal comma reads decimal commas)" : ""));
+          "invalid value '" + Cells.brief(content) + "' in column '" + name + "': expected " + kind()
+              + (hasComma ? " (pass --decimal comma for decimal commas)" : ""));
     }
     return value;
   }

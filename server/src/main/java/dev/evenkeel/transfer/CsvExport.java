@@ -23,21 +23,24 @@ import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a CSV file of items, which are read twice: only the last may have the last column.
+/// Converts exported items to CSV. It reads them twice, because any item may introduce a new
+/// column.
 ///
-/// Numbers, truths, lists and maps stand as they are where a column has nothing else, and texts
-/// always do. A value that would come back as another type names its own, as in `{"N":"5"}`.
+/// Strings are written as plain cells. So are numbers, Booleans, lists and maps, if their column
+/// has only that type. A value that would be imported as a different type is written as DynamoDB
+/// JSON, such as `{"N":"5"}`.
 final class CsvExport {
-  /// By which spreadsheets know UTF-8.
+  /// The byte order mark by which spreadsheets recognize UTF-8.
   private static final String MARK = "\uFEFF";
 
   private CsvExport() {}
 
-  /// What a column holds.
+  /// The types of value seen in a column.
   private static final class Column {
     private boolean hasTexts;
 
-    /// What all texts look like, and all other values are; null for nothing or several.
+    /// The type that all strings resemble, and the common type of all other values; null if there
+    /// is none.
     private Cells.@Nullable Kind texts;
 
     private Cells.@Nullable Kind others;
@@ -81,7 +84,7 @@ final class CsvExport {
         : new String(JsonText.bytes(PlainForm.of(value)), UTF_8);
   }
 
-  /// A key's cell: the table says what it is.
+  /// Returns the cell for a key attribute, whose type is known from the table's schema.
   private static String ofKey(AttributeValue value) {
     return switch (value) {
       case AttributeValue.S(var text) ->
@@ -91,7 +94,7 @@ final class CsvExport {
     };
   }
 
-  /// @param items DynamoDB's JSON, an item a line
+  /// @param items a file in DynamoDB JSON, with one item per line
   static void write(Path items, TableShape table, OutputStream to) throws IOException {
     SequencedMap<String, Column> columns = new LinkedHashMap<>();
     table.keys().forEach(key -> columns.put(key, new Column()));
@@ -136,8 +139,8 @@ final class CsvExport {
         return members;
       }
     } catch (TextFault _) {
-      // Said below.
+      // Falls through to the error below.
     }
-    throw new IOException("the items that were kept for the export cannot be read");
+    throw new IOException("the export's temporary file is corrupt");
   }
 }

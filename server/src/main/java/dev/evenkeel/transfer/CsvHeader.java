@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// @param rowsAbove the number of non-empty rows above the header
 record CsvHeader(
     char delimiter, boolean isSpaced, CsvReader.Row row, List<String> names, int rowsAbove) {
-  /// The column in which a file of rejected rows has the reasons.
+  /// The header of the column that holds the reasons in a file of rejected rows.
   static final String REASON = "(refused because)";
 
-  /// In order of preference.
+  /// The supported delimiters, in order of preference.
   static final String DELIMITERS = ",;\t|";
 
   private static final int ROWS_ABOVE_MAX = 50;

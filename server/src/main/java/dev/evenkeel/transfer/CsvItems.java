@@ -12,7 +12,8 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A CSV file as a spreadsheet or [CsvExport] saves it: rows below the one that names the key.
+/// Reads items from a CSV file saved by a spreadsheet or by [CsvExport]. Each row below the header
+/// is one item.
 final class CsvItems implements ItemSource {
   private final CsvReader rows;
   private final CsvHeader header;
@@ -31,9 +32,9 @@ final class CsvItems implements ItemSource {
     this.columns = columns;
   }
 
-  /// Reads the whole file once, to find out what its columns are.
+  /// Opens the file, first reading it once to infer the column types.
   ///
-  /// @throws TextFault when no row names the key, or a column may be two things
+  /// @throws TextFault if no row names the key, or a column is ambiguous
   static CsvItems open(ItemFile file, TableShape table, ReadingOptions options)
       throws IOException, TextFault {
     CsvHeader header = CsvHeader.find(file, table);
@@ -67,7 +68,7 @@ final class CsvItems implements ItemSource {
           case "binary", "B" -> Kind.BINARY;
           case String other ->
               throw new TextFault(
-                  "--types: '" + other + "' is none of text, number, truth, json and binary");
+                  "--types: '" + other + "' is not one of text, number, truth, json or binary");
         };
     Kind ofKey =
         switch (table.types().get(name)) {
@@ -114,7 +115,7 @@ final class CsvItems implements ItemSource {
     return "CSV with "
         + between
         + (header.isSpaced() ? " and spaces" : "")
-        + (above == 0 ? "" : ", " + above + (above == 1 ? " row" : " rows") + " above the names")
+        + (above == 0 ? "" : ", " + above + (above == 1 ? " row" : " rows") + " above the header")
         + (kinds.isEmpty() ? "; all columns are text" : "; " + kinds + ", the rest is text")
         + hints;
   }
@@ -138,7 +139,7 @@ final class CsvItems implements ItemSource {
     }
     if (row.cells().size() > columns.size()) {
       throw new TextFault(
-          "there are " + row.cells().size() + " cells for " + columns.size() + " columns");
+          "the row has " + row.cells().size() + " cells but the header has " + columns.size());
     }
     if (shortRowLine == 0 && row.cells().size() < columns.size()) {
       shortRowLine = row.line();

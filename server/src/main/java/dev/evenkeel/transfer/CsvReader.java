@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Rows of cells, as spreadsheets save them: cells with delimiters, line breaks or quotation marks
-/// stand in quotation marks. Lines end in any of the three ways.
+/// Parses CSV as spreadsheets write it: cells that contain delimiters, line breaks or quotes are
+/// quoted. Lines may end in LF, CR or CRLF.
 final class CsvReader implements Closeable {
   /// The memory that a cell needs besides its text, in characters.
   private static final int CELL_OVERHEAD = 16;
@@ -25,24 +25,24 @@ final class CsvReader implements Closeable {
 
   private String problem = "";
 
-  /// @param line where it begins, from 1
+  /// @param line the line on which the row starts, counted from 1
   /// @param cells empty if the row is too large
   /// @param problem why the row must be rejected; empty for a valid row
   record Row(long line, List<String> cells, String problem) {
-    /// The cell of a column; empty where the row is shorter.
+    /// Returns the cell in a column, or an empty string if the row is too short.
     String cell(int column) {
       return column < cells.size() ? cells.get(column) : "";
     }
   }
 
-  /// @param isSpaced whether a space behind a delimiter belongs to it
+  /// @param isSpaced whether a space after a delimiter is part of the delimiter
   CsvReader(Reader text, char delimiter, boolean isSpaced) {
     this.text = new TextCursor(text);
     this.isSpaced = isSpaced;
     this.delimiter = delimiter;
   }
 
-  /// The next row that has a cell with something in it; null at the end.
+  /// Returns the next non-blank row, or null at the end of the file.
   @Nullable Row next() throws IOException, TextFault {
     while (text.peek() != TextCursor.END) {
       Row row = row();
@@ -99,7 +99,7 @@ final class CsvReader implements Closeable {
     long line = text.line();
     for (int next = text.take(); next != '"' || text.takeIf('"'); next = text.take()) {
       if (next == TextCursor.END) {
-        throw new TextFault("line " + line + ": a cell begins with \" and never ends");
+        throw new TextFault("line " + line + ": unclosed quote in a cell");
       }
       append(next);
     }
@@ -116,7 +116,7 @@ final class CsvReader implements Closeable {
     text.close();
   }
 
-  /// Whether a space stands behind every delimiter of the first lines.
+  /// Whether every delimiter in the first lines is followed by a space.
   static boolean isSpaced(String beginning, char delimiter) {
     String lines =
         beginning

@@ -2,11 +2,11 @@ package dev.evenkeel.transfer;
 
 import java.util.List;
 
-/// Rows as spreadsheets read them.
+/// Formats CSV rows that spreadsheets can read.
 final class CsvText {
   private CsvText() {}
 
-  /// One row with its end.
+  /// Formats one row, including its line terminator.
   static String row(List<String> cells, char delimiter) {
     StringBuilder row = new StringBuilder();
     for (int at = 0; at < cells.size(); at++) {

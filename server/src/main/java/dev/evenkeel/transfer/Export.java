@@ -34,11 +34,11 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/// Copies a table into a file, by a parallel scan.
+/// Exports a table to a file with a parallel scan.
 ///
-/// Pages go into a file beside the one that is asked for, which gets its name when it is complete.
-/// A [Bookmark] has the place of every segment of the scan, and the file's length at that time: an
-/// export that was interrupted cuts the file there and goes on.
+/// Pages are written to a temporary file, which is renamed when it is complete. A [Bookmark]
+/// records each segment's position and the file's length at that point. An interrupted export
+/// truncates the file to that length and resumes.
 public final class Export {
   /// The extension of a compressed file.
   public static final String GZIP = ".gz";
@@ -55,24 +55,24 @@ public final class Export {
   private final Form form;
   private final Tally tally;
 
-  /// Holds for all below.
+  /// Guards the fields below.
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// Where each segment goes on: a key, [#DONE], or missing before its first page.
+  /// Each segment's position: the last evaluated key, [#DONE], or absent before its first page.
   private final Map<String, AttributeValue> places = new LinkedHashMap<>();
 
   private long marked = System.nanoTime();
   private long bytes;
 
-  /// What a file of items looks like.
+  /// The output formats.
   public enum Form {
-    /// Plain JSON, an item a line.
+    /// Plain JSON, one item per line.
     LINES,
-    /// Plain JSON in an array.
+    /// A plain JSON array.
     ARRAY,
-    /// DynamoDB's JSON, an item a line, as AWS exports to S3.
+    /// DynamoDB JSON, one item per line, as in AWS's exports to S3.
     TYPED,
-    /// A table for spreadsheets.
+    /// CSV for spreadsheets.
     CSV
   }
 
@@ -85,7 +85,7 @@ public final class Export {
     tally.bytesAll().set(0);
   }
 
-  /// Writes the table to a stream, which nobody can go on with.
+  /// Writes the table to a stream. This kind of export cannot be resumed.
   public void run(OutputStream out) throws IOException, CallFailure, InterruptedException {
     if (form != Form.CSV) {
       scan(out, null);
@@ -102,10 +102,10 @@ public final class Export {
     }
   }
 
-  /// Writes the table to a file, going on where the same export was interrupted. A name that ends
+  /// Writes the table to a file, resuming an interrupted run of the same export. A name that ends
   /// in `.gz` selects gzip compression.
   ///
-  /// @param goesOn told how many items were there already, if any
+  /// @param goesOn called with the number of items already exported, if the export resumes
   public void run(Path file, LongConsumer goesOn)
       throws IOException, CallFailure, InterruptedException {
     Path part = file.resolveSibling(file.getFileName() + ".part");

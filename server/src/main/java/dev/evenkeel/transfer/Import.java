@@ -14,11 +14,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Copies a file into a table.
+/// Imports a file into a table.
 ///
-/// Every few seconds all requests are waited for, and how far the copy is goes into a [Bookmark].
-/// So after an interruption a few seconds' items are written again, in the same order, which
-/// changes nothing.
+/// Every few seconds, it waits for all pending requests and saves its position in a [Bookmark]. A
+/// resumed import rewrites the last few seconds of items in the same order, which is harmless.
 public final class Import {
   private static final Duration BETWEEN_MARKS = Duration.ofSeconds(2);
   private static final String ITEMS = "items";
@@ -34,32 +33,33 @@ public final class Import {
   private long entries;
   private long repeated;
 
-  /// Who is told of what happens on the way.
+  /// Receives events during an import.
   public interface Listener {
-    /// How the file is read.
+    /// Reports the detected file format.
     void begins(String note);
 
-    /// The copy goes on behind what was done before.
+    /// Reports that the import resumes an earlier run.
     ///
-    /// @param items done before
+    /// @param items the number of items already processed
     void goesOn(long items);
 
-    /// An entry was not taken; any thread.
+    /// Reports a rejected entry. May be called from any thread.
     void refused(long line, String reason);
 
     /// Reports input that was changed or left out without being rejected.
     void warn(String warning);
   }
 
-  /// What became of a file.
+  /// The result of an import.
   ///
-  /// @param items read, refused ones too
-  /// @param refused how many the table did not take
-  /// @param repeated how many had the key of an earlier one and took its place; at least
-  /// @param refusals the file of those that were refused; null when there are none
+  /// @param items the number of items read, including rejected ones
+  /// @param refused the number of rejected items
+  /// @param repeated a lower bound on the number of items that replaced an earlier one with the
+  ///     same key
+  /// @param refusals the file of rejected items, or null if there are none
   public record Outcome(long items, long refused, long repeated, @Nullable Path refusals) {}
 
-  /// @param patience how long throttling and lost connections are borne
+  /// @param patience how long to retry after throttling or a lost connection
   public Import(DynamoClient client, TableShape table, Duration patience, Listener listener) {
     this(client, table, patience, listener, BETWEEN_MARKS);
   }
@@ -77,9 +77,9 @@ public final class Import {
     this.listener = listener;
   }
 
-  /// @param isResumable whether the file will be there again, and its folder can be written
-  /// @throws TextFault when the file cannot be read as items
-  /// @throws CallFailure when the server gives up; what was written stays
+  /// @param isResumable whether the file persists and its directory is writable
+  /// @throws TextFault if the file cannot be parsed as items
+  /// @throws CallFailure if a request fails permanently; items already written remain in the table
   public Outcome run(Path file, ReadingOptions options, boolean isResumable, Tally tally)
       throws IOException, TextFault, CallFailure, InterruptedException {
     ItemFile opened = new ItemFile(file, options, tally.bytes());
@@ -168,7 +168,8 @@ public final class Import {
         REFUSED_BYTES, AttributeValue.N.of(refusals.bytes()));
   }
 
-  /// Another file under the same name is another job, and so are other options.
+  /// Identifies the import for resuming. A modified file or different options make it a different
+  /// job.
   private String job(Path file, ReadingOptions options) throws IOException {
     return "import into "
         + table.name()

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/// A file of items in whatever form and encoding, packed with gzip or not.
+/// A file of items in any supported format and encoding, optionally compressed with gzip.
 final class ItemFile {
   private static final int BEGINNING_CHARS = 64 * 1024;
   private static final int BUFFER_BYTES = 256 * 1024;
@@ -35,7 +35,7 @@ final class ItemFile {
   private final String beginning;
   private final AtomicLong bytesRead;
 
-  /// @param bytesRead counts what is read of the file itself
+  /// @param bytesRead counts the raw bytes read from the file, before decompression
   ItemFile(Path path, ReadingOptions options, AtomicLong bytesRead) throws IOException, TextFault {
     this.path = path;
     this.bytesRead = bytesRead;
@@ -53,7 +53,7 @@ final class ItemFile {
               ? found
               : new SavedFile(options.encoding(), found.markBytes(), false);
     }
-    // SavedFile has already checked a file that it found to be UTF-8 without a byte order mark.
+    // Detection has already validated a file that it found to be UTF-8 without a byte order mark.
     if (options.encoding() != null || !saved.equals(new SavedFile(UTF_8, 0, false))) {
       requireDecodable();
     }
@@ -103,7 +103,7 @@ final class ItemFile {
         : new BufferedInputStream(file, BUFFER_BYTES);
   }
 
-  /// The text from its first letter on.
+  /// Opens a reader at the start of the text.
   Reader reader() throws IOException {
     return saved.reader(bytes());
   }
@@ -113,21 +113,21 @@ final class ItemFile {
     return saved.reader(decompressed(Files.newInputStream(path)));
   }
 
-  /// The first letters, by which the form is told.
+  /// Returns the start of the text, which is used to detect the format.
   String beginning() {
     return beginning;
   }
 
-  /// Says what the person should know of the encoding; empty where there is nothing.
+  /// Returns a note for the user if the encoding was guessed, otherwise an empty string.
   String encodingNote() {
     return saved.isGuess()
-        ? "; the letters are read as " + saved.encoding() + " (--encoding names another)"
+        ? "; assuming " + saved.encoding() + " encoding (override with --encoding)"
         : "";
   }
 
-  /// The items, by what the file holds, whatever its name is.
+  /// Opens the file's items, detecting the format from the content rather than the name.
   ItemSource items(TableShape table, ReadingOptions options) throws IOException, TextFault {
-    // Notes of refused lines; where they stand above a table they are its title.
+    // Skip the comment lines of a JSON reject file. Before CSV, such lines count as a title.
     String start = NOTES.matcher(beginning.stripLeading()).replaceFirst("");
     if (start.isEmpty()) {
       throw new TextFault("the file is empty");
@@ -141,7 +141,7 @@ final class ItemFile {
       throw new TextFault("--format dynamodb: the file does not start with a JSON object or array");
     }
     ItemSource items = CsvItems.open(this, table, options);
-    // It was read once already.
+    // Reset the progress after the pass that inferred the column types.
     bytesRead.set(0);
     return items;
   }
@@ -166,7 +166,7 @@ final class ItemFile {
     }
   }
 
-  /// Counts what is read through it.
+  /// An input stream that counts the bytes read.
   private static final class Counted extends FilterInputStream {
     private final AtomicLong bytes;
 

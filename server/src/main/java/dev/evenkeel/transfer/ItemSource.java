@@ -6,31 +6,31 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The items of a file, one after the other.
+/// Reads the items of a file sequentially.
 interface ItemSource extends Closeable {
-  /// The next one; null at the end.
+  /// Returns the next entry, or null at the end of the file.
   ///
-  /// @throws TextFault when nothing behind it can be read either
+  /// @throws TextFault if the rest of the file cannot be parsed
   @Nullable Entry next() throws IOException, TextFault;
 
-  /// How the file was read, for the person who wrote it.
+  /// Describes the detected format for the user.
   String note();
 
   /// Describes the input that was changed or left out. Complete after the last entry.
   List<String> warnings();
 
-  /// The ending of a file in which refused entries are kept so that they can be read again: as
-  /// JSON, an item a line, unless the source has another form.
+  /// Returns the extension of the reject file, which can itself be imported. The default format is
+  /// JSON Lines.
   default String ending() {
     return "jsonl";
   }
 
-  /// What such a file begins with.
+  /// Returns the header of the reject file.
   default String head() {
     return "";
   }
 
-  /// An entry as it stood in this file, and why it was refused.
+  /// Formats an entry's original text and the reason for its rejection, for the reject file.
   default String refused(Entry entry, String reason) {
     String record = String.join("", entry.source());
     return "# line " + entry.line() + ": " + oneLine(reason) + "\n" + oneLine(record) + "\n";

@@ -133,7 +133,7 @@ final class JsonItems implements ItemSource {
 
   @Override
   public String note() {
-    return layout == Layout.LINES ? "JSON, an item a line" : "JSON";
+    return layout == Layout.LINES ? "JSON Lines" : "JSON";
   }
 
   @Override

@@ -5,27 +5,21 @@ import dev.evenkeel.client.TextFault;
 import dev.evenkeel.model.AttributeValue;
 import dev.evenkeel.model.Numbers;
 
-/// An item's key as a text that no other key has.
+/// Encodes an item's key as a string that is unique to that key.
 final class KeyText {
   private KeyText() {}
 
-  /// @throws TextFault when the item has no key that fits the table
+  /// @throws TextFault if the item's key does not match the table's key schema
   static String of(AttributeValue.M item, TableShape table) throws TextFault {
     StringBuilder text = new StringBuilder();
     for (String name : table.keys()) {
       AttributeValue value = item.values().get(name);
       if (value == null) {
-        throw new TextFault("the key " + name + " is missing");
+        throw new TextFault("key attribute '" + name + "' is missing");
       }
       if (value.type() != table.types().get(name)) {
         throw new TextFault(
-            "the key "
-                + name
-                + " is of type "
-                + value.type()
-                + ", and "
-                + table.types().get(name)
-                + " in the table");
+            "key attribute '" + name + "' has type " + value.type() + ", but the table requires " + table.types().get(name));
       }
       String part =
           switch (value) {

@@ -8,23 +8,24 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// Items as people write JSON: texts, numbers, truths, null, lists and maps are themselves.
+/// Converts between items and plain JSON. Strings, numbers, Booleans, null, lists and maps use
+/// their natural JSON form. The other types use DynamoDB JSON:
 ///
-/// | | |
+/// | Type | JSON |
 /// |---|---|
-/// | a set | `{"SS":["a","b"]}`, `{"NS":["1","2"]}`, `{"BS":["aGk="]}` |
+/// | set | `{"SS":["a","b"]}`, `{"NS":["1","2"]}`, `{"BS":["aGk="]}` |
 /// | binary | `{"B":"aGk="}` |
 ///
-/// That is, what JSON lacks stands in DynamoDB's form, and wherever a value has that form it is
-/// read so: an item may be plain, typed, or both. A map that would be taken for it is written typed
-/// as a whole, `{"M":{…}}`, so every value comes back as it was.
+/// DynamoDB JSON is recognized wherever it appears, so an item may be plain, typed or mixed. A map
+/// that could be mistaken for a typed value is written as `{"M":{…}}`, so every value survives a
+/// round trip.
 public final class PlainForm {
   private static final Set<String> TYPES =
       Set.of("S", "N", "B", "SS", "NS", "BS", "M", "L", "BOOL", "NULL");
 
   private PlainForm() {}
 
-  /// A value as `JsonText` writes it.
+  /// Converts a value to plain JSON, ready for `JsonText` to write.
   public static AttributeValue of(AttributeValue value) {
     return switch (value) {
       case AttributeValue.SS _, AttributeValue.NS _, AttributeValue.BS _, AttributeValue.B _ ->
@@ -44,14 +45,14 @@ public final class PlainForm {
         && TYPES.contains(members.firstEntry().getKey());
   }
 
-  /// An item, whose attributes may have any name.
+  /// Converts an item to plain JSON. Its attribute names are never treated as type descriptors.
   public static AttributeValue.M ofItem(AttributeValue.M item) {
     SequencedMap<String, AttributeValue> members = new LinkedHashMap<>();
     item.values().forEach((name, value) -> members.put(name, of(value)));
     return new AttributeValue.M(members);
   }
 
-  /// The value that `json` stands for.
+  /// Decodes a value from plain JSON.
   public static AttributeValue value(AttributeValue json) {
     return switch (json) {
       case AttributeValue.M map -> {
@@ -66,7 +67,7 @@ public final class PlainForm {
     };
   }
 
-  /// The item that `json` stands for: in a large file most are what they are already.
+  /// Decodes an item from plain JSON. Most items need no conversion and are returned as they are.
   public static AttributeValue.M item(AttributeValue.M json) {
     if (areThemselves(json.values().values())) {
       return json;
@@ -87,7 +88,7 @@ public final class PlainForm {
     };
   }
 
-  /// A loop, for it runs for every object of a file.
+  /// Uses a loop rather than a stream, because it runs for every object in a file.
   private static boolean areThemselves(Collection<AttributeValue> all) {
     for (AttributeValue each : all) {
       if (!isItself(each)) {

@@ -4,12 +4,11 @@ import java.nio.charset.Charset;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What a person says of a file, where it does not say it itself.
+/// The user's options for reading a file, which override automatic detection.
 ///
-/// @param encoding null: found by what the file holds
-/// @param decimal how numbers of a CSV file are written; null: with a point, unless that can be
-///   mistaken
-/// @param kinds of columns, by name: `text`, `number`, `truth`, `json` or `binary`
+/// @param encoding the character encoding, or null to detect it
+/// @param decimal the decimal separator in a CSV file; null means a point, unless that is ambiguous
+/// @param kinds the column types by name: `text`, `number`, `truth`, `json` or `binary`
 /// @param format how JSON objects such as `{"N":"12"}` are read
 public record ReadingOptions(
     @Nullable Charset encoding,
@@ -18,15 +17,15 @@ public record ReadingOptions(
     Format format) {
   /// Whether objects with a type descriptor are typed values or maps.
   public enum Format {
-    /// Typed values, wherever they appear.
+    /// Reads such objects as typed values, wherever they appear.
     AUTO,
-    /// Always maps.
+    /// Always reads such objects as maps.
     PLAIN,
-    /// Typed values; an item with any other attribute is rejected.
+    /// Requires typed values, and rejects an item that has any other attribute.
     DYNAMODB
   }
 
-  /// The sign between whole and part.
+  /// The decimal separator.
   public enum Decimal {
     POINT,
     COMMA

@@ -12,8 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Entries that were not taken, in a file of their own with the reasons: put right, it can be
-/// imported as it is. Any thread.
+/// Writes rejected entries and their reasons to a separate file, which can be imported as is once
+/// the entries are corrected. Thread-safe.
 final class Refusals implements AutoCloseable {
   private final ItemSource source;
   private final Path file;
@@ -23,8 +23,8 @@ final class Refusals implements AutoCloseable {
   private long count;
   private long bytes;
 
-  /// @param count of a copy that goes on
-  /// @param bytes that the file had then
+  /// @param count the number of entries rejected before a resumed import was interrupted
+  /// @param bytes the size of the file at that point
   Refusals(ItemSource source, Path file, Import.Listener listener, long count, long bytes) {
     this.source = source;
     this.file = file;
@@ -49,7 +49,7 @@ final class Refusals implements AutoCloseable {
 
   private void write(String text) throws IOException {
     if (out == null) {
-      // What was added behind the last mark comes again.
+      // Discard entries written after the last checkpoint; they will be rejected again.
       FileChannel channel =
           FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       channel.truncate(bytes).position(bytes);

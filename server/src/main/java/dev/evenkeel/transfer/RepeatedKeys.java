@@ -1,6 +1,6 @@
 package dev.evenkeel.transfer;
 
-/// Notices keys that came before, in memory that does not grow: it knows the first million.
+/// Detects duplicate keys in fixed memory by remembering hashes of the first million keys.
 final class RepeatedKeys {
   private static final int SLOTS = 1 << 21;
   private static final int KEPT_MAX = SLOTS / 2;
@@ -10,7 +10,7 @@ final class RepeatedKeys {
   private final long[] hashes = new long[SLOTS];
   private int kept;
 
-  /// Whether that key came before. Of two different ones it is wrong once in some 10^13 times.
+  /// Whether this key has been seen before. The false positive rate is about 1 in 10^13.
   boolean isRepeated(String key) {
     long hash = FNV_BASIS;
     for (int at = 0; at < key.length(); at++) {

@@ -25,7 +25,8 @@ final class SizeLimits {
             && text.chars().filter(c -> c == ',' || c == '[' || c == '{').count() > SEPARATORS_MAX);
   }
 
-  /// A lower bound of the size that DynamoDB counts for a value. The server makes the exact check.
+  /// Returns a lower bound on a value's size by DynamoDB's rules. The server performs the exact
+  /// check.
   static long bytesMin(AttributeValue value) {
     return switch (value) {
       case AttributeValue.S(var text) -> text.length();

@@ -2,11 +2,11 @@ package dev.evenkeel.transfer;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// How far a copy is, for whoever watches. Any thread.
+/// The progress of an import or export. Thread-safe.
 ///
-/// @param items that were copied
-/// @param bytes of the file that were read or written
-/// @param bytesAll of the whole file; 0 where nobody knows
+/// @param items the number of items transferred
+/// @param bytes the bytes of the file read or written so far
+/// @param bytesAll the size of the whole file, or 0 if it is unknown
 public record Tally(AtomicLong items, AtomicLong bytes, AtomicLong bytesAll) {
   public Tally() {
     this(new AtomicLong(), new AtomicLong(), new AtomicLong());

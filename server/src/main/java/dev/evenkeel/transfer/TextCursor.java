@@ -51,12 +51,12 @@ final class TextCursor implements Closeable {
     return next == END || next == '\n' || next == '\r';
   }
 
-  /// The line of the next character, from 1.
+  /// Returns the line number of the next character, counted from 1.
   long line() {
     return line;
   }
 
-  /// The number of characters consumed.
+  /// Returns the number of characters consumed.
   long offset() {
     return bufferOffset + at;
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class TypeConversions {
   private static final int ATTRIBUTES_MAX = 10;
 
-  /// The first line of each attribute.
+  /// The line of the first conversion in each attribute.
   private final Map<String, Long> lines = new LinkedHashMap<>();
 
   private long count;

@@ -1,28 +1,28 @@
-/// Items in files, and copying whole files into tables and back.
+/// Imports files into tables and exports tables to files.
 ///
 /// ```
-/// file ─▶ ItemFile ─▶ ItemSource ────────────▶ Import ─▶ BatchWriter ─▶ 8 requests at a time
-///         encoding,   JsonItems ◀ JsonSplitter   │
-///         gzip        CsvItems ◀ CsvReader       ├▶ Refusals   x.refused.csv: rows with their reasons
-///                                                └▶ Bookmark   x.csv.progress: how far it is
-/// 4 segments of a scan ─▶ Export ─▶ x.part ─▶ x  (CsvExport makes rows of the items first)
-///                           └▶ Bookmark
+/// file ─▶ ItemFile ─▶ ItemSource ─────────────▶ Import ─▶ BatchWriter ─▶ 8 concurrent requests
+///         encoding,   JsonItems ◀ JsonSplitter    ├▶ RejectFile    x.refused.csv
+///         gzip        CsvItems ◀ CsvReader        └▶ ResumePoint   x.csv.progress
+///
+/// 4 scan segments ─▶ Export ─▶ x.part ─▶ x   (through CsvExport for CSV)
+///                      └▶ ResumePoint
 /// ```
 ///
-/// - [PlainForm] is JSON as people write it; what JSON lacks stands in DynamoDB's form.
-/// - Memory does not grow with the file: what a file needs to be known as a whole (its encoding,
-///   the kinds of its columns) is found by reading it twice.
-/// - Nothing is guessed that may be wrong: a cell that can be two things is a [Cells] question with
-///   an option as its answer, and a [dev.evenkeel.client.TextFault] names the line.
+/// - [PlainForm] is ordinary JSON. Types that JSON lacks are written as DynamoDB JSON.
+/// - Memory use does not grow with the file size. Properties of the whole file, such as its
+///   encoding and column types, are determined in a separate pass.
+/// - Ambiguous input is never guessed. If a cell has two possible meanings ([Cells]), a
+///   [dev.evenkeel.client.TextFault] names the line and the option that resolves it.
 /// - No input is skipped or changed silently: a record is imported as written, rejected with a
 ///   reason, or covered by a warning. [SizeLimits] bounds the memory of a single record.
-/// - Every item comes back from each format as it was.
-/// - After an interruption a copy does its last seconds again, which changes nothing: the same
-///   items are written in the same order, and pages behind the mark are cut off.
+/// - Every item survives a round trip through every format unchanged.
+/// - A resumed transfer repeats its last few seconds, which is harmless. An import writes the same
+///   items in the same order, and an export truncates the pages written after the resume point.
 ///
-/// Threads: one reads or writes the file; requests have threads of their own.
+/// Threading: one thread reads or writes the file at a time, and requests run on their own threads.
 ///
-/// What is not here: calls themselves (`client`), what people see of a copy (`cli`).
+/// API calls and progress display are in other packages.
 @NullMarked
 package dev.evenkeel.transfer;
 

@@ -8,14 +8,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The groups of the log, and what they are told: on a thread of its own, so that the writer goes
-/// on with the next batch at once.
+/// Tracks the log's groups and notifies their listeners. Notifications run on a dedicated thread so
+/// that the writer can start the next batch immediately.
 final class Acknowledgements {
   private final Executor executor;
   private final LogMeter meter;
   private final ConcurrentSkipListMap<Long, LogGroup> groups = new ConcurrentSkipListMap<>();
 
-  /// What was accepted and is not durable yet, each record in whole blocks.
+  /// Total size of the records that are accepted but not yet durable, each rounded up to whole
+  /// blocks.
   private final AtomicLong pendingBytes = new AtomicLong();
 
   private volatile @Nullable IOException failure;
@@ -27,7 +28,7 @@ final class Acknowledgements {
 
   void add(LogGroup group) {
     if (groups.putIfAbsent(group.number(), group) != null) {
-      throw new IllegalStateException("group " + group.number() + " is in the log already");
+      throw new IllegalStateException("group " + group.number() + " is already in the log");
     }
     @Nullable IOException cause = failure;
     if (cause != null) {
@@ -35,7 +36,7 @@ final class Acknowledgements {
     }
   }
 
-  /// Tells nothing to the group any more; answers what it was, if it was.
+  /// Stops notifying a group. Returns its handle, or null if it was not registered.
   @Nullable LogGroup retire(long group) {
     @Nullable LogGroup retired = groups.remove(group);
     if (retired != null) {
@@ -48,7 +49,7 @@ final class Acknowledgements {
     return pendingBytes;
   }
 
-  /// The batch is durable. The writer calls.
+  /// Acknowledges a durable batch. Called by the writer.
   void durable(long batch, PendingRecord[] records, Segment segment) {
     List<LogGroup> touched = new ArrayList<>();
     long cost = 0;
@@ -76,13 +77,13 @@ final class Acknowledgements {
     executor.execute(() -> tell(told, sequences));
   }
 
-  /// The log is dead.
+  /// Notifies all groups that the log has failed.
   void failed(IOException cause) {
     failure = cause;
     executor.execute(() -> groups.values().forEach(group -> group.fail(cause)));
   }
 
-  /// Runs it after everything that was told before.
+  /// Runs the task after all notifications queued so far.
   void after(Runnable task) {
     executor.execute(task);
   }

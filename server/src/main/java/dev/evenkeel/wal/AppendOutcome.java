@@ -1,19 +1,20 @@
 package dev.evenkeel.wal;
 
-/// What became of an append.
+/// The result of an append.
 public enum AppendOutcome {
-  /// It will be durable, in the order of the group's appends; [LogListener#durable] says when.
+  /// The record is queued and will become durable in append order, as reported by
+  /// [LogListener#durable].
   ACCEPTED,
 
-  /// Not taken: the device is nearly full. Ends by itself when space returns.
+  /// Rejected because the disk is nearly full. Appends resume automatically when space is freed.
   DISK_FULL,
 
-  /// Not taken: as much as may wait for the disk already waits.
+  /// Rejected because the queue of pending records is full.
   OVERLOADED,
 
-  /// Not taken, and nothing ever will be: a write or a sync failed.
+  /// Rejected because a write or sync has failed. No further append will be accepted.
   FAILED,
 
-  /// Not taken: the log is being closed.
+  /// Rejected because the log is closing.
   CLOSED
 }

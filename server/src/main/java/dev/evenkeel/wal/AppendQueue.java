@@ -4,12 +4,13 @@ import java.util.Deque;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Where any thread leaves records for the writer, without a lock. The records themselves are the
-/// links: a stack that the writer takes as a whole and turns round.
+/// A lock-free queue through which any thread passes records to the writer. It is an intrusive
+/// linked stack that the writer takes in one step and reverses.
 final class AppendQueue {
   private final AtomicReference<@Nullable PendingRecord> newest = new AtomicReference<>();
 
-  /// Adds it; true when the queue was empty, and the caller has to wake the writer.
+  /// Adds a record. Returns true if the queue was empty, in which case the caller must wake the
+  /// writer.
   boolean add(PendingRecord record) {
     @Nullable PendingRecord before;
     do {

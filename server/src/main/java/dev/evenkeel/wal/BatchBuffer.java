@@ -6,7 +6,8 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The batch that is being gathered or written. The writer's; its memory is used again and again.
+/// The batch that is being assembled or written. Used only by the writer, which reuses the buffer
+/// for every batch.
 final class BatchBuffer {
   private static final int FIRST_BYTES = 256 << 10;
   private static final PendingRecord[] NONE = {};
@@ -14,12 +15,12 @@ final class BatchBuffer {
   private final List<PendingRecord> records = new ArrayList<>();
   private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-  /// What the records take, without the last one's padding to a whole block.
+  /// Total size of the records, excluding the padding to a whole block.
   private int bytes;
 
-  /// Takes records from the backlog while they fit.
+  /// Moves records from the backlog into the batch while they fit.
   ///
-  /// @param limit most bytes the batch may have
+  /// @param limit the maximum batch size in bytes
   void gather(Deque<PendingRecord> backlog, int limit) {
     @Nullable PendingRecord record = backlog.peek();
     while (record != null && bytes + record.bytes() <= limit) {
@@ -46,7 +47,7 @@ final class BatchBuffer {
     bytes = 0;
   }
 
-  /// The batch as it is written at the segment's end: whole blocks.
+  /// Encodes the batch for appending to the segment, padded to whole blocks.
   ByteBuffer encode(Segment segment, long batch) {
     begin(segment);
     RecordFormat format = segment.records();
@@ -59,7 +60,7 @@ final class BatchBuffer {
     return end();
   }
 
-  /// Makes this a batch of nothing but a seal, and encodes it.
+  /// Encodes a batch that contains only a seal.
   ByteBuffer encodeSeal(Segment segment, long batch) {
     bytes = RecordFormat.bytes(0);
     begin(segment);

@@ -2,8 +2,8 @@ package dev.evenkeel.wal;
 
 import java.io.IOException;
 
-/// The log has lost or changed something that it had acknowledged. Its message is one line: which
-/// file, where, what, and what the operator can do.
+/// Thrown when acknowledged log data is missing or damaged. The one-line message gives the file,
+/// the offset, the problem and the remedy.
 public final class CorruptLogException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -18,7 +18,7 @@ public final class CorruptLogException extends IOException {
             + offset
             + ": "
             + what
-            + "; without peers that rebuild the node restore a backup of its whole data directory"
+            + "; if no peers can rebuild the node, restore a backup of its whole data directory"
             + " (nothing was changed)");
     this.file = file;
     this.offset = offset;

@@ -1,11 +1,11 @@
 package dev.evenkeel.wal;
 
-/// What must be there of a log that is opened.
+/// The files that must already exist when a log is opened.
 public enum Expected {
-  /// Nothing: it may be new, or one whose first life died early.
+  /// No files are required. The log may be new, or its first run may have crashed early.
   NOTHING,
-  /// A segment: a version that kept no range began it.
+  /// At least one segment is required. The log was created by a release without range files.
   SEGMENT,
-  /// Its range, and every segment in that.
+  /// The range file and every segment that it lists are required.
   RANGE
 }

@@ -11,15 +11,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// The writer: one batch, one write, one sync at a time, for all groups.
+/// The log writer. Commits the records of all groups in batches, with one write and one sync in
+/// progress at a time.
 ///
 /// ```
 /// opening ──begin──▶ idle ──records and a segment──▶ syncing ──▶ idle ...   ──close──▶ ended
-///                      └──────────────── write or sync failed ──────────────────────▶ ended
+///    └──────────────── write or sync failed ─────────────────────────────────────────▶ ended
 /// ```
 ///
-/// Whatever arrives during a sync is gathered for the next batch. Fields are used on the executor
-/// `writer` only, except where they say something else.
+/// Records that arrive during a sync go into the next batch. Unless noted otherwise, fields are
+/// accessed only on the `writer` executor.
 final class GroupCommit implements SegmentSupply.Customer {
   private static final Logger LOG = System.getLogger(GroupCommit.class.getName());
 
@@ -34,21 +35,22 @@ final class GroupCommit implements SegmentSupply.Customer {
   private final Retention retention;
   private final SyncTimes times = new SyncTimes();
 
-  /// Not in a batch yet; the oldest first.
+  /// Records not yet in a batch, oldest first.
   private final Deque<PendingRecord> backlog = new ArrayDeque<>();
 
   private final BatchBuffer batch = new BatchBuffer();
 
-  /// Where batches go; null until the first segment of a new log is ready.
+  /// The segment being written. Null until the first segment of a new log is ready.
   private @Nullable Segment active;
 
-  /// Ready to become the active one.
+  /// The prepared segment that becomes active next.
   private @Nullable Segment next;
 
   /// Number of the newest batch that was written, or 0.
   private long lastBatch;
 
-  /// The newest batch is a seal, or there is none: what is before it is known as durable.
+  /// Whether the latest batch is a seal or the log is empty. A seal proves that all earlier batches
+  /// are durable.
   private boolean sealed;
 
   private boolean begun;
@@ -58,13 +60,13 @@ final class GroupCommit implements SegmentSupply.Customer {
   private long begunAt;
   private @Nullable CompletableFuture<Void> closing;
 
-  /// Set once; read by those who append.
+  /// Set once. Read by appending threads.
   private volatile @Nullable IOException failure;
 
-  /// Bytes left in the active segment; read by those who append.
+  /// Free bytes in the active segment. Read by appending threads.
   private volatile int room;
 
-  /// Segments that hold something; read by anyone.
+  /// The number of segments in use. May be read by any thread.
   private volatile int liveSegments;
 
   GroupCommit(Parts parts, Recovered recovered) {
@@ -83,7 +85,7 @@ final class GroupCommit implements SegmentSupply.Customer {
     publish();
   }
 
-  /// What the writer works with.
+  /// The writer's dependencies.
   record Parts(
       Clock clock,
       Executor writer,
@@ -94,12 +96,12 @@ final class GroupCommit implements SegmentSupply.Customer {
       SegmentSupply supply,
       Places places) {}
 
-  /// From any thread: there is something in the queue.
+  /// Signals that the queue has records. Thread-safe.
   void wake() {
     writer.execute(this::step);
   }
 
-  /// From any thread: the log's tail has been repaired, or that failed.
+  /// Starts the writer after tail repair has finished or failed. Thread-safe.
   void begin(@Nullable IOException failed) {
     writer.execute(() -> {
       if (failed != null) {
@@ -114,7 +116,7 @@ final class GroupCommit implements SegmentSupply.Customer {
     });
   }
 
-  /// From any thread: this segment may become the active one.
+  /// Receives the next segment to write to. Thread-safe.
   @Override
   public void prepared(Segment segment) {
     writer.execute(() -> {
@@ -159,7 +161,7 @@ final class GroupCommit implements SegmentSupply.Customer {
     });
   }
 
-  /// Writes what is pending, then ends. Nothing may be added to the queue any more.
+  /// Writes the pending records and shuts down. No records may be queued after this call.
   void close(CompletableFuture<Void> closed) {
     writer.execute(() -> {
       closing = closed;
@@ -183,7 +185,8 @@ final class GroupCommit implements SegmentSupply.Customer {
     return liveSegments;
   }
 
-  /// Goes on as far as possible without waiting. A sync that ends at once does not recurse.
+  /// Makes as much progress as possible without blocking. A sync that completes inline does not
+  /// cause recursion.
   private void step() {
     if (stepping || ended) {
       return;
@@ -199,13 +202,13 @@ final class GroupCommit implements SegmentSupply.Customer {
     }
   }
 
-  /// Nothing is under way and nothing can be written any more.
+  /// Whether no sync is in progress and nothing more can be written.
   private boolean isDone() {
     boolean idle = begun && (backlog.isEmpty() || supply.isStarved());
     return !syncing && (idle || failure != null);
   }
 
-  /// Fills the batch; false when there is nothing to write, or no segment to write it to.
+  /// Fills the batch. Returns false if there are no records or no segment to write them to.
   private boolean gather() {
     queue.drainTo(backlog);
     while (active == null || !gatherInto(active)) {
@@ -234,7 +237,7 @@ final class GroupCommit implements SegmentSupply.Customer {
     publish();
   }
 
-  /// Starts a batch of what is pending; false when it cannot.
+  /// Starts writing a batch of pending records. Returns false if that is not possible.
   private boolean commit() {
     if (!gather() || active == null) {
       return false;
@@ -245,8 +248,8 @@ final class GroupCommit implements SegmentSupply.Customer {
     return true;
   }
 
-  /// Starts a batch that says that the one before it is durable; false when there is no need, or no
-  /// room.
+  /// Starts writing a seal, which proves that the previous batch is durable. Returns false if none
+  /// is needed or there is no space.
   private boolean seal() {
     if (sealed || active == null || active.room() < SegmentFormat.BLOCK_BYTES) {
       return false;
@@ -315,7 +318,7 @@ final class GroupCommit implements SegmentSupply.Customer {
     supply.close(() -> acknowledgements.after(() -> closed.complete(null)));
   }
 
-  /// All that the file holds is durable already, so there is nothing that could be lost.
+  /// Only logs a failure to close, because the file's contents are already durable.
   private static void closeFile(Segment segment) {
     try {
       segment.close();

@@ -52,13 +52,14 @@ public final class Log implements AutoCloseable {
             recovered);
   }
 
-  /// Opens the log in that folder, or begins one where there is none, and replays all its records.
-  /// Where the environment's syncs end at once, all that was replayed is durable on return; else
-  /// before anything appended later is reported as durable.
+  /// Opens the log in the configured directory, creating it if necessary, and replays all its
+  /// records. If the environment's syncs are synchronous, the replayed records are durable on
+  /// return. Otherwise they are durable before any later append is acknowledged.
   ///
-  /// @param expected what must be there; on return the log may be expected by its range, durably
-  /// @throws CorruptLogException when something that was acknowledged is damaged or missing
-  /// @throws IOException when a file cannot be read or written, or is of an unknown version
+  /// @param expected the files that must already exist; once this method returns, the range file is
+  ///     durable and may be required by later calls
+  /// @throws CorruptLogException if acknowledged data is damaged or missing
+  /// @throws IOException if a file cannot be read or written, or has an unknown version
   public static Log open(
       Environment environment,
       Telemetry telemetry,
@@ -76,7 +77,7 @@ public final class Log implements AutoCloseable {
     return log;
   }
 
-  /// The same, for a log that may be new and whose figures nobody looks at.
+  /// Opens a log that may be new, without exporting its metrics.
   public static Log open(Environment environment, LogOptions options, LogReplay replay)
       throws IOException {
     return open(environment, new Telemetry(), options, Expected.NOTHING, replay);
@@ -89,7 +90,7 @@ public final class Log implements AutoCloseable {
     } else {
       repair(recovered, tail);
     }
-    // Last, for it works in the folder from then on.
+    // Start the allocator last, because it modifies the directory from then on.
     supply.start(commit, tail == null ? 1 : tail.number() + 1);
   }
 
@@ -106,10 +107,10 @@ public final class Log implements AutoCloseable {
 
   private void show(Telemetry telemetry) {
     telemetry.gauge("wal.segments.live", "Segments that hold records.", this::liveSegments);
-    telemetry.gauge("wal.pending.bytes", "Bytes that wait for the disk.", pendingBytes::get);
+    telemetry.gauge("wal.pending.bytes", "Bytes waiting to be written to disk.", pendingBytes::get);
   }
 
-  /// The door of a group. Each group is asked for once.
+  /// Returns a group's handle to the log. May be called only once per group.
   public LogGroup group(long number, LogListener listener) {
     LogGroup group = new LogGroup(this, number, listener);
     acknowledgements.add(group);
@@ -117,8 +118,7 @@ public final class Log implements AutoCloseable {
     return group;
   }
 
-  /// The group is gone for good: none of its records are needed any more, nor will there be new
-  /// ones.
+  /// Removes a group permanently. Its records are no longer needed, and it will append no more.
   public void drop(long group) {
     places.drop(group, acknowledgements.retire(group));
     commit.retire(group);
@@ -139,8 +139,8 @@ public final class Log implements AutoCloseable {
     return outcome;
   }
 
-  /// Takes the place first and looks at the room then: whoever took it before the room ended is
-  /// counted in what still has its place.
+  /// Reserves queue space before checking disk space, so that every append admitted before the disk
+  /// filled up is counted among those that must still fit.
   private AppendOutcome reserve(int cost) {
     long pending = pendingBytes.addAndGet(cost);
     if (closed) {
@@ -170,24 +170,24 @@ public final class Log implements AutoCloseable {
     return readBack.read(group, fromSlot, toSlot, bytesMax);
   }
 
-  /// Tells which groups keep the log longer than so many segments. Such a group is idle or nearly
-  /// so: let it append what it still needs of its old records again, and call
-  /// [LogGroup#releaseBefore] when that is durable.
+  /// Returns the groups that keep the log longer than `segmentsMax` segments. Such a group is idle
+  /// or nearly idle. It should re-append the old records it still needs and call
+  /// [LogGroup#releaseBefore] once they are durable.
   ///
-  /// @param segmentsMax how many of the youngest segments are not old; at least the one that is
-  ///   being written
+  /// @param segmentsMax the number of most recent segments to ignore; at least 1, for the active
+  ///     segment
   public CompletableFuture<LogPins> pins(int segmentsMax) {
     if (segmentsMax < 1) {
-      throw new IllegalArgumentException("the segment that is being written is never old");
+      throw new IllegalArgumentException("the segment limit must be at least 1");
     }
     CompletableFuture<LogPins> pins = new CompletableFuture<>();
     commit.pins(segmentsMax, pins);
     return pins;
   }
 
-  /// Whether appends are taken, as far as the disk's space goes. While there is a segment for what
-  /// comes, or hope for one, there is room; else only while the active one can take all that may be
-  /// pending.
+  /// Whether there is enough disk space to accept appends. If the next segment could not be
+  /// allocated, this is true only while the active segment can hold a full queue of pending
+  /// records.
   public boolean hasRoom() {
     if (supply.isSpaceLow() || commit.failure() != null) {
       return false;
@@ -196,33 +196,34 @@ public final class Log implements AutoCloseable {
         || commit.room() >= options.queueBytesMax() + options.batchBytesMax();
   }
 
-  /// How many segments hold records that are not released, or are needed by an older one that does.
-  /// The store should be flushed, and [LogGroup#release] called, before this grows large.
+  /// Returns the number of segments that hold unreleased records or follow one that does. Flush the
+  /// store and call [LogGroup#release] before this grows large.
   public int liveSegments() {
     return commit.liveSegments();
   }
 
-  /// What was accepted and is not durable yet, each record counted in whole blocks.
+  /// Returns the total size of the records that are accepted but not yet durable, each rounded up
+  /// to whole blocks.
   public long pendingBytes() {
     return pendingBytes.get();
   }
 
-  /// How long it takes lately until a batch is durable; 0 for a log that rests.
+  /// Returns the recent time taken to make a batch durable, or 0 if the log is idle.
   ///
-  /// @param now on the monotonic clock
+  /// @param now the time on the monotonic clock
   public long syncNanos(long now) {
     return commit.times().lately(now);
   }
 
-  /// Why the log is dead; null while it lives.
+  /// Returns the error that failed the log, or null if it is healthy.
   public @Nullable IOException failure() {
     return commit.failure();
   }
 
-  /// Refuses appends from now on, writes what is pending, and closes the files. The future
-  /// completes after the last listener was told, and when nothing is done in the log's folder any
-  /// more. When the log is dead or the disk full, what cannot be written is dropped: nobody was
-  /// told that it is durable.
+  /// Rejects further appends, writes the pending records and closes the files. The future completes
+  /// after all listeners have been notified and all activity in the log directory has stopped. If
+  /// the log has failed or the disk is full, records that cannot be written are dropped; they were
+  /// never acknowledged.
   public CompletableFuture<Void> end() {
     closed = true;
     CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -230,7 +231,7 @@ public final class Log implements AutoCloseable {
     return ended;
   }
 
-  /// As [#end], and waits for it.
+  /// Calls [#end] and waits for it to complete.
   @Override
   public void close() {
     end().join();

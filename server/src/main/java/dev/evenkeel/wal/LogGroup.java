@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// One group's door to the log.
+/// One replication group's handle to the shared log.
 public final class LogGroup {
   private final Log log;
   private final long number;
@@ -12,23 +12,23 @@ public final class LogGroup {
   private final AtomicBoolean failed = new AtomicBoolean();
   private volatile boolean retired;
 
-  /// Where what can be read back lies, and up to which slot nothing can; null when nothing is kept.
-  /// Guarded by [Places].
+  /// The locations of the group's readable records (null if there are none), and the highest
+  /// released slot. Guarded by [Places].
   @Nullable RecordPlaces places;
 
   long released = -1;
 
-  /// How many appends were accepted. Used by whoever appends.
+  /// The number of accepted appends. Accessed only by the appending thread.
   private long appended;
 
-  /// The batch in which the writer saw this group last, its highest slot in it, and its newest
-  /// append. The writer's.
+  /// The last batch that contained this group's records, with the group's highest slot and latest
+  /// append number in that batch. Accessed only by the writer.
   private long batch;
 
   private long batchSlot;
   private long batchSequence;
 
-  /// Opens a group's part of a log.
+  /// Opens a group's handle to a log.
   @FunctionalInterface
   public interface Opener {
     LogGroup open(long group, LogListener listener);
@@ -40,18 +40,19 @@ public final class LogGroup {
     this.listener = listener;
   }
 
-  /// Which group this is.
+  /// Returns the group number.
   public long number() {
     return number;
   }
 
-  /// Gives a record to the log, and the next number to the record. Cheap, never waits for the disk;
-  /// from any thread, one at a time for a group. The group's records keep the order of its appends.
+  /// Queues a record and assigns it the next append number. Never blocks on the disk. May be called
+  /// from any thread, but not concurrently for one group. A group's records are written in append
+  /// order.
   ///
-  /// @param kind the caller's own; a negative one makes the record a note, which has no place in
-  ///   the order of slots: it is replayed, and never read back
-  /// @param slot until this is released the record stays; not negative
-  /// @param payload must not change afterwards; at most [LogOptions#payloadBytesMax] long
+  /// @param kind defined by the caller; a negative kind marks a note, which is replayed but cannot
+  ///     be read by slot
+  /// @param slot non-negative; the record is kept until this slot is released
+  /// @param payload must not be modified afterwards; at most [LogOptions#payloadBytesMax] bytes
   public AppendOutcome append(byte kind, long ballot, long slot, byte[] payload) {
     PendingRecord record = new PendingRecord(this, kind, ballot, slot, payload);
     record.sequence = appended + 1;
@@ -62,51 +63,51 @@ public final class LogGroup {
     return outcome;
   }
 
-  /// Number of the newest append that was accepted. Each group counts its own from 1 on, anew when
-  /// the log is opened. To be asked by whoever appends.
+  /// Returns the number of the latest accepted append. Each group counts from 1 whenever the log is
+  /// opened. Must be called by the appending thread.
   public long appended() {
     return appended;
   }
 
-  /// Whether an append would be taken now, as far as the disk goes.
+  /// Whether there is enough disk space to accept an append now.
   public boolean hasRoom() {
     return log.hasRoom();
   }
 
-  /// Whether work that can wait may fill the disk further. Asks the disk.
+  /// Whether there is enough free disk space for non-urgent work. Queries the file system.
   public boolean hasRoomToSpare() throws IOException {
     return log.hasRoomToSpare();
   }
 
-  /// The log may forget this group's records up to `slot`, itself included: whatever they say is
-  /// durable elsewhere. From any thread.
+  /// Allows the log to discard this group's records up to and including `slot`, because their
+  /// contents are durable elsewhere. Thread-safe.
   public void release(long slot) {
     log.release(this, slot);
   }
 
-  /// The log may forget this group's records in segments before that one, whatever their slots: the
-  /// group has appended all that it still needs of them again since [Log#pins] answered, and that
-  /// is durable. From any thread.
+  /// Allows the log to discard this group's records in all segments before `segment`, regardless of
+  /// their slots. Since calling [Log#pins], the group must have durably re-appended the records it
+  /// still needs. Thread-safe.
   ///
-  /// @param segment of [LogPins]
+  /// @param segment the segment number from [LogPins]
   public void releaseBefore(long segment) {
     log.releaseBefore(this, segment);
   }
 
-  /// Reads durable records back: the newest of each slot, in slot order, without notes. Those of
-  /// the log's former life count as durable. Blocks on the disk: call it where reads may, and not
-  /// once the log is being closed. From any thread.
+  /// Reads the latest durable record of each slot, in slot order and excluding notes. Records
+  /// recovered at startup count as durable. Thread-safe, but blocks on the disk and must not be
+  /// called once the log is closing.
   ///
-  /// @param fromSlot the first slot
-  /// @param toSlot the first slot that is not asked for
-  /// @param bytesMax how many bytes of payload to read at the most; the first record comes always
-  /// @return gone when `fromSlot` was released since the log was opened
-  /// @throws CorruptLogException when a record is not as it was written
+  /// @param fromSlot the first slot, inclusive
+  /// @param toSlot the last slot, exclusive
+  /// @param bytesMax the maximum total payload size; the first record is always returned
+  /// @return the records, or `Gone` if `fromSlot` has been released since the log was opened
+  /// @throws CorruptLogException if a record is damaged
   public LogRead read(long fromSlot, long toSlot, int bytesMax) throws IOException {
     return log.read(this, fromSlot, toSlot, bytesMax);
   }
 
-  /// Its records are not needed any more, those that are on their way included.
+  /// Marks all of the group's records as no longer needed, including pending ones.
   void retire() {
     retired = true;
   }
@@ -115,7 +116,8 @@ public final class LogGroup {
     return retired;
   }
 
-  /// Counts a record into the batch; true when it is the group's first there.
+  /// Accounts for a record in a batch. Returns true if it is the group's first record in that
+  /// batch.
   boolean join(long toBatch, PendingRecord record) {
     boolean first = batch != toBatch;
     batch = toBatch;

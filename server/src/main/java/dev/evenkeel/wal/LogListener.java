@@ -2,14 +2,14 @@ package dev.evenkeel.wal;
 
 import java.io.IOException;
 
-/// What a group hears from the log. Called on the log's acknowledgement thread, one call at a time;
-/// must not block.
+/// Receives the log's notifications for one group. Called on the log's acknowledgement thread, one
+/// call at a time. Must not block.
 public interface LogListener {
-  /// All that this group appended up to and with that number ([LogGroup#appended]) is durable. Once
-  /// per batch in which the group has records.
+  /// Reports that the group's appends up to and including `sequence` ([LogGroup#appended]) are
+  /// durable. Called once for each batch that contains records of the group.
   void durable(long sequence);
 
-  /// The log is dead: what is not known as durable may or may not be found after a restart. Called
-  /// once.
+  /// Reports that the log has failed. Unacknowledged records may or may not survive a restart.
+  /// Called once.
   void failed(IOException cause);
 }

@@ -5,7 +5,7 @@ import dev.evenkeel.telemetry.LatencyHistogram;
 import dev.evenkeel.telemetry.Probes;
 import dev.evenkeel.telemetry.Telemetry;
 
-/// The log's figures and its rare events.
+/// The metrics and probes of the write-ahead log.
 final class LogMeter {
   static final String TORN_TAIL = "wal.torn-tail-truncated";
   static final String SEGMENT_CREATED = "wal.segment-created";
@@ -27,7 +27,7 @@ final class LogMeter {
     records = telemetry.counter("wal.records", "Records made durable in the write-ahead log.");
     bytes = telemetry.counter("wal.bytes", "Bytes of records in the write-ahead log.");
     batches = telemetry.counter("wal.batches", "Batches written to the write-ahead log.");
-    sync = telemetry.latency("wal.sync", "Write and sync of a batch of the write-ahead log.");
+    sync = telemetry.latency("wal.sync", "Time to write and sync a write-ahead log batch.");
     probes = telemetry.probes();
   }
 

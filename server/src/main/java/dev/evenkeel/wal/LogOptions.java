@@ -4,19 +4,19 @@ import static dev.evenkeel.wal.SegmentFormat.BLOCK_BYTES;
 
 import java.time.Duration;
 
-/// Sizes of a log. Files written with other sizes are read all the same.
+/// Sizes and limits of a log. Files written with different sizes remain readable.
 ///
-/// @param folder where its files are, below the data directory
-/// @param segmentBytes size of a segment, whole blocks of 4096
-/// @param firstSegmentBytes size of the first segment of a new log; small, so that a first start is
-///   quick
-/// @param batchBytesMax most that one write carries, whole blocks; a record with its header fits
-/// @param queueBytesMax records that wait to be durable, each counted in whole blocks; an append
-///   beyond is refused
-/// @param reserveBytes free bytes of the disk under which appends are refused
-/// @param sparesMax former segments kept to be used again; more are deleted
-/// @param roomInterval how often the disk's free bytes are looked at, and what failed is tried
-///   again
+/// @param folder the log directory, relative to the data directory
+/// @param segmentBytes segment size, a multiple of 4096
+/// @param firstSegmentBytes size of a new log's first segment; small, to keep the first start fast
+/// @param batchBytesMax maximum size of one write, a multiple of 4096; a record and its header must
+///     fit
+/// @param queueBytesMax maximum total size of pending records, each rounded up to whole blocks;
+///     further appends are rejected
+/// @param reserveBytes appends are rejected when the disk has fewer free bytes than this
+/// @param sparesMax the number of old segments kept for reuse; any others are deleted
+/// @param roomInterval how often free disk space is checked and failed segment operations are
+///     retried
 public record LogOptions(
     String folder,
     int segmentBytes,
@@ -31,16 +31,16 @@ public record LogOptions(
           "log", 64 << 20, 8 << 20, 4 << 20, 32 << 20, 64L << 20, 2, Duration.ofSeconds(1));
 
   public LogOptions {
-    require(segmentBytes % BLOCK_BYTES == 0, "segments are whole blocks");
-    require(firstSegmentBytes % BLOCK_BYTES == 0, "segments are whole blocks");
-    require(batchBytesMax % BLOCK_BYTES == 0, "batches are whole blocks");
-    require(batchBytesMax >= BLOCK_BYTES, "a batch has a block or more");
+    require(segmentBytes % BLOCK_BYTES == 0, "segment size must be a multiple of the block size");
+    require(firstSegmentBytes % BLOCK_BYTES == 0, "segment size must be a multiple of the block size");
+    require(batchBytesMax % BLOCK_BYTES == 0, "batch size must be a multiple of the block size");
+    require(batchBytesMax >= BLOCK_BYTES, "batch size must be at least one block");
     int smallest = Math.min(segmentBytes, firstSegmentBytes);
-    require(batchBytesMax <= smallest - BLOCK_BYTES, "an empty segment has room for every batch");
-    require(queueBytesMax >= batchBytesMax, "a batch may wait");
+    require(batchBytesMax <= smallest - BLOCK_BYTES, "a batch must fit in an empty segment");
+    require(queueBytesMax >= batchBytesMax, "queue size must be at least the batch size");
   }
 
-  /// With small segments, for a log in memory.
+  /// Returns these options with small segments, for an in-memory log.
   public LogOptions inMemory() {
     return new LogOptions(
         folder,
@@ -53,7 +53,7 @@ public record LogOptions(
         roomInterval);
   }
 
-  /// Longest payload of one record.
+  /// Returns the maximum payload size of a record.
   public int payloadBytesMax() {
     return batchBytesMax - RecordFormat.HEADER_BYTES;
   }

@@ -2,8 +2,8 @@ package dev.evenkeel.wal;
 
 import java.util.List;
 
-/// Which groups keep old segments from being used again; see [Log#pins].
+/// The groups that prevent old segments from being reused; see [Log#pins].
 ///
-/// @param segment all segments before this one are old
-/// @param groups those that have records in an old one which are not released, ascending
+/// @param segment all segments before this one count as old
+/// @param groups the groups with unreleased records in an old segment, in ascending order
 public record LogPins(long segment, List<Long> groups) {}

@@ -2,12 +2,13 @@ package dev.evenkeel.wal;
 
 import java.util.List;
 
-/// What [LogGroup#read] found.
+/// The result of [LogGroup#read].
 public sealed interface LogRead {
-  /// The durable records of the range, in slot order, as many as were asked for: the newest one of
-  /// each slot. A slot that has none is left out.
+  /// The latest durable record of each requested slot, in slot order and up to the size limit.
+  /// Slots without a record are omitted.
   record Records(List<LogRecord> records) implements LogRead {}
 
-  /// The first slot is released, or the group was dropped: the log does not have it any more.
+  /// The records are no longer available, because the first slot was released or the group was
+  /// dropped.
   record Gone() implements LogRead {}
 }

@@ -3,5 +3,5 @@ package dev.evenkeel.wal;
 /// A record that was read back from the log.
 ///
 /// @param kind as given to [LogGroup#append]; not negative, since notes are not read back
-@SuppressWarnings("ArrayRecordComponent") // nobody compares records
+@SuppressWarnings("ArrayRecordComponent") // records are never compared
 public record LogRecord(byte kind, long ballot, long slot, byte[] payload) {}

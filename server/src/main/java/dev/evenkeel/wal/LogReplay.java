@@ -3,11 +3,11 @@ package dev.evenkeel.wal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// Takes the records of a log that is being opened, in the order in which they were appended.
+/// Receives the records of a log that is being opened, in the order in which they were appended.
 public interface LogReplay {
-  /// Records up to the group's released slot may appear as well.
+  /// Receives one record. Records of slots that were already released may be replayed too.
   ///
-  /// @param payload read-only, valid during the call
+  /// @param payload read-only, and valid only during the call
   void record(long group, byte kind, long ballot, long slot, ByteBuffer payload) throws IOException;
 
   /// Whether the note that was replayed last makes all earlier records of its group obsolete. The

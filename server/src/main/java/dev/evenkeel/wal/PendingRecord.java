@@ -2,7 +2,7 @@ package dev.evenkeel.wal;
 
 import org.jspecify.annotations.Nullable;
 
-/// A record that waits for the disk; also a link of [AppendQueue].
+/// A record waiting to be written. Also serves as a list node in [AppendQueue].
 final class PendingRecord {
   final LogGroup group;
   final byte kind;
@@ -10,7 +10,7 @@ final class PendingRecord {
   final long slot;
   final byte[] payload;
 
-  /// Which of the group's appends this is; 0 until it is given to the log.
+  /// The record's append number within its group; 0 until it is appended.
   long sequence;
 
   @Nullable PendingRecord next;
@@ -23,12 +23,12 @@ final class PendingRecord {
     this.payload = payload;
   }
 
-  /// What it takes in a batch.
+  /// Returns the record's size within a batch.
   int bytes() {
     return RecordFormat.bytes(payload.length);
   }
 
-  /// What it takes on the disk at the most: when it is alone in its batch.
+  /// Returns the record's worst-case size on disk, which applies when it is alone in its batch.
   int cost() {
     return SegmentFormat.blocks(bytes());
   }

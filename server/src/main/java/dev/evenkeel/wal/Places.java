@@ -5,29 +5,30 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Where the records that can be read back lie, and which segments are being read just now.
+/// Tracks the locations of readable records and the segments that are currently being read.
 ///
-/// A segment is freed only when all its records are released, and released records are forgotten
-/// here first; so nobody begins to read a segment that is being freed, and [#letGo] waits for those
-/// who began before. From any thread; the lock is held for short look-ups only, never for the disk.
+/// A segment is freed only after all its records are released, and released records are removed
+/// from this index first. No read can therefore start on a segment that is being freed, and
+/// [#letGo] holds the segment back until earlier reads finish. Thread-safe. The lock is held only
+/// for short lookups, never during I/O.
 final class Places {
-  /// Records that one loan covers at most.
+  /// Maximum number of records in one loan.
   private static final int LOAN_RECORDS_MAX = 256;
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// Segment number → which life of it holds records.
+  /// The identity of each live segment, by segment number.
   private final Map<Long, SegmentFormat.Identity> segments = new HashMap<>();
 
-  /// Segment number → how many read it.
+  /// The number of active readers, by segment number.
   private final Map<Long, Integer> readers = new HashMap<>();
 
-  /// What recovery found of groups that nobody has asked for yet.
+  /// Recovered record locations of groups that have not been opened yet.
   private final Map<Long, RecordPlaces> recovered = new HashMap<>();
 
-  /// Records of one segment that cannot be freed before [#giveBack].
+  /// A run of records in one segment, which cannot be freed until [#giveBack] is called.
   ///
-  /// @param segment null when there are no records
+  /// @param segment null if there are no records
   record Loan(SegmentFormat.@Nullable Identity segment, RecordPlaces.Run run) {}
 
   void open(SegmentFormat.Identity segment) {
@@ -39,7 +40,7 @@ final class Places {
     }
   }
 
-  /// Forgets a segment that is not needed any more; false while somebody reads it.
+  /// Removes a segment that is no longer needed. Returns false, and keeps it, if it is being read.
   boolean letGo(long segment) {
     lock.lock();
     try {
@@ -62,7 +63,7 @@ final class Places {
     }
   }
 
-  /// Hands the group what recovery found of it.
+  /// Attaches the recovered record locations to a newly opened group.
   void adopt(LogGroup group) {
     lock.lock();
     try {
@@ -72,9 +73,9 @@ final class Places {
     }
   }
 
-  /// The records of a batch are durable.
+  /// Indexes the records of a durable batch.
   ///
-  /// @param start where in the segment the first one lies; the others follow
+  /// @param start the offset of the first record in the segment; the others follow contiguously
   void add(long segment, int start, PendingRecord[] records) {
     lock.lock();
     try {
@@ -126,9 +127,9 @@ final class Places {
     }
   }
 
-  /// The group is gone for good.
+  /// Removes all of a group's record locations.
   ///
-  /// @param door null when nobody asked for it in this life of the log
+  /// @param door the group's handle, or null if the group has not been opened in this run
   void drop(long group, @Nullable LogGroup door) {
     lock.lock();
     try {
@@ -141,7 +142,8 @@ final class Places {
     }
   }
 
-  /// The next records of `[fromSlot, toSlot)`; null when `fromSlot` is gone.
+  /// Lends the next run of records in `[fromSlot, toSlot)`. Returns null if `fromSlot` has been
+  /// released or the group dropped.
   @Nullable Loan lend(LogGroup group, long fromSlot, long toSlot) {
     lock.lock();
     try {
@@ -163,7 +165,7 @@ final class Places {
     long number = RecordPlaces.segment(run.place(0));
     SegmentFormat.@Nullable Identity segment = segments.get(number);
     if (segment == null) {
-      throw new AssertionError("segment " + number + " was freed with records that are needed");
+      throw new AssertionError("segment " + number + " was freed while it held unreleased records");
     }
     readers.merge(number, 1, Integer::sum);
     return new Loan(segment, run);

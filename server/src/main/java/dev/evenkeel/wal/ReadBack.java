@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads records back while the log goes on: through files of its own, a segment at a time, each
-/// record verified. Blocks on the disk; from any thread.
+/// Reads records from a live log, one segment at a time. Uses its own file handles and verifies
+/// each record. Thread-safe; blocks on the disk.
 final class ReadBack {
-  /// Read at once; records of one group that follow each other mostly lie together.
+  /// The read buffer size. Consecutive records of one group are usually close together.
   private static final int WINDOW_BYTES = 32 << 10;
 
   private final SegmentFolder folder;
@@ -36,11 +36,11 @@ final class ReadBack {
     }
   }
 
-  /// Reads what was lent; false when no more is wanted.
+  /// Reads the records of a loan. Returns false once the size limit is reached.
   private boolean read(SegmentFormat.Identity identity, RecordPlaces.Run run, Found found)
       throws IOException {
     try (Disk.File file = folder.disk().open(folder.segment(identity.number()))) {
-      // What a window holds is as old as the loan, so a window never outlives it.
+      // Buffered data is only as recent as the loan, so each loan gets a new window.
       ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES);
       SegmentReader reader = new SegmentReader(new Segment(identity, file), window);
       for (int i = 0; i < run.size(); i++) {
@@ -63,12 +63,12 @@ final class ReadBack {
       throw new CorruptLogException(
           folder.segment(segment.number()),
           position,
-          "slot " + slot + " of group " + group.number() + " is not as it was written");
+          "slot " + slot + " of group " + group.number() + " is damaged");
     }
     return record;
   }
 
-  /// What was read so far.
+  /// The records read so far.
   private static final class Found {
     final LogGroup group;
     final List<LogRecord> records = new ArrayList<>();
@@ -79,7 +79,7 @@ final class ReadBack {
       this.bytesLeft = bytesMax;
     }
 
-    /// Takes the record if it still fits, and the first one always; false when it does not.
+    /// Adds the record if it fits or is the first. Returns whether it was added.
     boolean add(LogRecord record) {
       bytesLeft -= record.payload().length;
       if (bytesLeft < 0 && !records.isEmpty()) {

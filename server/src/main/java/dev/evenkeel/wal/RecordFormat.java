@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// Writes and checks records of one segment. One thread at a time.
+/// Encodes and verifies the records of one segment. Not thread-safe.
 final class RecordFormat {
   static final int HEADER_BYTES = 48;
 
@@ -25,12 +25,12 @@ final class RecordFormat {
   private final short mark;
   private final CRC32C crc = new CRC32C();
 
-  /// The batch that is being written, and how many are before it in the segment.
+  /// The number of the batch being written, and its index in the segment.
   private long batch;
 
   private int ordinal;
 
-  /// Salt, position, length: what the checksum covers before the rest of the record.
+  /// The salt, position and length, which the checksum covers before the rest of the record.
   private final ByteBuffer prefix = ByteBuffer.allocate(20);
 
   RecordFormat(SegmentFormat.Identity segment) {
@@ -38,23 +38,23 @@ final class RecordFormat {
     prefix.putLong(0, segment.salt());
   }
 
-  /// What a record with that payload takes, header and padding included.
+  /// Returns the size of a record with the given payload size, including header and padding.
   static int bytes(int payloadBytes) {
     return (HEADER_BYTES + payloadBytes + ALIGNMENT - 1) & -ALIGNMENT;
   }
 
-  /// The records that are written next belong to that batch.
+  /// Sets the batch to which subsequent records belong.
   ///
-  /// @param newOrdinal how many batches are before it in the segment
+  /// @param newOrdinal the batch's zero-based index in the segment
   void begin(long newBatch, int newOrdinal) {
     batch = newBatch;
     ordinal = newOrdinal;
   }
 
-  /// Writes the record at the buffer's position and moves past its padding.
+  /// Writes the record at the buffer's position and advances past its padding.
   ///
-  /// @param position of the record in the segment
-  /// @param last whether the batch ends with it
+  /// @param position the record's offset in the segment
+  /// @param last whether this is the last record of the batch
   void write(ByteBuffer into, long position, PendingRecord record, boolean last) {
     int at = into.position();
     into.putInt(record.payload.length).putInt(0).putLong(batch);
@@ -64,7 +64,7 @@ final class RecordFormat {
     finish(into, at, position, record.payload.length);
   }
 
-  /// Writes a record that carries nothing and is a batch by itself.
+  /// Writes a seal: a record without payload that forms a batch on its own.
   void writeSeal(ByteBuffer into, long position) {
     int at = into.position();
     into.putInt(0).putInt(0).putLong(batch).putLong(0).putLong(0).putLong(0);
@@ -79,9 +79,10 @@ final class RecordFormat {
     }
   }
 
-  /// Whether a record of this segment may begin there, judged by its header alone.
+  /// Whether the bytes at `at` look like a record header of this segment. Does not verify the
+  /// checksum.
   ///
-  /// @param room bytes from there to the end of the segment
+  /// @param room the number of bytes from there to the end of the segment
   boolean mayBegin(ByteBuffer in, int at, long room) {
     int length = in.getInt(at);
     return in.getShort(at + MARK_AT) == mark
@@ -92,8 +93,8 @@ final class RecordFormat {
         && (in.get(at + FLAGS_AT) & ~(LAST | SEAL)) == 0;
   }
 
-  /// Whether the record that begins there, and lies in the buffer as a whole, is what was written
-  /// at that position of this segment.
+  /// Whether the record at `at` has a valid checksum for `position` in this segment. The buffer
+  /// must contain the whole record.
   boolean verifies(ByteBuffer in, int at, long position) {
     return in.getInt(at + CHECKSUM_AT) == checksum(in, at, position, in.getInt(at));
   }
@@ -102,7 +103,7 @@ final class RecordFormat {
     return in.getInt(at);
   }
 
-  /// Whether records of that kind are not read back by slot.
+  /// Whether records of this kind are notes, which cannot be read by slot.
   static boolean isNote(byte kind) {
     return kind < 0;
   }
@@ -135,7 +136,7 @@ final class RecordFormat {
     return (in.get(at + FLAGS_AT) & SEAL) != 0;
   }
 
-  /// Copies the record.
+  /// Returns a copy of the record at `at`.
   static LogRecord record(ByteBuffer in, int at) {
     byte[] payload = new byte[length(in, at)];
     in.get(at + HEADER_BYTES, payload);

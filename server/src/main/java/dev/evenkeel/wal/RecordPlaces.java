@@ -2,10 +2,11 @@ package dev.evenkeel.wal;
 
 import java.util.Arrays;
 
-/// Where the newest record of each slot of one group lies: two sorted arrays, since slots mostly
-/// come in order, and 16 to 24 bytes a record must do. [Places] guards it.
+/// Maps each slot of one group to the location of its latest record. Uses two sorted arrays,
+/// because slots mostly arrive in order and this needs only 16 to 24 bytes per record. Guarded by
+/// [Places].
 ///
-/// A place is `segment number << 28 | position / 8`: later appends have higher places.
+/// A location is `segment number << 28 | position / 8`, so later appends have higher locations.
 final class RecordPlaces {
   private static final int POSITION_BITS = 28;
   private static final int CAPACITY_MIN = 4;
@@ -13,7 +14,7 @@ final class RecordPlaces {
   private long[] slots = new long[CAPACITY_MIN];
   private long[] places = new long[CAPACITY_MIN];
 
-  /// Which part of the arrays is in use. `[from, to)`.
+  /// The range `[from, to)` of the arrays that is in use.
   private int from;
 
   private int to;
@@ -38,12 +39,12 @@ final class RecordPlaces {
     return to - from;
   }
 
-  /// How many records there is memory for.
+  /// Returns the number of records that fit without resizing.
   int capacity() {
     return slots.length;
   }
 
-  /// The record of that slot now lies there.
+  /// Sets the location of a slot's record.
   void put(long slot, long place) {
     if (to == slots.length) {
       resize();
@@ -62,13 +63,13 @@ final class RecordPlaces {
     to++;
   }
 
-  /// Forgets all slots up to and with that one.
+  /// Removes all slots up to and including `slot`.
   void release(long slot) {
     from = slot == Long.MAX_VALUE ? to : atOrAfter(slot + 1);
     shrink();
   }
 
-  /// Forgets what lies in segments before that one.
+  /// Removes the records located in segments before `segment`.
   void releaseBefore(long segment) {
     int kept = from;
     for (int i = from; i < to; i++) {
@@ -82,9 +83,10 @@ final class RecordPlaces {
     shrink();
   }
 
-  /// The lowest slots of `[fromSlot, toSlot)` that lie, one after the other, in one segment.
+  /// Returns the first slots in `[fromSlot, toSlot)`, stopping at the first one that is in a
+  /// different segment.
   ///
-  /// @param recordsMax as many at the most
+  /// @param recordsMax the maximum number of slots to return
   Run run(long fromSlot, long toSlot, int recordsMax) {
     int first = atOrAfter(fromSlot);
     int end = first;
@@ -97,7 +99,7 @@ final class RecordPlaces {
     return new Run(Arrays.copyOfRange(slots, first, end), Arrays.copyOfRange(places, first, end));
   }
 
-  /// Slots, ascending, and where each lies.
+  /// Slots in ascending order, with their locations.
   static final class Run {
     static final Run EMPTY = new Run(new long[0], new long[0]);
 
@@ -133,11 +135,11 @@ final class RecordPlaces {
     }
   }
 
-  /// Moves what is in use to the front of arrays that are half as long again.
+  /// Moves the used range to the front of new arrays that have 50% spare capacity.
   private void resize() {
     int size = size();
     int capacity = Math.max(CAPACITY_MIN, size + size / 2);
-    // What lies behind the end may come along; nobody looks at it.
+    // Stale elements past the end may be copied too; they are never read.
     slots = Arrays.copyOfRange(slots, from, from + capacity);
     places = Arrays.copyOfRange(places, from, from + capacity);
     from = 0;

@@ -3,18 +3,18 @@ package dev.evenkeel.wal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What was found when a log was opened.
+/// The state recovered when a log is opened.
 ///
-/// @param full segments before the active one, the oldest first, their files closed
-/// @param range of the segments that are there
-/// @param active the segment that holds the log's end; null when there is no segment
-/// @param lastBatch number of the newest valid batch, or 0
-/// @param lastBatchBytes how much of the active segment it takes, or 0
-/// @param sealed whether the newest batch is a seal, or there is none
-/// @param remainsEnd where the last remains of a torn batch end in the active segment
-/// @param spares numbers of former segments
-/// @param former a former segment to which the active one may be copied; null where that is not to
-///   be done, or there is none
+/// @param full the segments before the active one, oldest first, with their files closed
+/// @param range the range of existing segments
+/// @param active the segment that holds the end of the log; null if there are no segments
+/// @param lastBatch the number of the latest valid batch, or 0
+/// @param lastBatchBytes the size of that batch in the active segment, or 0
+/// @param sealed whether the latest batch is a seal or the log is empty
+/// @param remainsEnd the offset in the active segment at which the remains of a torn batch end
+/// @param spares the numbers of the spare segments
+/// @param former a spare file into which the active segment may be copied; null if no copy is
+///     needed or no spare is available
 record Recovered(
     List<Segment> full,
     SegmentRange range,

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out what a log holds: replays what is valid, tells a torn tail from rot, and puts the
-/// files in order. Nothing is changed before the whole log has been judged.
+/// Recovers a log: replays the valid batches, distinguishes a torn tail from corruption, and cleans
+/// up the files. Nothing is modified until the whole log has been checked.
 final class Recovery {
   private final SegmentFolder folder;
   private final LogOptions options;
@@ -19,13 +19,13 @@ final class Recovery {
   private final List<Segment> segments = new ArrayList<>();
   private ByteBuffer window = SegmentReader.newWindow();
 
-  /// Number of the newest valid batch, or 0; what it takes; whether it is a seal.
+  /// The number of the latest valid batch (or 0), its size, and whether it is a seal.
   private long lastBatch;
 
   private int lastBatchBytes;
   private boolean sealed = true;
 
-  /// Index of the segment that holds the log's end.
+  /// The index of the segment that holds the end of the log.
   private int tail;
 
   private int remainsEnd;
@@ -40,8 +40,9 @@ final class Recovery {
 
   Recovered run(LogReplay replay) throws IOException {
     folder.disk().createFolder(options.folder());
-    // A process that died between renaming a file and syncing the folder left a name that may be
-    // gone after a power loss; used again under it, the file would come back under its old one.
+    // If a process crashed between renaming a file and syncing the directory, a power loss could
+    // still undo the rename. A file reused under its new name would then reappear under the old
+    // one.
     folder.disk().syncFolder(options.folder());
     List<Long> numbers = folder.segments();
     SegmentRange range = SegmentRange.find(folder);
@@ -64,8 +65,8 @@ final class Recovery {
     }
   }
 
-  /// A range of a life that may be the first, or that a version left that knows nothing of ranges,
-  /// says nothing.
+  /// Checks that the expected files exist. The range file is ignored if this may be the log's first
+  /// run or if a release without range files used the log.
   private void requireExpected(List<Long> numbers, @Nullable SegmentRange range)
       throws IOException {
     switch (expected) {
@@ -84,15 +85,16 @@ final class Recovery {
     }
   }
 
-  /// No damage that a node is given up for by itself: a mount may be missing.
+  /// Returns a plain I/O error instead of reporting corruption, so that the node's data is not
+  /// abandoned automatically: a mount may simply be missing.
   private IOException missing() {
     return new IOException(
-        "the write-ahead log is missing: nothing of it is left in the folder "
+        "the write-ahead log is missing: no log files were found in the directory "
             + options.folder()
-            + "; put back what was taken away, or, where this is one of several nodes of a region,"
-            + " move its whole data directory away, so that it begins under a new identity and the"
-            + " others heal it; restore a backup only where the region has no other node (nothing"
-            + " was begun)");
+            + "; put back the missing files or, if this node is part of a multi-node cluster,"
+            + " move its whole data directory away so that it starts with a new identity and the"
+            + " other nodes rebuild it; restore a backup only if there is no other node (no new log"
+            + " was created)");
   }
 
   private void requireNoGap(List<Long> numbers) throws CorruptLogException {
@@ -113,7 +115,7 @@ final class Recovery {
       SegmentFormat.Identity identity = SegmentFormat.parse(name, block);
       if (identity.number() != number) {
         throw new CorruptLogException(
-            name, 0, "it is segment " + identity.number() + " by its header");
+            name, 0, "it is segment " + identity.number() + " according to its header");
       }
       return new Segment(identity, file);
     } catch (IOException e) {
@@ -122,7 +124,7 @@ final class Recovery {
     }
   }
 
-  /// Replays batch after batch until one is not there, or not as it was written.
+  /// Replays batches until one is missing or invalid.
   private void replayAll(LogReplay replay) throws IOException {
     for (int i = 0; i < segments.size(); i++) {
       replay(segments.get(i), replay);
@@ -146,13 +148,14 @@ final class Recovery {
     window = reader.window();
   }
 
-  /// The number that the next batch must have; 0 for any, at the beginning of the log.
+  /// Returns the required number of the next batch, or 0 at the start of the log, where any number
+  /// is valid.
   private long nextBatch() {
     return lastBatch == 0 ? 0 : lastBatch + 1;
   }
 
-  /// What lies behind the last valid batch must be nothing, or remains of the one that was being
-  /// written when the process or the machine died.
+  /// Checks that nothing follows the last valid batch except remains of the batch that was being
+  /// written when the process or machine crashed.
   private void judgeTail() throws IOException {
     Segment end = segments.get(tail);
     search(
@@ -191,10 +194,10 @@ final class Recovery {
     return new CorruptLogException(
         folder.segment(end.number()),
         end.end(),
-        "the batch there is damaged, though batch " + batch + " after it" + place + " is whole");
+        "this batch is damaged, but batch " + batch + " after it" + place + " is intact");
   }
 
-  /// The segments behind the tail are about to go.
+  /// Updates the range file to exclude the segments after the tail, which are about to be removed.
   private SegmentRange settle(@Nullable SegmentRange range) throws IOException {
     SegmentRange.Bounds bounds =
         segments.isEmpty()
@@ -207,8 +210,8 @@ final class Recovery {
     return range;
   }
 
-  /// Removes files that were never finished, and makes spares of the segments behind the tail, the
-  /// youngest first. Answers the spares.
+  /// Deletes unfinished files and turns the segments after the tail into spares, newest first.
+  /// Returns the numbers of the spares.
   private List<Long> tidy() throws IOException {
     for (long number : folder.unfinished()) {
       folder.disk().delete(folder.unfinished(number));

@@ -10,18 +10,18 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Which full segments are still needed. They are let go from the oldest on, so that there is never
-/// a gap. The writer's.
+/// Tracks which full segments are still needed. Frees them oldest first, so that there is never a
+/// gap. Accessed only by the writer.
 final class Retention {
   private final Deque<Segment> full = new ArrayDeque<>();
 
-  /// Group → all its records up to this slot may go.
+  /// The highest released slot, by group.
   private final Map<Long, Long> released = new HashMap<>();
 
   private final Consumer<Segment> free;
 
-  /// @param full segments before the active one, the oldest first
-  /// @param free takes each segment that is not needed any more
+  /// @param full the segments before the active one, oldest first
+  /// @param free receives each segment that is no longer needed
   Retention(List<Segment> full, Consumer<Segment> free) {
     this.full.addAll(full);
     this.free = free;
@@ -31,7 +31,7 @@ final class Retention {
     return full.size();
   }
 
-  /// The active segment is full.
+  /// Adds the previously active segment, which is now full.
   void add(Segment segment) {
     full.add(segment);
     if (full.size() == 1) {
@@ -49,7 +49,7 @@ final class Retention {
     }
   }
 
-  /// The group needs nothing that lies before that segment.
+  /// Releases all of a group's records in segments before `number`.
   void releaseBefore(long group, long number) {
     for (Segment segment : full) {
       if (segment.number() < number) {
@@ -59,9 +59,9 @@ final class Retention {
     freeUnpinned();
   }
 
-  /// Who pins all but the youngest segments.
+  /// Returns the groups that pin segments other than the most recent ones.
   ///
-  /// @param segmentsMax how many are young, the active one among them
+  /// @param segmentsMax the number of recent segments to ignore, including the active one
   LogPins pins(int segmentsMax) {
     SortedSet<Long> groups = new TreeSet<>();
     long young = 0;
@@ -77,7 +77,7 @@ final class Retention {
     return new LogPins(young, List.copyOf(groups));
   }
 
-  /// The group is gone for good.
+  /// Releases all records of a group that has been removed permanently.
   void retire(long group) {
     released.remove(group);
     full.forEach(segment -> segment.unpin(group));

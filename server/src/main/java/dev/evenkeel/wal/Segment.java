@@ -7,19 +7,20 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A segment of the log: its open file while it is written, how far it is filled, what pins it.
+/// A log segment: its file (open while it is being written), its write position, and the groups
+/// that pin it.
 final class Segment {
   private final SegmentFormat.Identity identity;
   private Disk.File file;
   private final RecordFormat records;
 
-  /// Group → highest slot of it in here that is not released.
+  /// The highest unreleased slot in this segment, by group.
   private final Map<Long, Long> pins = new HashMap<>();
 
-  /// Where the next batch goes. Invariant: a multiple of the block size.
+  /// The offset of the next batch. Invariant: a multiple of the block size.
   private int end = SegmentFormat.BLOCK_BYTES;
 
-  /// How many batches it holds.
+  /// The number of batches in the segment.
   private int batches;
 
   Segment(SegmentFormat.Identity identity, Disk.File file) {
@@ -60,7 +61,7 @@ final class Segment {
     return batches;
   }
 
-  /// A batch of that many bytes now lies at the end.
+  /// Advances the write position past a newly written batch of `bytes` bytes.
   void grow(int bytes) {
     end += SegmentFormat.blocks(bytes);
     batches++;
@@ -74,7 +75,7 @@ final class Segment {
     pins.remove(group);
   }
 
-  /// Lets go of the group where all that it has in here is released.
+  /// Unpins the group if all its records in this segment are at or below `slot`.
   void release(long group, long slot) {
     @Nullable Long highest = pins.get(group);
     if (highest != null && highest <= slot) {
@@ -86,7 +87,7 @@ final class Segment {
     pins.entrySet().removeIf(pin -> released.getOrDefault(pin.getKey(), -1L) >= pin.getValue());
   }
 
-  /// The groups that pin it.
+  /// Returns the groups that pin this segment.
   Set<Long> pinning() {
     return pins.keySet();
   }
@@ -95,12 +96,12 @@ final class Segment {
     return !pins.isEmpty();
   }
 
-  /// Gives the file its identity; what it held before never verifies again.
+  /// Writes the header. Its new salt invalidates any records left from the file's previous use.
   void writeHeader() throws IOException {
     file.write(0, SegmentFormat.header(identity));
   }
 
-  /// From now on the segment is that file: the same under its new name, or one that holds the same.
+  /// Switches to another file handle, either for the same file after a rename or for a copy.
   void moveTo(Disk.File other) throws IOException {
     Disk.File before = file;
     file = other;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/// The log's folder and the names in it.
+/// The log directory and the naming scheme of its files.
 record SegmentFolder(Disk disk, String folder) {
   private static final String SEGMENT = "segment-";
   private static final String SPARE = "spare-";
@@ -52,7 +52,7 @@ record SegmentFolder(Disk disk, String folder) {
     return ranges;
   }
 
-  /// Numbers of the segments, ascending.
+  /// Returns the segment numbers in ascending order.
   List<Long> segments() throws IOException {
     return numbers(SEGMENT);
   }
@@ -65,13 +65,13 @@ record SegmentFolder(Disk disk, String folder) {
     return numbers(UNFINISHED);
   }
 
-  /// Renames, durably on return.
+  /// Renames a file and syncs the directory.
   void rename(String from, String to) throws IOException {
     disk.rename(from, to);
     sync();
   }
 
-  /// Makes the names in it durable.
+  /// Syncs the directory, making its entries durable.
   void sync() throws IOException {
     disk.syncFolder(folder);
   }

@@ -6,7 +6,7 @@ import java.util.zip.CRC32C;
 
 /// The header block of a segment.
 final class SegmentFormat {
-  /// Unit of writing: what a device or a page cache writes as a whole at the least.
+  /// The unit of writing: the smallest amount that a device or the page cache writes at once.
   static final int BLOCK_BYTES = 4096;
 
   static final int VERSION = 1;
@@ -18,10 +18,10 @@ final class SegmentFormat {
 
   private SegmentFormat() {}
 
-  /// Which life of which segment.
+  /// Identifies one use of a file as a segment.
   ///
-  /// @param salt drawn anew whenever a file becomes a segment
-  /// @param bytes size of the segment, header block included
+  /// @param salt a random value, regenerated whenever a file becomes a segment
+  /// @param bytes the segment size, including the header block
   record Identity(long number, long salt, int bytes) {}
 
   static ByteBuffer header(Identity identity) {
@@ -31,10 +31,10 @@ final class SegmentFormat {
     return block.putInt(CHECKSUM_AT, checksum(block));
   }
 
-  /// @param block the file's first bytes; zeros where the file is shorter
+  /// @param block the file's first block, padded with zeros if the file is shorter
   static Identity parse(String file, ByteBuffer block) throws IOException {
     if (block.getLong(0) != MAGIC) {
-      throw new CorruptLogException(file, 0, "it does not begin as a segment does");
+      throw new CorruptLogException(file, 0, "it does not start with a segment header");
     }
     int version = block.getInt(8);
     if (checksum(block) != block.getInt(CHECKSUM_AT)) {
@@ -45,9 +45,9 @@ final class SegmentFormat {
           file
               + " has version "
               + version
-              + " of the log's format, this program knows version "
+              + " of the log format, but this release supports version "
               + VERSION
-              + ": start the version of the program that wrote it, or a newer one");
+              + ": run the release that wrote it, or a newer one");
     }
     return new Identity(block.getLong(16), block.getLong(24), Math.toIntExact(block.getLong(32)));
   }
@@ -59,7 +59,7 @@ final class SegmentFormat {
     return (int) crc.getValue();
   }
 
-  /// The next multiple of the block size.
+  /// Rounds `bytes` up to a multiple of the block size.
   static int blocks(int bytes) {
     return (bytes + BLOCK_BYTES - 1) & -BLOCK_BYTES;
   }

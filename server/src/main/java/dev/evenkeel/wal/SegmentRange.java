@@ -4,18 +4,19 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Which segments must be there, durably: the name of an empty file. So a segment that somebody
-/// took away is missed, be it the oldest, the youngest, or all of them.
+/// Durably records which segments must exist, in the name of an empty file. This detects deleted
+/// segments, even if the oldest, the newest or all of them are gone.
 ///
-/// There may be more: older ones that were to go, and younger ones that hold nothing.
+/// Segments outside the range may also exist: older ones that were about to be freed, and newer
+/// ones that are still empty.
 final class SegmentRange {
   private final SegmentFolder folder;
   private Bounds bounds;
 
-  /// Whether the name that says so is.
+  /// Whether the current name of the range file is durable.
   private boolean durable = true;
 
-  /// @param last less than `first`: none
+  /// @param last less than `first` if the range is empty
   record Bounds(long first, long last) {
     static final Bounds NONE = new Bounds(1, 0);
   }
@@ -25,11 +26,12 @@ final class SegmentRange {
     this.bounds = bounds;
   }
 
-  /// What the folder says, which was synced; null where it says nothing.
+  /// Reads the range from the directory, which must have been synced. Returns null if there is no
+  /// range file.
   static @Nullable SegmentRange find(SegmentFolder folder) throws IOException {
     List<Bounds> found = folder.ranges();
     if (found.size() > 1) {
-      throw new CorruptLogException(folder.range(found.getFirst()), 0, "there is a second range");
+      throw new CorruptLogException(folder.range(found.getFirst()), 0, "there is a second range file");
     }
     return found.isEmpty() ? null : new SegmentRange(folder, found.getFirst());
   }
@@ -40,7 +42,7 @@ final class SegmentRange {
     return new SegmentRange(folder, bounds);
   }
 
-  /// @param present numbers of the segments that are there, without gaps
+  /// @param present the numbers of the existing segments, without gaps
   void requireAllOf(List<Long> present) throws CorruptLogException {
     if (bounds.last < bounds.first) {
       return;
@@ -57,7 +59,7 @@ final class SegmentRange {
     return new CorruptLogException(folder.segment(number), 0, "this file is missing");
   }
 
-  /// Durable on return. May be tried again after a failure.
+  /// Updates the range durably. Safe to retry after a failure.
   void set(Bounds next) throws IOException {
     if (!next.equals(bounds)) {
       folder.disk().rename(folder.range(bounds), folder.range(next));
@@ -70,12 +72,12 @@ final class SegmentRange {
     }
   }
 
-  /// The segment of that number, the youngest, is there durably; it is about to be used.
+  /// Extends the range to a new segment, which must be durable and is about to be used.
   void extendTo(long number) throws IOException {
     set(new Bounds(bounds.first, number));
   }
 
-  /// All segments up to that number are about to go.
+  /// Removes the segments up to `number` from the range before they are freed.
   void forgetUpTo(long number) throws IOException {
     set(new Bounds(Math.max(bounds.first, number + 1), bounds.last));
   }

@@ -11,12 +11,13 @@ final class SegmentReader {
   private final Segment segment;
   private ByteBuffer window;
 
-  /// Which bytes of the segment the window holds. `[from, to)`.
+  /// The range `[from, to)` of the segment that the window holds.
   private int from;
 
   private int to;
 
-  /// @param window memory to use; [#window] gives it back, or what took its place
+  /// @param window the buffer to read into; [#window] returns it, or its larger replacement, for
+  ///     reuse
   SegmentReader(Segment segment, ByteBuffer window) {
     this.segment = segment;
     this.window = window;
@@ -30,10 +31,10 @@ final class SegmentReader {
     return window;
   }
 
-  /// How many bytes the batch at `start` takes, where it is whole and valid; else 0.
+  /// Returns the size of the batch at `start` if it is complete and valid, otherwise 0.
   ///
-  /// @param batch which one it must be; 0 for any
-  /// @param ordinal how many batches are before it in the segment
+  /// @param batch the required batch number, or 0 for any
+  /// @param ordinal the batch's required index in the segment
   int verify(int start, long batch, int ordinal) throws IOException {
     long expected = batch;
     int position = start;
@@ -52,11 +53,11 @@ final class SegmentReader {
     return 0;
   }
 
-  /// Gives the records of a batch that was verified.
+  /// Replays the records of a verified batch.
   ///
-  /// @param bytes as [#verify] answered
-  /// @param places is told where the records lie
-  /// @return the batch's number
+  /// @param bytes the size returned by [#verify]
+  /// @param places receives the locations of the records
+  /// @return the batch number
   long replay(int start, int bytes, LogReplay replay, Places places) throws IOException {
     long batch = 0;
     for (int position = start; position < start + bytes; ) {
@@ -83,7 +84,7 @@ final class SegmentReader {
     }
   }
 
-  /// The group's record that lies there; null where there is none, or it does not verify.
+  /// Returns the group's record at `position`, or null if there is none or it is invalid.
   @Nullable LogRecord record(int position, long group) throws IOException {
     if (!isRecord(position)) {
       return null;
@@ -93,13 +94,14 @@ final class SegmentReader {
     return same ? RecordFormat.record(window, at) : null;
   }
 
-  /// Whether the batch that begins there is a seal.
+  /// Whether the batch at `start` is a seal.
   boolean isSeal(int start) throws IOException {
     int at = at(start, RecordFormat.HEADER_BYTES);
     return RecordFormat.isSeal(window, at);
   }
 
-  /// Whether it looks as if something was written there in this life of the segment.
+  /// Whether the bytes at `position` look like a record header from the current use of this
+  /// segment.
   boolean mayBegin(int position) throws IOException {
     int room = segment.bytes() - position;
     if (room < RecordFormat.HEADER_BYTES) {
@@ -109,7 +111,7 @@ final class SegmentReader {
     return segment.records().mayBegin(window, at, room);
   }
 
-  /// Shows each valid record from `start` on, wherever it begins.
+  /// Reports every valid record from `start` onward, trying each aligned offset.
   void search(int start, Found found) throws IOException {
     int position = start;
     while (position + RecordFormat.HEADER_BYTES <= segment.bytes()) {
@@ -124,9 +126,9 @@ final class SegmentReader {
     }
   }
 
-  /// Takes a valid record that a search came upon.
+  /// Receives the valid records found by a search.
   interface Found {
-    /// @param end where it ends in the segment
+    /// @param end the offset in the segment at which the record ends
     void record(long batch, int ordinal, int end) throws IOException;
   }
 
@@ -143,7 +145,8 @@ final class SegmentReader {
     return at(position, RecordFormat.bytes(RecordFormat.length(window, at)));
   }
 
-  /// Where in the window that position of the segment is, with `length` bytes from there on.
+  /// Ensures that the window holds `length` bytes starting at `position`, and returns their offset
+  /// in the window.
   private int at(int position, int length) throws IOException {
     if (position < from || position + length > to) {
       load(position, length);
@@ -151,7 +154,7 @@ final class SegmentReader {
     return position - from;
   }
 
-  /// What a file lacks of its segment's size reads as zeros.
+  /// Fills the window. If the file is shorter than the segment, the missing bytes read as zeros.
   private void load(int position, int length) throws IOException {
     if (window.capacity() < length) {
       int more = Math.max(WINDOW_BYTES, 2 * window.capacity());

@@ -15,18 +15,19 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Has the next segment ready before it is needed, takes back those that are not needed any more,
-/// and watches the free space. Everything happens on a thread of its own, so that the writer never
-/// waits for a file to be filled with zeros.
+/// Prepares the next segment ahead of time, reclaims segments that are no longer needed, and
+/// monitors free disk space. Runs on a dedicated thread so that the writer never waits for a file
+/// to be zero-filled.
 final class SegmentSupply {
   private static final Logger LOG = System.getLogger(SegmentSupply.class.getName());
   private static final int FILL_BYTES = 1 << 20;
 
-  /// Of a new segment so much is made durable at a time. All at once would keep every other sync of
-  /// the device waiting, for a tenth of a second and more.
+  /// A new segment is synced in chunks of this size. Syncing it all at once would block every other
+  /// sync on the device for 100 ms or more.
   private static final int PIECE_BYTES = 8 << 20;
 
-  /// Leaves room for the next segments, and for what the stores have to write out.
+  /// The multiple of the reserve that must be free for non-urgent work. Leaves space for the next
+  /// segments and for store flushes.
   private static final int SPARE_RESERVES = 4;
 
   private final Disk disk;
@@ -40,26 +41,26 @@ final class SegmentSupply {
   private final SegmentRange range;
   private @Nullable Customer customer;
 
-  /// Numbers in the names of former segments that have the right size.
+  /// The numbers of the spare files that have the right size for reuse.
   private final TreeSet<Long> spares;
 
-  /// Segments to take back, the oldest first.
+  /// Segments waiting to be reclaimed, oldest first.
   private final Deque<Segment> freed = new ArrayDeque<>();
 
-  /// The segment that the writer waits for; 0 for none.
+  /// The number of the segment that the writer needs next, or 0 if none.
   private long wanted;
 
   private boolean preparing;
 
-  /// Told when nothing is done any more; null while the supply works.
+  /// The callback to run once all work has stopped. Null until the allocator is closed.
   private @Nullable Runnable ended;
 
   private Tasks.@Nullable Timer watch;
 
-  /// The device has less than the reserve left.
+  /// Whether free disk space is below the reserve.
   private volatile boolean spaceLow;
 
-  /// The wanted segment could not be made. Read by those who append.
+  /// Whether the requested segment could not be allocated. Read by appending threads.
   private volatile boolean starved;
 
   SegmentSupply(
@@ -80,11 +81,11 @@ final class SegmentSupply {
     this.range = recovered.range();
   }
 
-  /// Who waits for segments. Called on this supply's thread.
+  /// Receives prepared segments. Called on the allocator's thread.
   interface Customer {
     void prepared(Segment segment);
 
-    /// The segment could not be made; it will be tried again.
+    /// Reports that the segment could not be allocated. The allocator will retry.
     void starved();
   }
 
@@ -92,7 +93,7 @@ final class SegmentSupply {
     return spaceLow;
   }
 
-  /// See [LogGroup#hasRoomToSpare]. From any thread.
+  /// See [LogGroup#hasRoomToSpare]. Thread-safe.
   boolean hasRoomToSpare() throws IOException {
     return disk.freeBytes() >= SPARE_RESERVES * options.reserveBytes();
   }
@@ -101,7 +102,7 @@ final class SegmentSupply {
     return starved;
   }
 
-  /// Begins, with the segment of that number for that customer.
+  /// Starts the allocator and prepares segment `number` for the listener.
   void start(Customer waiting, long number) {
     executor.execute(() -> {
       customer = waiting;
@@ -110,7 +111,7 @@ final class SegmentSupply {
     });
   }
 
-  /// Makes the segment of that number ready. From any thread.
+  /// Requests that segment `number` be prepared. Thread-safe.
   void prepare(long number) {
     executor.execute(() -> {
       wanted = number;
@@ -118,7 +119,7 @@ final class SegmentSupply {
     });
   }
 
-  /// Takes back a segment that is not needed any more. From any thread, the oldest first.
+  /// Queues a segment for reclamation. Thread-safe. Segments must be passed oldest first.
   void free(Segment segment) {
     executor.execute(() -> {
       freed.add(segment);
@@ -128,7 +129,8 @@ final class SegmentSupply {
     });
   }
 
-  /// Touches no file any more once `done` is told: another log may begin in the folder then.
+  /// Stops the allocator. No file is accessed after `done` is called, so another log may then open
+  /// the directory.
   void close(Runnable done) {
     executor.execute(() -> {
       ended = done;
@@ -150,7 +152,7 @@ final class SegmentSupply {
     if (low != spaceLow) {
       spaceLow = low;
       meter.hit(low ? LogMeter.DISK_FULL : LogMeter.DISK_ROOM_AGAIN);
-      LOG.log(Level.WARNING, low ? "the disk is nearly full: writes are refused" : "room again");
+      LOG.log(Level.WARNING, low ? "the disk is nearly full: rejecting writes" : "disk space is available again");
     }
     tryPrepare();
     watch = tasks.after(options.roomInterval(), () -> executor.execute(this::watch));
@@ -160,7 +162,7 @@ final class SegmentSupply {
     try {
       return disk.freeBytes() >= options.reserveBytes() + bytes;
     } catch (IOException e) {
-      warn("cannot tell the free space of the disk", e);
+      warn("cannot determine free disk space", e);
       return false;
     }
   }
@@ -187,10 +189,10 @@ final class SegmentSupply {
     }
   }
 
-  /// @param fresh the file is new, and to be filled with zeros
+  /// @param fresh whether the file is new and must be zero-filled
   private record Preparation(Segment segment, String name, boolean fresh) {}
 
-  /// Writes what a segment lacks from there on, each piece when the one before is durable.
+  /// Writes the segment from offset `from` onward, syncing each chunk before it writes the next.
   private void write(Preparation made, int from) {
     Segment segment = made.segment;
     int to = Math.min(from + PIECE_BYTES, segment.bytes());
@@ -253,15 +255,15 @@ final class SegmentSupply {
     tell(waiting -> waiting.prepared(segment));
   }
 
-  /// The file of a segment that could not be prepared goes; the next watch tries again.
+  /// Deletes the file of a segment that could not be prepared. The next periodic check retries.
   private void discard(String name, IOException cause) {
-    warn("no new segment of the write-ahead log", cause);
+    warn("cannot create a write-ahead log segment", cause);
     try {
       if (disk.exists(name)) {
         disk.delete(name);
       }
     } catch (IOException e) {
-      warn("cannot remove what is left of a segment", e);
+      warn("cannot delete an unfinished segment", e);
     }
     starve();
   }
@@ -276,13 +278,13 @@ final class SegmentSupply {
 
   private void tell(Consumer<Customer> news) {
     if (customer == null) {
-      throw new AssertionError("the supply of segments worked before it was started");
+      throw new AssertionError("the segment allocator ran before it was started");
     }
     news.accept(customer);
   }
 
-  /// Stops at the first that is still read, or fails: a younger one must not go before an older
-  /// one.
+  /// Reclaims freed segments in order. Stops at the first one that is being read or fails, because
+  /// a newer segment must not be removed before an older one.
   private void tryTakeBack() {
     @Nullable Segment oldest = freed.peek();
     try {
@@ -297,7 +299,7 @@ final class SegmentSupply {
     }
   }
 
-  /// May be tried again from any point at which it failed.
+  /// Reclaims a segment. Safe to retry after a failure at any step.
   private void takeBack(Segment segment) throws IOException {
     range.forgetUpTo(segment.number());
     String name = folder.segment(segment.number());

@@ -2,15 +2,16 @@ package dev.evenkeel.wal;
 
 import java.time.Duration;
 
-/// How long it takes lately until a batch is durable. The writer's, but for the question.
+/// A moving average of the time taken to make a batch durable. Updated only by the writer; may be
+/// read by any thread.
 final class SyncTimes {
-  /// The weight of one batch among those before it: one in so many.
+  /// Each new sample has a weight of one divided by this value.
   private static final int SHARE = 8;
 
-  /// A log that has rested for longer says nothing about its disk.
+  /// The average is discarded after the log has been idle for this long.
   private static final long FORGOTTEN_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /// Read by anyone, as is all here.
+  /// The moving average. Like the fields below, it may be read by any thread.
   private volatile long typicalNanos;
 
   private volatile long begunAt;
@@ -29,7 +30,7 @@ final class SyncTimes {
     isUnderWay = false;
   }
 
-  /// A batch that is not done yet counts with the time that it has taken.
+  /// Returns the average, or the elapsed time of the batch in progress if that is longer.
   long lately(long now) {
     long present = isUnderWay ? now - begunAt : 0;
     return Math.max(present, now - endedAt > FORGOTTEN_NANOS ? 0 : typicalNanos);

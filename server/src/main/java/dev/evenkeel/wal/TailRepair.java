@@ -6,13 +6,14 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the last segment of a recovered log what it looks like: all its batches durable, and
-/// nothing behind them.
+/// Repairs the last segment of a recovered log so that all its batches are durable and nothing
+/// follows them.
 ///
-/// What was read may be in the page cache only, and after a failed sync it stays there without ever
-/// being written. So what ends in a batch of records is copied to another file, which takes the
-/// segment's name when it is durable: writing acknowledged bytes again in their place could destroy
-/// them if the power fails just then. A seal carries nothing and is written again where it is.
+/// The recovered data may exist only in the page cache, and after a failed sync it can stay there
+/// without ever being written. A segment that ends in a batch of records is therefore copied to
+/// another file, which takes the segment's name once it is durable. Rewriting acknowledged bytes in
+/// place could destroy them if power failed during the write. A seal holds no data, so it is safe
+/// to rewrite in place.
 final class TailRepair {
   private static final int PIECE_BYTES = 1 << 20;
 
@@ -26,11 +27,11 @@ final class TailRepair {
     this.piece = segment.file().buffer(PIECE_BYTES);
   }
 
-  /// For a log that ends in a seal, or holds no batch.
+  /// Repairs a log that ends in a seal or has no batches.
   ///
-  /// @param sealBytes what the seal takes, or 0
-  /// @param remainsEnd to which place at the least nothing may be left
-  /// @param done told when all is durable, or why it is not
+  /// @param sealBytes the size of the seal, or 0
+  /// @param remainsEnd the offset up to which leftover data must be erased
+  /// @param done called with null once the repair is durable, or with the error
   void inPlace(int sealBytes, int remainsEnd, Consumer<@Nullable IOException> done)
       throws IOException {
     copy(segment.end() - sealBytes, segment.end(), segment.file());
@@ -38,13 +39,13 @@ final class TailRepair {
     segment.file().sync(done);
   }
 
-  /// For a log that ends in a batch of records.
+  /// Repairs a log that ends in a batch of records.
   ///
-  /// A former segment gives up its name before it is written to: what a copy that is interrupted
-  /// leaves verifies as this segment's, so it must never be copied to again.
+  /// A spare file is renamed before it is written to. An interrupted copy leaves records that are
+  /// valid for this segment, so that file must never be used for a copy again.
   ///
-  /// @param former a former segment to use, or null for a new file
-  /// @param done told when all is durable, or why it is not
+  /// @param former the spare file to copy into, or null to create a new file
+  /// @param done called with null once the repair is durable, or with the error
   void byCopy(@Nullable String former, Consumer<@Nullable IOException> done) throws IOException {
     String name = folder.unfinished(segment.number());
     if (former != null) {
@@ -80,8 +81,8 @@ final class TailRepair {
     }
   }
 
-  /// Zeros from where the file ends to where the segment does. A former segment is long enough, and
-  /// what it holds does not verify in this one.
+  /// Zero-fills the file up to the segment size. A spare file is already long enough, and its old
+  /// records are invalid in this segment.
   private void fill(Disk.File file) throws IOException {
     clearPiece();
     for (long position = file.size(); position < segment.bytes(); position += PIECE_BYTES) {
@@ -90,7 +91,7 @@ final class TailRepair {
     }
   }
 
-  /// Writes zeros wherever there is something else.
+  /// Zeroes a range, skipping chunks that are already zero.
   private void erase(int from, int to) throws IOException {
     for (int position = from; position < to; position += PIECE_BYTES) {
       int length = Math.min(PIECE_BYTES, to - position);

@@ -1,85 +1,94 @@
-/// Write-ahead log: one per node, shared by all its replication groups.
+/// The write-ahead log. Each node has one, shared by all its replication groups.
 ///
-/// [Log#open] replays what is there; [LogGroup#append] only enqueues; one writer gathers what is
-/// pending from all groups into a batch, writes it with one write, syncs it with one sync, and
-/// tells each group once how far it is durable: by the number of its append, since slots are
-/// written out of order, and again under a higher ballot.
+/// [Log#open] replays the existing records. [LogGroup#append] only enqueues a record. A single
+/// writer collects the pending records of all groups into a batch, which takes one write and one
+/// sync. It then notifies each group once of its durable position. The position is an append
+/// number, not a slot, because slots may be written out of order or rewritten under a higher
+/// ballot.
 ///
 /// ```
 /// append (any thread) ─▶ AppendQueue ─▶ GroupCommit ──▶ write + sync ──▶ LogListener.durable
 ///                                         ▲   │ full           (thread "log-acknowledgements")
 ///                        prepared segment │   ▼ released
-///                                       SegmentSupply      (thread "log-segments")
+///                                     SegmentAllocator         (thread "log-segments")
 /// ```
 ///
 /// ## Format, version 1
 ///
-/// Big-endian. A folder of `segment-<number>.log` (16 hexadecimal digits, numbers without gaps),
-/// `range-<first>-<last>.log` (empty: its name says which segments must be there, `last` below
-/// `first` for none), `spare-<n>.log` (former segments) and `unfinished-<n>.log` (deleted at open).
+/// All numbers are big-endian. The log directory contains these files:
+///
+/// - `segment-<number>.log`: the segments, numbered consecutively with 16 hexadecimal digits.
+/// - `range-<first>-<last>.log`: an empty file whose name lists the segments that must exist.
+///   `last` is less than `first` if there are none.
+/// - `spare-<n>.log`: old segments kept for reuse.
+/// - `unfinished-<n>.log`: segments being prepared, deleted when the log is opened.
 ///
 /// ```
-/// segment   | header block | batch | batch | ...  zeros, or what a former life left |
+/// segment   | header block | batch | batch | ...  zeros, or data from a previous use |
 /// header    | magic 8 | version 4 | crc32c 4 | number 8 | salt 8 | segment bytes 8 | zeros to 4096 |
 /// batch     | record | record | ... | zeros to a multiple of 4096 |
 /// record    | length 4 | crc32c 4 | batch 8 | group 8 | ballot 8 | slot 8 |
 ///           | kind 1 | flags 1 | mark 2 | ordinal 4 | payload | zeros to a multiple of 8 |
 /// ```
 ///
-/// `length` is the payload's; `flags` 1: last record of its batch, 2: a seal, which carries
-/// nothing; a `kind` with its highest bit set (128 and up): a note; `mark` are the low bits of the
-/// salt, so that a search is cheap; `ordinal` counts the batches of the segment from 0. A record's
-/// checksum covers the segment's salt (drawn anew for each life of a file), the record's position,
-/// then all of the record but the checksum: bytes of a former life, of another segment or of
-/// another place never verify.
+/// `length` is the payload length. In `flags`, 1 marks the last record of a batch and 2 marks a
+/// seal, which has no payload. A `kind` with its highest bit set (128 and up) is a note. `mark`
+/// holds the low bits of the salt, which makes searching for records cheap. `ordinal` is the
+/// batch's zero-based index in the segment.
+///
+/// A record's checksum covers the segment's salt, the record's position, and all of the record
+/// except the checksum. The salt is regenerated each time a file is reused. Data from a previous
+/// use, another segment or another position therefore never passes verification.
 ///
 /// ## Invariants
 ///
-/// - Batch *k+1* is written only after the sync of *k* returned, into blocks that hold nothing
-///   acknowledged. Batch numbers have no gaps, also across segments. A batch lies in one segment.
-/// - The last batch may be torn, in any of its blocks: it is dropped as a whole, and its remains
-///   are overwritten before anything else is written. A bad batch that a valid record of a later
-///   one follows is rot: [CorruptLogException].
-/// - What was found in the last batch is made durable before anything is acknowledged: a process
-///   that died may have left it in the page cache only, where a failed sync forgets it.
-/// - A seal follows the last batch after open and at close, so that rot in the last batch is told
-///   from a torn tail there too.
-/// - A file gets its name `segment-` only after its header is durable; former segments lose it one
-///   after the other from the oldest on, each durably, so that there is never a gap.
+/// - Batch *k+1* is written only after the sync of batch *k* has returned, and only to blocks that
+///   hold no acknowledged data. Batch numbers are consecutive, also across segments. A batch never
+///   spans segments.
+/// - The last batch may be torn in any of its blocks. It is then dropped entirely, and its remains
+///   are overwritten before anything else is written. An invalid batch followed by a valid record
+///   of a later batch is corruption: [CorruptLogException].
+/// - The last recovered batch is made durable before anything is acknowledged. A crashed process
+///   may have left it only in the page cache, where a failed sync would discard it.
+/// - A seal is written after the last batch on open and on close, so that corruption in that batch
+///   can also be distinguished from a torn tail.
+/// - A file is renamed to `segment-` only after its header is durable. Old segments lose that name
+///   one at a time, oldest first and each durably, so there is never a gap.
+/// - A segment is freed only when all its records are released and it has no readers.
+/// - The range file is durable by the time [Log#open] first returns. A segment is added to the
+///   range before any record is written to it, and removed from the range before its file is.
+///   Startup therefore detects any deleted segment, including the oldest and the newest. A log
+///   without its range file counts as missing.
+/// - The caller specifies whether the log must exist ([Expected]), because its creation can only be
+///   recorded outside the log. A log written by a release without range files has a segment and
+///   gets its range file when it is opened. A range file that such a release left behind is
+///   ignored.
 ///
-/// - A segment goes only when all its records are released and nobody reads it.
-/// - The range is there, durably, when [Log#open] returns for the first time. It takes a segment in
-///   before anything is written to that, and lets go of one before the file goes. So a start misses
-///   whatever somebody took away, the oldest and the youngest segment too; a log whose range is
-///   gone is gone itself. Who opens a log says whether there must be one ([Expected]): only beside
-///   the log can be written down that it was begun. A log of a version that kept no range has a
-///   segment, and gets its range when it is opened; what a range says that such a version left
-///   behind is not believed.
+/// ## Reading
 ///
-/// ## Reading back
+/// The log tracks the location of the latest durable record of each unreleased slot, including
+/// after recovery ([RecordPlaces]: 16 to 24 bytes per record, and nothing for a group without
+/// records). [LogGroup#read] uses its own file handles, verifies each record, and never waits for
+/// the writer. A segment is on loan while it is being read and is not reused until it is returned.
 ///
-/// The log knows where the newest durable record of each slot lies that is not released
-/// ([RecordPlaces]: 16 to 24 bytes a record, nothing for a group that keeps none), after recovery
-/// too. [LogGroup#read] reads them through files of its own, verifies each, and never waits for the
-/// writer. A segment that is read is lent, and not used again before it is given back.
+/// Notes, such as a promise or the start of a group's log, are not indexed by slot. Like all
+/// records, they are kept until their slot is released, but they are visible only during replay.
 ///
-/// Notes (a promise, where a log begins) have no place in the order of slots: they stay until their
-/// slot is released, as all records do, and only the replay shows them.
+/// ## Carrying records forward
 ///
-/// ## Carrying forward
+/// One old record pins its segment and all newer ones. [Log#pins] lists the groups that pin old
+/// segments. Each of them re-appends the few records it still needs. Once those are durable, it
+/// releases the old segments regardless of their slots ([LogGroup#releaseBefore]). The log cannot
+/// do this automatically, because an old promise rewritten after a newer one would win during
+/// replay.
 ///
-/// One old record pins its segment and all younger ones. [Log#pins] names the groups that do so;
-/// each appends the little that it still needs of them again, and when that is durable lets go of
-/// the old segments, whatever slots lie there ([LogGroup#releaseBefore]). The log does not do this
-/// by itself: a promise that it wrote again behind a newer one would win in the replay.
+/// ## Failures
 ///
-/// ## Failure
+/// A failed write or sync fails the log permanently ([LogListener#failed], [AppendOutcome#FAILED]).
+/// When the disk is full, appends are rejected ([AppendOutcome#DISK_FULL]) while there is still
+/// space for those already accepted. They resume automatically when space is freed.
 ///
-/// A failed write or sync kills the log for good ([LogListener#failed], [AppendOutcome#FAILED]). A
-/// full disk refuses appends ([AppendOutcome#DISK_FULL]) while what was accepted before still has
-/// its place, and ends by itself when space returns.
-///
-/// Not here: which records a replica needs, what they mean, entries in memory (`replica`).
+/// The replica decides which records it needs, defines their meaning, and caches entries in memory.
 @NullMarked
 package dev.evenkeel.wal;
 

@@ -4,9 +4,8 @@ import dev.evenkeel.message.Use;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 
-/// Measures what admission costs a request: to take tokens of one of a thousand tables, and to
-/// correct them. Prints the time and the memory that the thread takes. A request looks at the clock
-/// for its deadline already.
+/// Measures the CPU time and allocation of admitting a request: taking and then correcting tokens
+/// for one of a thousand tables. Real requests already read the clock for their deadline.
 final class AdmissionCost {
   private static final int TABLES = 1_000;
   private static final int REQUESTS = 20_000_000;

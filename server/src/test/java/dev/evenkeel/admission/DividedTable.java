@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// The partitions of one table without their replicas: what each takes, when it is split and where
-/// are the product's own. A split takes a second.
+/// Simulates the partitions of one table without replicas. Throughput limits and split decisions
+/// use the production code.
 final class DividedTable {
   private static final long LOOK = 2 * RouterFleet.SECOND;
 
@@ -24,7 +24,6 @@ final class DividedTable {
   private long lookedAt;
   private long groups = 1_000;
 
-  /// One partition.
   private final class Part {
     final Partition partition;
     final PartitionUse use = new PartitionUse(limits, table);
@@ -45,7 +44,7 @@ final class DividedTable {
     }
   }
 
-  /// The stored key of a customer.
+  /// Returns the stored key of a customer.
   byte[] key(int customer) {
     return StoredKeys.item(table, new AttributeValue.S("customer " + customer), null);
   }
@@ -56,7 +55,7 @@ final class DividedTable {
 
   /// Writes an item of at most 1 KB.
   ///
-  /// @return whether its partition took it
+  /// @return whether its partition admitted the write
   boolean write(byte[] key) {
     Part part = Objects.requireNonNull(parts.floorEntry(PartitionKeys.place(key))).getValue();
     if (part.sample.isDue(1)) {
@@ -69,7 +68,7 @@ final class DividedTable {
     return isTaken;
   }
 
-  /// Has partitions split that are due.
+  /// Advances the time and splits the partitions that are due.
   void look(long moment) {
     now = moment;
     if (now - lookedAt < LOOK) {

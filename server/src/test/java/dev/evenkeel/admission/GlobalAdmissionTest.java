@@ -9,7 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Twenty routers over ten minutes of virtual time: what a table is given of its rate.
+/// Checks the throughput that a table achieves through twenty routers over ten minutes of virtual
+/// time.
 final class GlobalAdmissionTest {
   private static final int ROUTERS = 20;
   private static final int STEPS_A_SECOND = 100;
@@ -24,7 +25,7 @@ final class GlobalAdmissionTest {
     return new Traffic(fleet, TABLE, 2 * units, PROVISIONED, units > 1_000 ? 20 : 2);
   }
 
-  /// @param load what is wanted, as a multiple of the table's rate
+  /// @param load the offered load as a multiple of the table's rate
   private void run(Traffic table, long units, double load, int steps) {
     for (int i = 0; i < steps; i++) {
       fleet.step();
@@ -32,7 +33,7 @@ final class GlobalAdmissionTest {
     }
   }
 
-  /// Of the table's rate over ten minutes.
+  /// Returns the admitted traffic as a fraction of the table's rate over ten minutes.
   private static double share(Traffic table, long units) {
     return table.admitted / (2.0 * units * 60 * MINUTES);
   }
@@ -184,7 +185,7 @@ final class GlobalAdmissionTest {
     assertThat(share(table, 100)).isBetween(0.95, 1.05);
   }
 
-  /// The keys that are written move to another partition every ten seconds.
+  /// The write traffic moves to a different partition every ten seconds.
   @Test
   void rateIsThereWhereverTheTrafficGoes() {
     int partitions = 10;

@@ -6,7 +6,7 @@ import java.util.Random;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 
-/// What the partitions of a table take, in virtual time.
+/// Tests partition throughput limits and splitting for load, in virtual time.
 final class PartitionUseTest {
   private static final int STEPS_A_SECOND = 100;
   private static final int CUSTOMERS = 10_000;
@@ -16,8 +16,8 @@ final class PartitionUseTest {
   private final Random random = new Random(SEED);
   private long now;
 
-  /// @param perSecond units
-  /// @return of those the share that was taken
+  /// @param perSecond write units per second
+  /// @return the fraction of writes that was admitted
   private double write(int perSecond, int seconds, IntSupplier customers) {
     int taken = 0;
     for (int step = 0; step < seconds * STEPS_A_SECOND; step++) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 
-/// Routers and servers of global admission control in virtual time. Reports and grants take some
-/// milliseconds; routers report at moments of their own.
+/// Simulates routers and global admission control servers in virtual time. A report's round trip
+/// takes a few milliseconds, and routers report at staggered times.
 final class RouterFleet {
   static final long SECOND = 1_000_000_000L;
   static final long STEP = SECOND / 100;
@@ -21,7 +21,7 @@ final class RouterFleet {
   private final List<GlobalAdmission> servers = new ArrayList<>();
   private final HashRing ring;
 
-  /// Grants under way: arrive at a step, at a router.
+  /// A grant in transit, with the step and router at which it arrives.
   private record Arrival(long step, int router, Grant grant) {}
 
   private final List<Arrival> arrivals = new ArrayList<>();
@@ -45,12 +45,12 @@ final class RouterFleet {
     return steps * STEP;
   }
 
-  /// Nobody reaches a server any more, or all do again.
+  /// Makes all servers unreachable, or reachable again.
   void away(boolean away) {
     isAway = away;
   }
 
-  /// All servers are new and know nothing.
+  /// Replaces all servers with new ones that have no state.
   void forget() {
     servers.replaceAll(_ -> new GlobalAdmission());
   }

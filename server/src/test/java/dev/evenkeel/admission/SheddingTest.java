@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/// A node that does 10,000 half units a second for ten tables, in virtual time.
+/// Simulates a node that serves ten tables and can process 10,000 half units per second, in virtual
+/// time.
 final class SheddingTest {
   private static final int TABLES = 10;
   private static final int A_SECOND = 10_000;
   private static final int STEPS_A_SECOND = 100;
 
-  /// Half units that wait from which on the node is near its limit: 20 ms of work.
+  /// The queue length in half units at which the node is overloaded: 20 ms of work.
   private static final double WAITING_MAX = A_SECOND / 50.0;
 
-  /// A monotonic clock may begin anywhere.
+  /// A monotonic clock may start at any value.
   private long now = Long.MIN_VALUE / 2;
 
   private double waiting;
@@ -27,7 +28,7 @@ final class SheddingTest {
   private final long[] asked = new long[TABLES];
   private final long[] served = new long[TABLES];
 
-  /// @param perSecond what each table asks
+  /// @param perSecond the request rate of each table
   private void run(int seconds, int[] perSecond) {
     for (int step = 0; step < seconds * STEPS_A_SECOND; step++) {
       now += RouterFleet.STEP;

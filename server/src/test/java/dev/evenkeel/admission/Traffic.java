@@ -3,7 +3,8 @@ package dev.evenkeel.admission;
 import dev.evenkeel.message.Use;
 import java.util.function.IntSupplier;
 
-/// Requests of one table that come evenly, each to the router that `where` says.
+/// Generates evenly spaced requests for one table and sends each to a router that the caller
+/// selects.
 final class Traffic {
   private final RouterFleet fleet;
   private final long meter;
@@ -15,8 +16,8 @@ final class Traffic {
   long asked;
   long admitted;
 
-  /// @param rate half units a second that the table has
-  /// @param halves what each request costs
+  /// @param rate the table's rate in half units per second
+  /// @param halves the cost of each request
   Traffic(RouterFleet fleet, long table, long rate, long ceiling, int halves) {
     this.fleet = fleet;
     this.meter = Use.meter(table, true);
@@ -25,9 +26,9 @@ final class Traffic {
     this.halves = halves;
   }
 
-  /// Sends what comes in one step.
+  /// Sends the requests of one simulation step.
   ///
-  /// @param perSecond half units
+  /// @param perSecond the offered load in half units per second
   void send(double perSecond, IntSupplier where) {
     due += perSecond * RouterFleet.STEP / RouterFleet.SECOND;
     while (due >= halves) {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Backups on demand, and tables that are made of them.
+/// Tests on-demand backups, point-in-time recovery and restores.
 class BackupsTest {
   private static final Pattern ARN = Pattern.compile("'BackupArn':'([^']+)'");
   private static final Pattern LATEST = Pattern.compile("'LatestRestorableDateTime':([0-9.E]+)");
@@ -173,7 +173,7 @@ class BackupsTest {
     assertThat(db.ok("Scan", "'ConsistentRead':true")).isEqualTo(before);
   }
 
-  /// The ledger of transactions is opened a moment after the start.
+  /// The transaction ledger is created shortly after startup.
   @Test
   void aTableIsRestoredRightAfterTheRegionHasBegun() {
     db.create("Tab", "h:S");

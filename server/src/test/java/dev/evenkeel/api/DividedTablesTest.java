@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Into how many partitions a table is divided shows nowhere but in its streams: two databases get
-/// the same requests, and give the same answers.
+/// Checks that a table's partition count is invisible to clients, except through streams. Two
+/// databases with different partition counts must return the same responses to the same requests.
 class DividedTablesTest {
   private static final int REQUESTS = 1_500;
   private static final Pattern LAST = Pattern.compile("'LastEvaluatedKey':(\\{.*?}})");
@@ -48,7 +48,7 @@ class DividedTablesTest {
     divided.ok(operation, request);
   }
 
-  /// The same answer of both databases.
+  /// Sends a request to both databases and asserts that the responses are equal.
   private String same(String operation, String request) {
     String one = whole.answer(operation, request);
     String other = divided.answer(operation, request);
@@ -70,7 +70,7 @@ class DividedTablesTest {
         + "'}}";
   }
 
-  /// Keys of a batch, no two alike.
+  /// Returns distinct random keys for a batch.
   private static Set<String> keys(RandomGenerator random) {
     Set<String> keys = new TreeSet<>();
     IntStream.range(0, 1 + random.nextInt(12)).forEach(_ -> keys.add("{" + key(random) + "}"));
@@ -173,7 +173,7 @@ class DividedTablesTest {
             + capacity);
   }
 
-  /// Page by page, also of an index and in segments that cut partitions.
+  /// Scans the table or an index page by page, using segments that do not align with partitions.
   private void scan(RandomGenerator random, String capacity) {
     String index =
         List.of("", "'IndexName':'local',", "'IndexName':'global',").get(random.nextInt(3));
@@ -213,7 +213,7 @@ class DividedTablesTest {
     }
   }
 
-  /// What descriptions say of items and entries.
+  /// Returns the item counts and sizes from DescribeTable.
   private static List<String> sizes(TestDatabase database) {
     Matcher sizes =
         Pattern.compile("'(?:ItemCount|TableSizeBytes|IndexSizeBytes)':[0-9]+")

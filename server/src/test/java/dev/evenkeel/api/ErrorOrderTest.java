@@ -6,8 +6,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Which error answers a request that has several: each request here has one mistake less than the
-/// one before.
+/// Tests which error is reported when a request has several. Each step fixes the reported error and
+/// expects the next one.
 final class ErrorOrderTest {
   @RegisterExtension final TestDatabase database = new TestDatabase();
 
@@ -37,7 +37,7 @@ final class ErrorOrderTest {
     assertThat(database.refusal("PutItem", request)).startsWith("ConditionalCheckFailedException");
   }
 
-  /// What JSON says of an item is judged whole before any of its values is.
+  /// The JSON types of a whole item are checked before any of its values is validated.
   @Test
   void jsonTypesComeBeforeWhatValuesMayHold() {
     String number = "SerializationException: NUMBER_VALUE cannot be converted to String";
@@ -69,7 +69,7 @@ final class ErrorOrderTest {
             "ValidationException: 1 validation error detected: The parameter cannot be converted to a numeric value: x");
   }
 
-  /// A write's rules that need no table, in AWS's order; the last request has one mistake only.
+  /// Walks through the write checks that need no table, in AWS's order.
   @Test
   void parametersTogetherThenItemThenReturnValuesThenSizeThenConditionThenExpressions() {
     String large = "'" + "x".repeat(400 * 1024) + "'";
@@ -135,7 +135,7 @@ final class ErrorOrderTest {
     assertThat(database.refusal("DeleteItem", request)).contains("Value must be provided");
   }
 
-  /// A legacy search: filter, where it starts, what it gets, its keys.
+  /// Uses legacy Query parameters.
   @Test
   void searchesJudgeFilterThenStartThenAttributesThenKeys() {
     String equal = "{'ComparisonOperator':'EQ','AttributeValueList':[]}";
@@ -156,7 +156,7 @@ final class ErrorOrderTest {
     assertThat(database.refusal("Query", request)).startsWith("ResourceNotFoundException");
   }
 
-  /// What can be judged without tables comes before all of them.
+  /// All checks that need no table run before any table is looked up.
   @Test
   void batchesAreJudgedWholeBeforeTheirTables() {
     String get = "{'RequestItems':{'Nope':{'Keys':[{'x':{'S':'a'}}]},'Tab':{'Keys':[%s]%s}}}";

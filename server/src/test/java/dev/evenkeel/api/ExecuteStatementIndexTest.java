@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Statements that name a global index.
+/// Tests PartiQL statements that read a global index.
 final class ExecuteStatementIndexTest {
   @RegisterExtension final TestDatabase database = new TestDatabase();
 

@@ -45,7 +45,7 @@ final class ExecuteStatementReadTest {
     return database.refusal("ExecuteStatement", Statements.of(statement, more));
   }
 
-  /// The sort keys of the items found, in order.
+  /// Extracts the sort keys of the returned items, in order.
   private static List<Integer> sortKeys(String answer) {
     int behind = answer.indexOf("'NextToken'");
     List<Integer> found = new ArrayList<>();
@@ -238,7 +238,7 @@ final class ExecuteStatementReadTest {
     assertThat(refusal("SELECT * FROM Tab", given)).isEqualTo(mismatch);
     assertThat(refusal("DELETE FROM Tab WHERE h = 'a' AND r = 1", given)).isEqualTo(mismatch);
     assertThat(refusal("SELECT * FROM Tab WHERE h = 'a' AND r = 1", given)).isEqualTo(mismatch);
-    String invalid = "ValidationException: The NextToken is none of this server's";
+    String invalid = "ValidationException: The NextToken was not issued by this server";
     for (int i = 0; i < token.length(); i++) {
       char other = token.charAt(i) == 'A' ? 'B' : 'A';
       String altered = token.substring(0, i) + other + token.substring(i + 1);
@@ -274,7 +274,7 @@ final class ExecuteStatementReadTest {
           SELECT * FROM Tab WHERE h.x = 1                   │ ValidationException: Key attributes must be scalars; list random access '[]' and map lookup '.' are not allowed: Key: h
           SELECT * FROM Tab ORDER BY r                      │ ValidationException: Must have WHERE clause in the statement when using ORDER BY clause.
           SELECT * FROM Tab WHERE h > 'a' ORDER BY r        │ ValidationException: Must have at least one non-optional hash key condition in WHERE clause when using ORDER BY clause.
-          SELECT * FROM Tab WHERE h IN ['a','b'] ORDER BY r │ ValidationException: Several partition keys are ordered by the partition key first: ORDER BY lacks it
+          SELECT * FROM Tab WHERE h IN ['a','b'] ORDER BY r │ ValidationException: ORDER BY must include the partition key when several partition keys are read
           SELECT * FROM Tab WHERE h = 'a' ORDER BY n        │ ValidationException: Attribute n in ORDER BY clause must be part of the primary key
           SELECT * FROM Tab WHERE h IN ['a', 'a']           │ ValidationException: Overlapping conditions with range keys are not supported in where clause
           SELECT * FROM Tab WHERE h='a' AND n=1 OR h='a' AND r=2 │ ValidationException: Overlapping conditions with range keys are not supported in where clause
@@ -290,12 +290,12 @@ final class ExecuteStatementReadTest {
           SELECT * FROM Tab WHERE contains(n, 1) > 1        │ ValidationException: The function is not allowed to be used this way in an expression; function: contains
           SELECT * FROM Tab WHERE n + 1 = 2                 │ ValidationException: Unsupported operator in Condition Expression. Operator: +
           SELECT * FROM Tab WHERE n LIKE 'x'                │ ValidationException: Unsupported operator in Condition Expression. Operator: like
-          SELECT * FROM Tab WHERE n IS INT                  │ ValidationException: IS does not know the type INT of these: [MISSING, NULL, BOOLEAN, BLOB, STRING, NUMERIC, STRUCT, TUPLE, LIST]
+          SELECT * FROM Tab WHERE n IS INT                  │ ValidationException: Unsupported type for IS: INT; expected one of [MISSING, NULL, BOOLEAN, BLOB, STRING, NUMERIC, STRUCT, TUPLE, LIST]
           SELECT * FROM Tab WHERE n = 1e126                 │ ValidationException: Number overflow. Attempting to store a number with magnitude larger than supported range under root
           SELECT * FROM Tab WHERE n = [1, 1e-131]           │ ValidationException: Number underflow. Attempting to store a number with magnitude smaller than supported range under root[1]
           SELECT * FROM Tab WHERE n                         │ ValidationException: A condition is missing at 1:25:1
           EXISTS(SELECT * FROM Tab WHERE h = 'a' AND r = 1 AND n = 10) │ ValidationException: EXISTS can only be used in ExecuteTransaction write requests.
-          SELECT * FROM ab                                  │ ValidationException: A table's name has 3 to 255 letters, digits, '-', '_' and '.': ab
+          SELECT * FROM ab                                  │ ValidationException: A table name must have 3 to 255 letters, digits, '-', '_' or '.': ab
           """)
   void whatDoesNotFitIsRefused(String statement, String refusal) {
     assertThat(refusal(statement)).isEqualTo(refusal);

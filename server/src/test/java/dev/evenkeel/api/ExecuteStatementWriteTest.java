@@ -185,8 +185,8 @@ final class ExecuteStatementWriteTest {
           INSERT INTO Tab VALUE 'x'                           │ The value of an INSERT must be a map of attributes
           INSERT INTO Tab VALUE {'h': 'a', 'h': 'b'}          │ Two members of a map have the same name: h
           INSERT INTO Tab VALUE {'h': 'q', 'r': 1, 's': <<>>} │ Empty bags are not supported
-          INSERT INTO Tab VALUE {'h': 'q', 's': <<1, 'x'>>}   │ A set holds strings or numbers only
-          INSERT INTO Tab VALUE {'h': 'q', 's': <<true>>}     │ A set holds strings or numbers only
+          INSERT INTO Tab VALUE {'h': 'q', 's': <<1, 'x'>>}   │ A set can contain only strings or only numbers
+          INSERT INTO Tab VALUE {'h': 'q', 's': <<true>>}     │ A set can contain only strings or only numbers
           INSERT INTO Tab VALUE {'h': 'q', 's': <<'x', 'x'>>} │ One or more parameter values were invalid: Input collection [x, x] contains duplicates.
           INSERT INTO Tab VALUE {'h': 'q', 's': <<1, 1.0>>}   │ Input collection contains duplicates
           INSERT INTO Tab VALUE {'h': 'q', 's': MISSING}      │ Unsupported data type: Missing under key root at 1:39:7
@@ -202,7 +202,7 @@ final class ExecuteStatementWriteTest {
           UPDATE Tab SET ss = set_add(ss, <<1>>) WHERE #      │ An operand in the update expression has an incorrect data type
           UPDATE Tab SET n = set_add(n, <<1>>) WHERE #        │ An operand in the update expression has an incorrect data type
           UPDATE Tab SET n = if_not_exists(n, 1) WHERE #      │ Unrecognized function: if_not_exists at 1:20:13
-          UPDATE Tab SET n = n * 2 WHERE #                    │ SET takes no operator *
+          UPDATE Tab SET n = n * 2 WHERE #                    │ Unsupported operator in SET: *
           UPDATE Tab SET n = 'x' + 1 WHERE #                  │ Incorrect operand type for operator or function; operator or function: +, operand type: S
           UPDATE Tab SET n = none + 1 WHERE #                 │ The provided expression refers to an attribute that does not exist in the item
           UPDATE Tab SET none.x = 1 WHERE #                   │ The document path provided in the update expression is invalid for update

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Global secondary indexes through the API: made with the table or later, read, removed.
+/// Tests creating, reading and deleting global secondary indexes through the API.
 final class GlobalIndexTest {
   private static final String INVALID =
       "ValidationException: One or more parameter values were invalid: ";

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Where one process is the whole region a read of a global index shows every write before it.
+/// In a single-process region, a read of a global index reflects every earlier write.
 class IndexReadAfterWriteTest {
   private static final int ROUNDS = 200;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Holds every operation's declared input against the published service model.
+/// Compares every operation's declared input with the published AWS service model.
 final class InputsTest {
   private static final ServiceModel MODEL = ServiceModel.load();
   private static final ServiceModel STREAMS = ServiceModel.streams();
@@ -79,7 +79,7 @@ final class InputsTest {
     return operations;
   }
 
-  /// The model of an operation's service.
+  /// Returns the model of the operation's service.
   static ServiceModel model(Operation operation) {
     return switch (operation.service()) {
       case Operation.DYNAMODB -> MODEL;
@@ -96,8 +96,9 @@ final class InputsTest {
         .isEmpty();
   }
 
-  /// Tags are judged by [TagRules], with texts of their own, and nothing reads a token of a list of
-  /// imports. What the texts of auto scaling may hold is told by what they name.
+  /// Whether a difference is intentional. Tags are validated by [TagRules] with specific messages,
+  /// and the ListImports token is never read. Auto scaling strings are validated by the operations
+  /// instead of by their shapes.
   static boolean isLeftOut(String difference) {
     return difference.contains(IMPORTS_TOKEN)
         || difference.contains("[\\u0020-\\uD7FF")
@@ -110,7 +111,8 @@ final class InputsTest {
         || difference.startsWith("TagKeys");
   }
 
-  /// Settings of kinds of auto scaling that are refused by their names.
+  /// Whether the path is in the configuration of an unsupported policy type, which is rejected
+  /// without being parsed.
   static boolean isUnread(String path) {
     return path.contains("StepScalingPolicyConfiguration")
         || path.contains("PredictiveScalingPolicyConfiguration")

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The edges of what an item may hold.
+/// Tests the limits on item size, nesting, attribute names and numbers.
 final class ItemLimitsTest {
-  /// What is left for the value of attribute `v` of an item whose key is `h` = `a`.
+  /// The bytes available for the value of attribute `v` in an item with key `h` = `a`.
   private static final int FREE = Limits.ITEM_BYTES_MAX - "ha".length() - "v".length();
 
   private static final String TOO_DEEP =

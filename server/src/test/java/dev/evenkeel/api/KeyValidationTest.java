@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What keys must be, by the table's schema.
+/// Tests the validation of keys against the table's schema.
 final class KeyValidationTest {
   private static final String KEY = "'Key':{'h':{'S':'a'},'r':{'B':'AQ=='}}";
 
@@ -46,7 +46,7 @@ final class KeyValidationTest {
         .isEqualTo("ValidationException: " + ofBatch(message));
   }
 
-  /// A batch does not say how a key does not fit.
+  /// Batches report missing and mistyped key attributes with one generic message.
   private static String ofBatch(String message) {
     return message.contains("the key") || message.contains("for key")
         ? "The provided key element does not match the schema"

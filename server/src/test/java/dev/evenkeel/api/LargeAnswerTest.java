@@ -11,16 +11,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What reads answer when there is little memory for their answers.
+/// Tests how reads behave when little memory is available for responses.
 final class LargeAnswerTest {
   private static final int ITEMS = 40;
   private static final String BUSY =
-      "ServiceUnavailable: Too many large answers at once. Try again later.";
+      "ServiceUnavailable: Too many concurrent large responses. Try again later.";
   private static final Pattern LAST = Pattern.compile("'LastEvaluatedKey':(\\{.*?}})");
   private static final Pattern TOKEN = Pattern.compile("'NextToken':'([^']*)'");
   private static final Pattern COUNT = Pattern.compile("'Count':(\\d+)");
 
-  /// For all answers: none but the smallest.
+  /// A budget that allows only the smallest responses.
   private static final AnswerRoom NONE = bytes -> bytes <= AnswerRoom.FREE_BYTES;
 
   @RegisterExtension final TestDatabase database = new TestDatabase();
@@ -49,7 +49,7 @@ final class LargeAnswerTest {
     return Integer.parseInt(matcher.group(1));
   }
 
-  /// Counts items over all pages, of which there must be several.
+  /// Counts the items on all pages and asserts that there are several pages.
   private int inPages(String operation, String request) {
     int found = 0;
     int pages = 0;
@@ -131,7 +131,7 @@ final class LargeAnswerTest {
     assertThat(database.ok("GetItem", "'Key':" + key(0))).isEqualTo("{}");
   }
 
-  /// Values that take many times their stored bytes as text.
+  /// Uses values whose JSON is many times larger than their stored form.
   @Test
   void textThatGrowsEndsABatchBeforeItsItemsDo() {
     String nulls = "{'NULL':true},".repeat(190_000);

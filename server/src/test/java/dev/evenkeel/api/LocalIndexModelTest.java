@@ -13,7 +13,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Random writes on a table with three local indexes, against a model that is a sorted map.
+/// Applies random writes to a table with three local indexes and compares the results with a
+/// sorted-map model.
 final class LocalIndexModelTest {
   private static final int WRITES = 400;
   private static final List<String> PARTITIONS = List.of("a", "b");
@@ -22,12 +23,13 @@ final class LocalIndexModelTest {
       List.of(
           new Index("all", "s", "snxy"), new Index("keys", "n", "n"), new Index("some", "s", "sx"));
 
-  /// @param holds the names of the attributes that an entry holds besides the table's key
+  /// @param holds the one-letter names of the projected attributes, excluding the table's key
   private record Index(String name, String sort, String holds) {}
 
   @RegisterExtension final TestDatabase database = new TestDatabase();
 
-  /// The attributes of each item but for its key, each a digit, by partition and sort key.
+  /// The non-key attributes of each item, by partition key and sort key. Each value is a single
+  /// digit.
   private final Map<String, Map<Integer, Map<String, Integer>>> model = new TreeMap<>();
 
   private Map<Integer, Map<String, Integer>> items(String partition) {
@@ -113,7 +115,7 @@ final class LocalIndexModelTest {
     }
   }
 
-  /// What the index holds of a partition, in its order.
+  /// Returns the expected index entries for a partition key, in index order.
   private List<Map.Entry<Integer, Map<String, Integer>>> entries(String partition, Index index) {
     return items(partition).entrySet().stream()
         .filter(entry -> entry.getValue().containsKey(index.sort))
@@ -148,7 +150,7 @@ final class LocalIndexModelTest {
     }
   }
 
-  /// Names of one byte, strings of one, numbers of two.
+  /// Computes an item's size. Names and strings take one byte, and numbers take two.
   private static int size(Map<String, Integer> attributes, String names) {
     int size = "ha".length() + "r".length() + 2;
     for (String name : attributes.keySet()) {

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Breaks every rule of the service model, one at a time, in a request to every operation: each
-/// constraint of each member, however deep, and each wrong JSON type.
+/// Sends every operation requests that each violate one rule of the service model. Covers every
+/// constraint of every nested member, and every wrong JSON type.
 final class ModelConstraintsTest {
-  /// What the model had when this was written; fewer cases would be a generator that lost some.
+  /// Lower bounds on the number of cases, to detect a generator that silently drops some.
   private static final int CONSTRAINTS_MIN = 500;
 
   private static final int TYPES_MIN = 1_500;
@@ -46,7 +46,7 @@ final class ModelConstraintsTest {
     assertThat(cases).isGreaterThan(CONSTRAINTS_MIN);
   }
 
-  /// Every two members of an input, each with its first mistake.
+  /// Tests every pair of members in an input, using the first violation of each.
   @Test
   void ofTwoViolationsBothAreNamedOrTheOneThatIsToldAlone() {
     List<String> wrong = new ArrayList<>();
@@ -83,7 +83,8 @@ final class ModelConstraintsTest {
     return (one.alone() && isViolation(text, one)) || (other.alone() && isViolation(text, other));
   }
 
-  /// Beside the absence of another member, what is otherwise told alone is told like the rest.
+  /// Whether the message mentions the violation. A violation that is normally reported alone uses
+  /// the regular format if a required member is also missing.
   private static boolean isNamed(String text, ModelCases.Case one) {
     String at = "' at '" + one.path().substring(0, 1).toLowerCase(Locale.ROOT);
     return one.alone() ? text.contains(at) : text.contains(one.problem());
@@ -108,7 +109,8 @@ final class ModelConstraintsTest {
     assertThat(cases).isGreaterThan(TYPES_MIN);
   }
 
-  /// Values are refused when an operation asks for them: none may be forgotten.
+  /// Value errors are deferred until an operation reads the member, so this checks that no member
+  /// is left unread.
   @Test
   void everyAttributeValueIsJudged() {
     List<String> wrong = new ArrayList<>();
@@ -157,7 +159,7 @@ final class ModelConstraintsTest {
         : text.startsWith(start + one.problem());
   }
 
-  /// The end of a text says which constraint it is about.
+  /// Formats an error, keeping the end of the message because it names the constraint.
   private static String shown(@Nullable ApiException refused) {
     if (refused == null) {
       return "no refusal";
@@ -166,7 +168,8 @@ final class ModelConstraintsTest {
     return refused.kind() + " …" + text.substring(Math.max(0, text.length() - SHOWN_MAX));
   }
 
-  /// Values of expressions need one to be looked at; of these, an operation skips what it has not.
+  /// Adds expressions, because expression values are validated only if an expression is present. An
+  /// operation ignores the expression members that it does not have.
   private static String withExpressions(String body) {
     String values = "\"ExpressionAttributeValues\":{\":a\":{}}";
     return body.replace(

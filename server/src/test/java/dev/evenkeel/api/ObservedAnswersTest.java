@@ -16,17 +16,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Sends the requests of `answers.json` to a database, and holds its answers against those that
-/// Amazon DynamoDB gave.
+/// Replays the requests in `answers.json` and compares the responses with those recorded from
+/// Amazon DynamoDB.
 ///
-/// `differences.txt` has what is answered otherwise. Each of its paragraphs begins as the line of
-/// `docs/compatibility.md` that tells the reason, and lists cases. A case that is answered as
-/// observed must not stand there, so that the list stays true.
+/// `differences.txt` lists the cases that are known to differ, grouped by reason. Each reason must
+/// match the start of a list item in `docs/reference/compatibility.md`. A listed case that matches
+/// the recording fails the test, which keeps the list accurate.
 final class ObservedAnswersTest {
   private static final Path COMPATIBILITY = Path.of("..", "docs", "compatibility.md");
   private static final int LOOKS_MAX = 100_000;
 
-  /// For a case that is known to differ.
+  /// The poll limit for a case that is known to differ.
   private static final int LOOKS_FEW = 100;
 
   @RegisterExtension final TestDatabase database = new TestDatabase("us-east-1");
@@ -34,7 +34,7 @@ final class ObservedAnswersTest {
   private final Map<?, ?> observed =
       (Map<?, ?>) Objects.requireNonNull(ObservedJson.read(resource("answers.json")));
 
-  /// The reason, by the name of a case.
+  /// The reason for each known difference, by case name.
   private final Map<String, String> reasons = new LinkedHashMap<>();
 
   private static byte[] resource(String name) {

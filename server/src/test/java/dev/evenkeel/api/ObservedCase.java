@@ -14,11 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// One of the cases of `answers.json`: tables of its own, requests that prepare it, the request
-/// that it is about, and requests that show what came of it.
+/// One case from `answers.json`: its tables, setup requests, the request under test, and follow-up
+/// requests that check the result.
 ///
-/// `«Name»` in a request stands for the member Name of an earlier answer, `«here»` for how ARNs
-/// begin.
+/// In a request, `«Name»` is replaced by the member `Name` of an earlier response, and `«here»` by
+/// the ARN prefix.
 final class ObservedCase {
   private static final Pattern PLACE = Pattern.compile("«(\\w+)»");
   private static final Map<String, ?> ACCEPTED = Map.of("status", 200);
@@ -26,28 +26,28 @@ final class ObservedCase {
   private final Map<?, ?> said;
   private final TestDatabase database;
 
-  /// Members of answers, by name.
+  /// The string members of earlier responses, by name.
   private final Map<String, String> known = new HashMap<>();
 
-  /// Tables.
+  /// The tables that this case created.
   private final List<String> made = new ArrayList<>();
 
-  /// @param here how ARNs begin
+  /// @param here the prefix of this region's ARNs
   ObservedCase(Map<?, ?> said, TestDatabase database, String here) {
     this.said = said;
     this.database = database;
     known.put("here", here);
   }
 
-  /// `area | operation | what`.
+  /// Returns the case's name: `area | operation | what`.
   static String name(Map<?, ?> said) {
     return said.get("area") + " | " + said.get("op") + " | " + said.get("what");
   }
 
-  /// What the server answers otherwise; null where that is nothing. Takes away again what the case
-  /// made.
+  /// Runs the case and deletes the resources that it created. Returns the first difference from the
+  /// recording, or null if there is none.
   ///
-  /// @param looks how often to look for an answer that may come a little later
+  /// @param looks how many times to poll for an eventually consistent response
   @Nullable String differing(int looks) {
     List<List<?>> steps = new ArrayList<>();
     list("tables").forEach(table -> steps.add(List.of("CreateTable", table, ACCEPTED)));
@@ -96,7 +96,8 @@ final class ObservedCase {
     return differing == null ? null : operation + ": " + differing;
   }
 
-  /// Whether it reads what follows the tables a little later: a global index, or a description.
+  /// Whether the request is eventually consistent, because it reads a global index or a
+  /// description.
   private static boolean isLate(String operation, String body) {
     return body.contains("IndexName")
         || body.contains("\".\"")

@@ -6,21 +6,21 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What Amazon DynamoDB answered to a request, as `answers.json` says it:
+/// A response recorded from Amazon DynamoDB, in one of the forms used by `answers.json`:
 ///
 /// ```
-/// {status, type, text, reasons}    an error; text: one, several of which any fits, or {match: pattern}
-/// {status, body, lacks}            an answer: what it holds at least, and what it does not
-/// {any: […]}                       one of these
+/// {status, type, text, reasons}    an error; text is a string, a list of alternatives or {match: regex}
+/// {status, body, lacks}            a success; the members that must be present, and those that must not
+/// {any: […]}                       any one of these expectations
 /// ```
 record ObservedExpectation(Map<?, ?> said) {
   static ObservedExpectation of(@Nullable Object tree) {
     return new ObservedExpectation(tree instanceof Map<?, ?> members ? members : Map.of());
   }
 
-  /// An answer of the server.
+  /// A response from the server under test.
   ///
-  /// @param error the name of the error, or empty
+  /// @param error the error name, or empty on success
   record Answer(int status, String error, Map<?, ?> body) {
     static Answer of(Response response) {
       Object body = ObservedJson.read(response.body(), response.length());
@@ -44,7 +44,7 @@ record ObservedExpectation(Map<?, ?> said) {
     return !said.containsKey("any") && !number("status").equals("200");
   }
 
-  /// What is otherwise in an answer; null where nothing is.
+  /// Describes how a response differs from this expectation, or returns null if it matches.
   @Nullable String differing(Answer answer) {
     if (said.get("any") instanceof List<?> several) {
       List<String> differing = new ArrayList<>();
@@ -92,7 +92,7 @@ record ObservedExpectation(Map<?, ?> said) {
     return null;
   }
 
-  /// @param wanted code and text; the text is null where any will do
+  /// @param wanted the expected code and message; a null message matches any
   private static boolean isReason(List<?> wanted, Map<?, ?> reason) {
     return wanted.get(0).equals(reason.get("Code"))
         && (wanted.get(1) == null || fits(wanted.get(1), reason.get("Message")));

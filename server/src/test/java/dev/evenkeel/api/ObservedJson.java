@@ -13,7 +13,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Bodies of requests and answers, however deep, as trees of the kind that [JsonTree] has.
+/// Helpers for request and response bodies as [JsonTree]-style trees, without its nesting limit.
 final class ObservedJson {
   private static final JsonFactory FACTORY = new JsonFactory();
 
@@ -30,7 +30,7 @@ final class ObservedJson {
     return read(json, json.length);
   }
 
-  /// The same tree with other strings.
+  /// Returns a copy of the tree with every string value transformed.
   static Object mapped(Object tree, UnaryOperator<String> strings) {
     return switch (tree) {
       case String text -> strings.apply(text);
@@ -48,8 +48,8 @@ final class ObservedJson {
     };
   }
 
-  /// Where a tree lacks something of what is wanted; null where it has all. Members that are not
-  /// wanted may be there.
+  /// Describes the first part of the expected tree that is missing or different, or returns null if
+  /// there is none. Extra members are allowed.
   static @Nullable String lacking(@Nullable Object wanted, @Nullable Object tree, String path) {
     if (wanted instanceof Map<?, ?> members && tree instanceof Map<?, ?> found) {
       for (Map.Entry<?, ?> member : members.entrySet()) {

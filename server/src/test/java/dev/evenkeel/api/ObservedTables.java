@@ -7,7 +7,7 @@ import dev.evenkeel.api.wire.JsonTree;
 import java.util.List;
 import java.util.Map;
 
-/// Makes and deletes tables for the cases of `answers.json`.
+/// Creates and deletes the tables for the cases in `answers.json`.
 final class ObservedTables {
   private static final int LOOKS_MAX = 100_000;
 
@@ -21,7 +21,7 @@ final class ObservedTables {
     settle(database, String.valueOf(table.get("TableName")));
   }
 
-  /// Waits until a table and its indexes are ready, or the table is gone.
+  /// Waits until a table and its indexes are active, or the table is deleted.
   static void settle(TestDatabase database, String name) {
     for (int i = 0; i < LOOKS_MAX; i++) {
       Answer answer = call(database, "DescribeTable", Map.of("TableName", name));
@@ -34,7 +34,7 @@ final class ObservedTables {
     throw new AssertionError(name + " does not become ready");
   }
 
-  /// Deletes a table, protected as it may be, where it is there.
+  /// Deletes a table if it exists, disabling deletion protection first.
   static void drop(TestDatabase database, String name) {
     settle(database, name);
     call(database, "UpdateTable", Map.of("TableName", name, "DeletionProtectionEnabled", false));

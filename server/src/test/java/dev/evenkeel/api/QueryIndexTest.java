@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Queries on local secondary indexes of every projection.
+/// Tests queries on local secondary indexes with each projection type.
 final class QueryIndexTest {
   private static final String ALL =
       "'KeyConditionExpression':'h = :h','ExpressionAttributeValues':{':h':{'S':'a'}}";

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Damages bodies at random: each is read, or refused with an error of the API, and nothing else.
+/// Corrupts request bodies at random. Each must either parse or be rejected with an API error.
 final class RandomBodiesTest {
   private static final int ROUNDS = 4_000;
   private static final byte[] TOKENS =

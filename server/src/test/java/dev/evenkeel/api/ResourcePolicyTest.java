@@ -25,7 +25,7 @@ final class ResourcePolicyTest {
     assertThat(tables.faults).isEmpty();
   }
 
-  /// @param policy JSON with single quotes; empty: none
+  /// @param policy JSON with single quotes, or empty to omit the policy
   private static String request(String policy, String more) {
     String text = policy.replace("\\", "\\\\").replace("'", "\\\"");
     return "{\"ResourceArn\":\""
@@ -90,7 +90,8 @@ final class ResourcePolicyTest {
         .contains("1700000000000");
   }
 
-  /// Members in their order, a list of one as its element, an account as its root user.
+  /// Members are reordered, single-element lists are unwrapped, and account IDs become root user
+  /// ARNs.
   @Test
   void aPolicyIsShownInOneForm() {
     tables.create("abc");
@@ -162,14 +163,14 @@ final class ResourcePolicyTest {
     assertThat(shown()).contains(DENIES_SCANS);
   }
 
-  /// It would not be enforced, and somebody counts on it.
+  /// The policy would not be enforced, although the user would rely on it.
   @Test
   void aPolicyIsRefusedBesideAccessKeys() {
     tables.create("abc");
     tables.guarded = true;
     assertThat(tables.refusal("PutResourcePolicy", request(DENIES_SCANS, "")))
         .isEqualTo(
-            "ValidationException: A resource policy beside access keys is not supported by this"
+            "ValidationException: A resource policy combined with access keys is not supported by this"
                 + " version of Evenkeel");
     assertThat(tables.refusal("GetResourcePolicy", request("", ""))).isEqualTo(NOT_FOUND + ARN);
   }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What a restoration may say of the new table's indexes.
+/// Tests the index overrides of a restore request.
 class RestoredIndexesTest {
   private static final String INVALID =
       "ValidationException: One or more parameter values were invalid: ";
@@ -20,7 +20,7 @@ class RestoredIndexesTest {
         .formatted(each, each);
   }
 
-  /// All global indexes here have the same keys.
+  /// Returns a global index definition. All global indexes in this test have the same keys.
   private static String global(String name, String more) {
     return "{'IndexName':'%s','Projection':{'ProjectionType':'ALL'},".formatted(name)
         + "'KeySchema':[{'AttributeName':'g','KeyType':'HASH'}]"

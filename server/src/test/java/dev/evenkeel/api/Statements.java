@@ -1,17 +1,18 @@
 package dev.evenkeel.api;
 
-/// Statements in requests of [TestDatabase], whose single quotes stand for double quotes.
+/// Builds PartiQL requests for [TestDatabase], escaping the statements' quotes because it turns
+/// single quotes into double quotes.
 public final class Statements {
   private Statements() {}
 
-  /// A request of ExecuteStatement.
+  /// Builds an ExecuteStatement request.
   ///
-  /// @param more further members
+  /// @param more additional members
   public static String of(String statement, String... more) {
     return "{" + member(statement) + (more.length == 0 ? "" : "," + String.join(",", more)) + "}";
   }
 
-  /// A request of BatchExecuteStatement.
+  /// Builds a BatchExecuteStatement request.
   public static String batch(String... statements) {
     StringBuilder text = new StringBuilder("{'Statements':[");
     for (int i = 0; i < statements.length; i++) {

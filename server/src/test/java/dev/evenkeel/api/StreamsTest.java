@@ -11,14 +11,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Streams as clients see them.
+/// Tests DynamoDB Streams through the API.
 final class StreamsTest {
   private static final Pattern ITERATOR = Pattern.compile("'(?:Next)?ShardIterator':'([^']*)'");
   private static final Pattern SHARD = Pattern.compile("'ShardId':'([^']*)'");
   private static final Pattern ARN = Pattern.compile("'LatestStreamArn':'([^']*)'");
   private static final Pattern SEQUENCE = Pattern.compile("'SequenceNumber':'([^']*)'");
 
-  /// A reader of one shard sees all.
+  /// Uses one partition, so that a single shard has all records.
   @RegisterExtension final TestDatabase database = TestDatabase.divided(1);
 
   private void create(String stream) {
@@ -58,7 +58,7 @@ final class StreamsTest {
     return all;
   }
 
-  /// All records of the newest stream of a table, shard by shard.
+  /// Reads all records of a table's latest stream, shard by shard.
   static String everything(TestDatabase database, String table) {
     String arn = found(ARN, database.ok("DescribeTable", "{'TableName':'" + table + "'}"));
     StringBuilder records = new StringBuilder();
@@ -375,7 +375,7 @@ final class StreamsTest {
         .containsExactly(arn(), first);
   }
 
-  /// Also where nothing has been written yet.
+  /// This must work even before the first write.
   @Test
   void aShardIsReadFromItsOwnFirstNumber() {
     createWith("KEYS_ONLY");

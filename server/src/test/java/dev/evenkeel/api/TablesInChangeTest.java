@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Several clients at one table: none meets what another has just begun.
+/// Checks that concurrent clients do not see the transitional states caused by each other's table
+/// changes.
 class TablesInChangeTest {
   private static final int ROUNDS = 20;
   private static final String TABLE =

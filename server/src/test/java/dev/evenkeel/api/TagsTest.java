@@ -23,7 +23,7 @@ final class TagsTest {
     return tables.call("ListTagsOfResource", "{\"ResourceArn\":\"" + ARN + "\"" + token + "}");
   }
 
-  /// Tags `k<from>` to `k<to - 1>`.
+  /// Builds a TagResource request for the tags `k<from>` to `k<to - 1>`.
   private static String tagging(int from, int to) {
     StringBuilder json = new StringBuilder("{\"ResourceArn\":\"" + ARN + "\",\"Tags\":[");
     for (int i = from; i < to; i++) {
@@ -171,7 +171,7 @@ final class TagsTest {
                 + " not found");
   }
 
-  /// Is it an ARN, are there tags, are they allowed, is the table there: in that order.
+  /// The checks run in this order: ARN syntax, non-empty tag list, tag validity, table existence.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

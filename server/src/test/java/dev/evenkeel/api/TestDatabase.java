@@ -34,18 +34,19 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// A whole database in memory for each test, spoken to in JSON.
+/// A JUnit extension that runs an in-memory database for each test and accepts JSON requests.
 ///
-/// In requests and answers single quotes stand for double quotes. A request that does not begin
-/// with a brace is the members of one on the table `Tab`.
+/// Single quotes in requests and responses stand for double quotes. A request that does not start
+/// with a brace is treated as the members of a request on the table `Tab`.
 public final class TestDatabase implements BeforeEachCallback, AfterEachCallback {
   private static final long MEMORY_BYTES = 256L << 20;
   private static final int POLLS_MAX = 100_000;
 
-  /// Between two looks, so that they last for the seconds that a restoration waits for the archive.
+  /// The pause between polls, chosen so that polling outlasts the few seconds that a restore waits
+  /// for the archive.
   static final long POLL_NANOS = 200_000;
 
-  /// So long that a busy machine does not fail a test.
+  /// Generous, so that tests do not fail on a busy machine.
   private static final Duration INDEX_WAIT = Duration.ofSeconds(20);
 
   private final Telemetry telemetry = new Telemetry();
@@ -68,12 +69,12 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
     this.options = options;
   }
 
-  /// A database whose tables have so many partitions.
+  /// Returns a database whose tables have the given number of partitions.
   public static TestDatabase divided(int partitions) {
     return new TestDatabase("local", options -> options.withPartitions(partitions));
   }
 
-  /// A database that holds tables to their throughput.
+  /// Returns a database that enforces throughput limits.
   public static TestDatabase enforcing() {
     return new TestDatabase("local", options -> options.withCapacity(CapacityMode.ENFORCE));
   }
@@ -113,17 +114,17 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
     Objects.requireNonNull(environment).close();
   }
 
-  /// From now on answers have that room.
+  /// Sets the memory budget for subsequent responses.
   void limit(AnswerRoom changed) {
     room = changed;
   }
 
-  /// The body of the answer to a request, whatever it says.
+  /// Sends a request and returns the response body, whether or not it succeeded.
   String answer(String operation, String request) {
     return text(call(operation, request));
   }
 
-  /// The body of the answer to a request that succeeds.
+  /// Sends a request that must succeed and returns the response body.
   public String ok(String operation, String request) {
     Response response = call(operation, request);
     if (response.status() != 200) {
@@ -132,7 +133,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
     return text(response);
   }
 
-  /// The error's name and text of a request that is refused.
+  /// Sends a request that must fail and returns the error's name and message.
   public String refusal(String operation, String request) {
     Response response = call(operation, request);
     String body = text(response);
@@ -144,7 +145,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
         + (from < 0 ? "" : ": " + body.substring(from + "essage':'".length(), body.length() - 2));
   }
 
-  /// The whole body of the answer to a request that is refused.
+  /// Sends a request that must fail and returns the whole response body.
   public String refusalBody(String operation, String request) {
     Response response = call(operation, request);
     if (response.status() == 200) {
@@ -153,10 +154,11 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
     return text(response);
   }
 
-  /// An ACTIVE table on demand.
+  /// Creates an on-demand table and waits until it is ACTIVE.
   ///
-  /// @param keys `h:S r:N`
-  /// @param indexes `name sort:S ALL`, `name sort:N KEYS_ONLY` or `name sort:B INCLUDE x y`
+  /// @param keys the key attributes, such as `h:S r:N`
+  /// @param indexes local indexes, such as `name sort:S ALL`, `name sort:N KEYS_ONLY` or `name
+  ///     sort:B INCLUDE x y`
   public void create(String name, String keys, String... indexes) {
     String[] key = keys.split(" ", -1);
     Set<String> definitions = new LinkedHashSet<>();
@@ -185,7 +187,8 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
     awaitActive(name);
   }
 
-  /// Waits until a query answers so; what an index answers follows its table a little later.
+  /// Polls until a request returns the expected response. Needed for global indexes, which lag
+  /// behind their table.
   void awaitAnswer(String operation, String request, String answer) {
     String last = "";
     for (int i = 0; i < POLLS_MAX; i++) {
@@ -199,7 +202,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
         operation + " " + request + " does not come to " + answer + ": " + last);
   }
 
-  /// Waits until what DescribeTable says contains that.
+  /// Polls until the DescribeTable response contains the given text.
   public void awaitDescribed(String part) {
     for (int i = 0; i < POLLS_MAX; i++) {
       if (ok("DescribeTable", "").contains(part)) {
@@ -210,7 +213,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
     throw new AssertionError("not described as " + part + ": " + ok("DescribeTable", ""));
   }
 
-  /// Has the partitions of the table that was created first refuse writes so.
+  /// Makes the partitions of the first table reject writes with the given error.
   public void overload(ApiException refusal) {
     long first =
         partitions().stream().mapToLong(each -> each.partition().table()).min().orElseThrow();
@@ -219,7 +222,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
         .forEach(each -> each.overload(refusal));
   }
 
-  /// How often something was throttled, by the name of CloudWatch's metric.
+  /// Returns the value of a throttling metric, given its CloudWatch name.
   public long throttles(String metric) {
     return telemetry
         .scrape()
@@ -229,7 +232,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
         .sum();
   }
 
-  /// Those of all tables and global indexes.
+  /// Returns the replicas of all tables and global indexes.
   List<StorageReplica> partitions() {
     return Objects.requireNonNull(database).storage().replicas().stream()
         .filter(each -> !ReservedGroups.has(each.group()))
@@ -255,7 +258,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
     return send(operation, body.replace('\'', '"').getBytes(UTF_8));
   }
 
-  /// The answer to a request whose body is that.
+  /// Sends a raw request body and returns the response.
   Response send(String operation, byte[] body) {
     CompletableFuture<Response> reply = new CompletableFuture<>();
     Objects.requireNonNull(database)

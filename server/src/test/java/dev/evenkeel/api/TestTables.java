@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/// The table operations over a catalogue in memory, spoken to in JSON.
+/// Runs the table operations on an in-memory catalogue and accepts JSON requests.
 public final class TestTables {
   public final ManualEnvironment environment = new ManualEnvironment();
   final InMemorySystemTable items = new InMemorySystemTable();
   public final Catalogue catalogue = Catalogue.open(items);
   public final List<Throwable> faults = new ArrayList<>();
 
-  /// Whether there are access keys.
+  /// Whether access keys are required.
   boolean guarded;
 
   private final TableStatistics statistics =
@@ -61,7 +61,8 @@ public final class TestTables {
           },
           (operation, cause) -> faults.add(cause));
 
-  /// The body of the answer, with `!` and the error's name before it for an error.
+  /// Sends a request and returns the response body. An error body is prefixed with `!` and the
+  /// error's name.
   public String call(String operation, String body) {
     CompletableFuture<Response> answer = new CompletableFuture<>();
     operations.dispatch(operation, body.getBytes(StandardCharsets.UTF_8), answer::complete);
@@ -70,7 +71,7 @@ public final class TestTables {
     return response.error().isEmpty() ? text : "!" + response.error() + " " + text;
   }
 
-  /// The text of the error that a request meets, after its name.
+  /// Sends a request that must fail and returns the error's name and message.
   public String refusal(String operation, String body) {
     String answer = call(operation, body);
     int name = answer.indexOf(' ');
@@ -82,7 +83,7 @@ public final class TestTables {
     return answer.substring(1, name) + ": " + message.replace("\\\"", "\"");
   }
 
-  /// Carries every table to the end of what it is in, as autoadmin does.
+  /// Completes all pending table changes, as autoadmin would.
   public void settle() {
     for (Table table : catalogue.tables()) {
       switch (table.status()) {
@@ -99,7 +100,7 @@ public final class TestTables {
     }
   }
 
-  /// An ACTIVE table with a partition key `pk`, on demand.
+  /// Creates an ACTIVE on-demand table with the partition key `pk`.
   public void create(String name) {
     call(
         "CreateTable",

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What clients are told that use a table more than it may be used.
+/// Tests the errors and metrics for requests that exceed a table's throughput.
 final class ThrottlingTest {
   private static final String TABLE = "arn:aws:dynamodb:local:000000000000:table/Tab";
   private static final String FULL =
@@ -21,7 +21,7 @@ final class ThrottlingTest {
           + " under-provisioned global secondary indexes with the UpdateTable API.";
   private static final String ITEM = "{'h':{'S':'a'},'x':{'S':'b'}}";
 
-  /// Large enough to leave a table of few units in debt for minutes.
+  /// Large enough to put a low-capacity table's token bucket in debt for minutes.
   private static final String LARGE = "{'h':{'S':'a'},'v':{'S':'" + "v".repeat(300_000) + "'}}";
 
   @RegisterExtension final TestDatabase database = TestDatabase.enforcing();
@@ -307,7 +307,7 @@ final class ThrottlingTest {
   @Test
   void fifthDecreaseOfADayIsRefusedAndAnIncreaseIsNot() {
     create(units(20, 20), "");
-    // The day may end meanwhile.
+    // Loop on the reported count, because it resets if the day ends during the test.
     for (int reads = 19;
         !database.ok("DescribeTable", "").contains("'NumberOfDecreasesToday':4");
         reads--) {

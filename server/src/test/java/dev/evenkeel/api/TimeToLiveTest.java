@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Time to live as clients see it.
+/// Tests Time to Live (TTL) through the API.
 @Timeout(60)
 final class TimeToLiveTest {
-  /// A second long past, but not by five years.
+  /// An epoch time in the past, but within the five-year limit.
   private static final long PAST = System.currentTimeMillis() / 1_000 - 86_400;
 
   private static final long FUTURE = PAST + 2 * 86_400;

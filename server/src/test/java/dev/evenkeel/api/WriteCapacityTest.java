@@ -6,7 +6,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What writes report: consumed capacity with its arms, and sizes of item collections.
+/// Tests the consumed capacity, per table and index, and the item collection metrics that writes
+/// report.
 final class WriteCapacityTest {
   private static final String KEY = "'Key':{'h':{'S':'a'},'r':{'S':'b'}}";
 

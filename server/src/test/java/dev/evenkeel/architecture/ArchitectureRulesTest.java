@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The guards guarded: every rule of [ArchitectureTest] finds its offender in `offenders`.
+/// Tests that every rule of [ArchitectureTest] detects its deliberate violation in `offenders`.
 class ArchitectureRulesTest {
   private static final String ROOT = "dev.evenkeel.architecture.offenders";
   private static final HouseRules OFFENDERS =

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Holds the house to its map. [ArchitectureRulesTest] shows that each rule can fail.
+/// Enforces the architecture rules on the main code. [ArchitectureRulesTest] shows that each rule
+/// can fail.
 class ArchitectureTest {
   private static final Path SOURCES = Path.of("src", "main", "java");
   private static final Path COMPILED = Path.of("target", "classes");

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/// Calls that would let the world, or chance, into code that must repeat from its seed.
+/// Calls that would introduce nondeterminism into code that must be reproducible from a seed.
 enum BannedCalls implements Predicate<JavaAccess<?>> {
-  /// The machine's clocks. Time comes from `environment.Clock`.
+  /// System clocks. Use the environment's `Clock` instead.
   CLOCKS {
     @Override
     boolean bans(String owner, String name, JavaAccess<?> access) {
@@ -20,7 +20,7 @@ enum BannedCalls implements Predicate<JavaAccess<?>> {
     }
   },
 
-  /// Threads, timers and executors. They come from `environment.Tasks`.
+  /// Threads, timers and executors. Use the environment's `Tasks` instead.
   THREADS {
     @Override
     boolean bans(String owner, String name, JavaAccess<?> access) {
@@ -30,7 +30,7 @@ enum BannedCalls implements Predicate<JavaAccess<?>> {
     }
   },
 
-  /// Chance. It comes from `environment.Entropy`.
+  /// Sources of randomness. Use the environment's `Entropy` instead.
   RANDOMNESS {
     @Override
     boolean bans(String owner, String name, JavaAccess<?> access) {
@@ -44,7 +44,7 @@ enum BannedCalls implements Predicate<JavaAccess<?>> {
     }
   },
 
-  /// Files and sockets. Files come from `environment.Disk`.
+  /// Files and sockets. For files, use the environment's `Disk` instead.
   FILES_AND_SOCKETS {
     @Override
     boolean bans(String owner, String name, JavaAccess<?> access) {
@@ -54,8 +54,8 @@ enum BannedCalls implements Predicate<JavaAccess<?>> {
     }
   },
 
-  /// Collections whose order of iteration changes from run to run. Constant look-up tables may be
-  /// such a collection; whoever iterates takes a linked, sorted or enum collection instead.
+  /// Collections whose iteration order varies between runs. They are allowed for constant lookup
+  /// tables. For iteration, use a linked, sorted or enum collection.
   UNORDERED_COLLECTIONS {
     @Override
     boolean bans(String owner, String name, JavaAccess<?> access) {
@@ -72,7 +72,7 @@ enum BannedCalls implements Predicate<JavaAccess<?>> {
     }
   },
 
-  /// What answers differently on a machine with another locale or time zone.
+  /// Calls whose result depends on the machine's default locale or time zone.
   DEFAULT_LOCALE_AND_ZONE {
     @Override
     boolean bans(String owner, String name, JavaAccess<?> access) {
@@ -84,7 +84,7 @@ enum BannedCalls implements Predicate<JavaAccess<?>> {
     }
   },
 
-  /// The process itself: ending it, and its standard streams.
+  /// Process control and the standard streams.
   PROCESS {
     @Override
     boolean bans(String owner, String name, JavaAccess<?> access) {
@@ -95,8 +95,8 @@ enum BannedCalls implements Predicate<JavaAccess<?>> {
     }
   },
 
-  /// Memory beside the heap: where it runs short the JVM has the caller sleep, on the machine's
-  /// clock. A file's memory comes from `environment.Disk.File`.
+  /// Off-heap allocation. When direct memory runs low, the JVM puts the caller to sleep on the real
+  /// clock. Obtain file buffers from `Disk.File` instead.
   MEMORY_BESIDE_THE_HEAP {
     @Override
     boolean bans(String owner, String name, JavaAccess<?> access) {

@@ -4,19 +4,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The map of the house: which package may use which. Arrows point down only.
+/// The allowed dependencies between packages. They must be acyclic.
 ///
-/// Adding an arrow, or a library to a package, is a decision: say why in the commit.
+/// When you add a dependency, or allow a library in another package, explain why in the commit
+/// message.
 final class Blueprint {
-  /// Package → packages of ours that it may use. A package that is not a key must not exist.
+  /// Maps each package to the project packages that it may use. Every package must be listed.
   static final Map<String, Set<String>> ARROWS = new TreeMap<>();
 
-  /// Prefix of a library's packages → packages of ours that may use it.
+  /// Maps each library's package prefix to the project packages that may use it.
   static final Map<String, Set<String>> LIBRARIES = new TreeMap<>();
 
-  /// Packages that touch the real world: the one that implements the environment, and the edges.
-  /// All others are deterministic and run in the simulation. `RocksBulk` looks after files that are
-  /// about to be RocksDB's, which no simulation has.
+  /// Packages that are exempt from the determinism rules: the real environment and the system's
+  /// edges. All others run in the simulation. `RocksBulk` is exempt because it writes files for
+  /// RocksDB, which simulations do not use.
   static final Set<String> OUTSIDE =
       Set.of(
           "runtime",
@@ -34,25 +35,26 @@ final class Blueprint {
     arrow("model");
     arrow("environment");
     arrow("telemetry");
-    // Whatever a person writes for the server is read alike: settings, keys, certificates.
+    // All user-written files are decoded the same way: settings, keys and certificates.
     arrow("text");
     arrow("paxos");
     arrow("codec", "model");
     arrow("expression", "codec", "model");
-    // Statements compile onto conditions, updates and paths.
+    // PartiQL statements compile to conditions, updates and paths.
     arrow("partiql", "expression", "codec", "model");
     arrow("wal", "environment", "telemetry");
     arrow("storage", "environment", "telemetry");
     arrow("rpc", "environment", "telemetry");
-    // What nodes ask and answer: conditions and items as they are, and the protocol's own messages.
+    // Node-to-node messages carry conditions, items and Paxos messages directly.
     arrow("message", "paxos", "rpc", "expression", "codec", "model");
-    // Which key belongs where: to a partition, its leader, a node, a zone.
+    // Maps keys to partitions, leaders, nodes and zones.
     arrow("routing", "message", "paxos", "rpc", "codec", "model");
-    // A partition judges and applies; it knows no clock, log, lease or network.
+    // A partition evaluates and applies writes. It has no access to clocks, logs, leases or the
+    // network.
     arrow("partition", "message", "storage", "expression", "codec", "model");
-    // Token buckets; what routers and servers tell each other are messages.
+    // Token buckets. Routers and admission servers communicate through messages.
     arrow("admission", "message", "model", "environment", "telemetry");
-    // A replica joins the protocol to the log, the store and the partition.
+    // A replica connects the consensus protocol to the log, the store and the partition.
     arrow(
         "replica",
         "admission",
@@ -66,7 +68,7 @@ final class Blueprint {
         "model",
         "environment",
         "telemetry");
-    // The map of all partitions is filled by what leaders say.
+    // The partition map is populated from the leaders' route updates.
     arrow(
         "memds",
         "routing",
@@ -77,7 +79,7 @@ final class Blueprint {
         "model",
         "environment",
         "telemetry");
-    // Whoever has replicas may keep the map, too.
+    // A storage node may also host the partition map.
     arrow(
         "storagenode",
         "admission",
@@ -94,11 +96,11 @@ final class Blueprint {
         "model",
         "environment",
         "telemetry");
-    // The router asks replicas here and on other nodes alike: it needs no storage node.
+    // The router addresses local and remote replicas the same way, so it needs no storage node.
     arrow("router", "routing", "message", "rpc", "codec", "model", "environment", "telemetry");
-    // The catalogue is a table: it is reached like any other.
+    // The catalogue is stored in a table and accessed like any other table.
     arrow("catalogue", "router", "message", "expression", "codec", "model", "environment");
-    // Autoadmin decides who the first members of a group are, and tells their nodes.
+    // Autoadmin chooses the initial members of a group and notifies their nodes.
     arrow(
         "autoadmin",
         "admission",
@@ -114,9 +116,9 @@ final class Blueprint {
         "model",
         "environment",
         "telemetry");
-    // Readers of streams are clients of the partitions.
+    // Stream readers are clients of the partitions.
     arrow("stream", "catalogue", "router", "message", "codec", "model", "environment");
-    // Both work where a partition leads, and tell the catalogue when they have filled something.
+    // TTL and indexes both run on partition leaders and report finished backfills to the catalogue.
     arrow(
         "expiry",
         "catalogue",
@@ -141,8 +143,7 @@ final class Blueprint {
         "model",
         "environment",
         "telemetry");
-    // Whoever leads a partition saves it, and replicas of a restored table are filled where they
-    // are.
+    // Each leader archives its partition, and the replicas of a restored table are loaded locally.
     arrow(
         "archive",
         "catalogue",
@@ -158,7 +159,8 @@ final class Blueprint {
         "model",
         "environment",
         "telemetry");
-    // Transactions write what operations have bound, and their ledger with conditions of their own.
+    // Transactions apply the writes that API operations have prepared, and update the ledger
+    // conditionally.
     arrow(
         "transaction",
         "router",
@@ -168,12 +170,12 @@ final class Blueprint {
         "model",
         "environment",
         "telemetry");
-    // A server shows certificates, and a client believes them.
+    // Servers present certificates, and clients verify them.
     arrow("pem", "text");
     arrow("runtime", "environment", "pem");
     arrow("auth", "text", "model", "environment");
-    // Operations build requests (ItemWrite, PageRead) and read their outcomes.
-    // The operations know what a request consumes, and word what is throttled.
+    // Operations build requests (ItemWrite, PageRead) and interpret their outcomes. They also
+    // compute consumed capacity and format throttling errors.
     arrow(
         "api",
         "admission",
@@ -190,14 +192,14 @@ final class Blueprint {
         "telemetry");
     arrow("console");
     arrow("http", "api", "auth", "console", "model", "telemetry", "environment");
-    // A client of any DynamoDB endpoint: it knows nothing of a server.
+    // The client works with any DynamoDB endpoint and does not depend on server code.
     arrow("client", "pem", "model", "text");
     arrow("transfer", "client", "model", "text");
     arrow("bench", "client", "model");
     arrow("cli", "auth", "bench", "transfer", "client", "model", "text");
     ARROWS.put("node", Set.copyOf(ARROWS.keySet()));
 
-    // runtime: connections between nodes are part of the real environment.
+    // The runtime uses Netty for connections between nodes.
     LIBRARIES.put("io.netty", Set.of("http", "bench", "node", "runtime"));
     LIBRARIES.put("org.rocksdb", Set.of("storage", "node"));
     LIBRARIES.put("com.github.luben.zstd", Set.of("archive"));

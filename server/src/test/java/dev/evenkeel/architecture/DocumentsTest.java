@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What pages point to is there.
+/// Tests that the links and test names in the documentation refer to things that exist.
 class DocumentsTest {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
   private static final List<String> MODULES =
@@ -74,7 +74,7 @@ class DocumentsTest {
         });
   }
 
-  /// As GitHub makes them of headings.
+  /// Returns the anchors that GitHub generates for a page's headings.
   private static List<String> anchors(Path page) throws IOException {
     return HEADING
         .matcher(Files.readString(page))

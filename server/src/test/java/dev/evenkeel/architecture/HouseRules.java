@@ -20,17 +20,17 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/// What `ArchitectureTest` asks of compiled classes. Every rule answers its violations, one line
-/// each; an empty list is obedience.
+/// The rules that [ArchitectureTest] applies to compiled classes. Each rule returns one line per
+/// violation, or an empty list if there are none.
 ///
-/// @param root the package whose children are the packages on the map
-/// @param classes what was compiled
+/// @param root the parent of the packages listed in [Blueprint]
+/// @param classes the compiled classes
 record HouseRules(String root, JavaClasses classes) {
   private static final Pattern VAGUE =
       Pattern.compile(
           "(Abstract|Base)[A-Z].*|.*[a-z](Util|Utils|Manager|Helper|Impl|Base|Data|Info)");
 
-  /// Uses of one of our packages by another that the map does not have.
+  /// Returns the dependencies between project packages that are not allowed.
   List<String> arrowsThatAreNotOnTheMap(Map<String, Set<String>> arrows) {
     Collection<String> violations = new TreeSet<>();
     for (JavaClass type : ours()) {
@@ -48,7 +48,7 @@ record HouseRules(String root, JavaClasses classes) {
     return List.copyOf(violations);
   }
 
-  /// Uses of a library outside the packages that are its doors.
+  /// Returns the uses of a library outside the packages that are allowed to use it.
   List<String> librariesOutOfPlace(Map<String, Set<String>> doors) {
     Collection<String> violations = new TreeSet<>();
     for (JavaClass type : ours()) {
@@ -65,7 +65,7 @@ record HouseRules(String root, JavaClasses classes) {
     return List.copyOf(violations);
   }
 
-  /// Circles between packages, sub-packages included.
+  /// Returns the dependency cycles between packages, including subpackages.
   List<String> circles() {
     return SlicesRuleDefinition.slices()
         .matching(root + ".(**)")
@@ -77,7 +77,7 @@ record HouseRules(String root, JavaClasses classes) {
         .getDetails();
   }
 
-  /// Calls that `banned` matches, except from the packages and types in `exempt`.
+  /// Returns the calls that match `banned`, except those from the packages and types in `exempt`.
   List<String> calls(Predicate<JavaAccess<?>> banned, Set<String> exempt) {
     Collection<String> violations = new TreeSet<>();
     for (JavaClass type : ours()) {
@@ -94,7 +94,7 @@ record HouseRules(String root, JavaClasses classes) {
     return List.copyOf(violations);
   }
 
-  /// `synchronized` methods. Blocks are found by [Monitors].
+  /// Returns the `synchronized` methods. [Monitors] finds `synchronized` blocks.
   List<String> synchronizedMethods() {
     Collection<String> violations = new TreeSet<>();
     for (JavaClass type : ours()) {
@@ -107,7 +107,7 @@ record HouseRules(String root, JavaClasses classes) {
     return List.copyOf(violations);
   }
 
-  /// Packages without a `package-info.java` that says `@NullMarked`.
+  /// Returns the packages that have no `package-info.java` annotated with `@NullMarked`.
   List<String> packagesWithoutNullMarked() {
     Map<String, JavaPackage> packages = new TreeMap<>();
     ours().forEach(type -> packages.put(type.getPackageName(), type.getPackage()));
@@ -117,7 +117,7 @@ record HouseRules(String root, JavaClasses classes) {
         .toList();
   }
 
-  /// Types whose name says nothing.
+  /// Returns the types with vague names such as `…Manager` or `…Util`.
   List<String> vagueNames() {
     return ours().stream()
         .filter(type -> VAGUE.matcher(type.getSimpleName()).matches())
@@ -137,7 +137,8 @@ record HouseRules(String root, JavaClasses classes) {
     return all;
   }
 
-  /// The child of the root package that this type belongs to; empty for foreign types.
+  /// Returns the top-level package under the root that contains the type, or empty for an external
+  /// type.
   private Optional<String> role(JavaClass type) {
     String name = type.getPackageName();
     if (!within(root, name) || name.equals(root)) {

@@ -11,12 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// `synchronized` blocks in compiled classes. A virtual thread that waits for a monitor is resumed
-/// by the JVM itself, behind the simulation's back.
+/// Finds `synchronized` blocks in compiled classes. A virtual thread that waits for a monitor is
+/// resumed by the JVM, outside the simulator's control.
 final class Monitors {
   private Monitors() {}
 
-  /// Methods under that folder of class files which enter a monitor.
+  /// Returns the methods that enter a monitor, among the class files under a directory.
   static List<String> in(Path classes) throws IOException {
     try (Stream<Path> files = Files.walk(classes)) {
       return files

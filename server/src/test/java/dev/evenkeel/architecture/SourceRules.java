@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What `ArchitectureTest` asks of source text.
+/// The rules that [ArchitectureTest] applies to source files.
 ///
-/// @param folder where `.java` files are looked for
+/// @param folder the directory to search for `.java` files
 record SourceRules(Path folder) {
   private static final int LINES_MAX = 600;
   private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
 
-  /// Files that grew into something that nobody wants to read.
+  /// Returns the files that exceed the line limit.
   List<String> tooLong() {
     return violations((file, lines) -> lines.size() > LINES_MAX ? file + ": " + lines.size() : "");
   }
 
-  /// Files with marks of unfinished work.
+  /// Returns the files that contain markers for unfinished work.
   List<String> unfinished() {
     return violations((file, lines) ->
         lines.stream().anyMatch(line -> UNFINISHED.matcher(line).find()) ? file : "");
@@ -43,7 +43,7 @@ record SourceRules(Path folder) {
   }
 
   private interface Rule {
-    /// The violation, or empty.
+    /// Returns the violation, or an empty string if there is none.
     String judge(String file, List<String> lines);
   }
 }

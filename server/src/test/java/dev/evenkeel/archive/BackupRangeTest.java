@@ -32,7 +32,7 @@ class BackupRangeTest {
 
   private final MemoryObjects archive = new MemoryObjects();
 
-  /// The parts of a table of so many partitions, in pieces of a few items.
+  /// Writes a backup of a table with the given partition count, in chunks of a few items.
   private List<Backup.Part> saved(int partitions) throws IOException {
     List<Backup.Part> parts = new ArrayList<>();
     for (Partition partition : new Partitioning(2, partitions).all()) {
@@ -51,7 +51,7 @@ class BackupRangeTest {
     return parts;
   }
 
-  /// By their stored keys.
+  /// Returns the partition's items by stored key.
   private static SortedMap<Bytes, BinaryItem> items(Partition partition) {
     SortedMap<Bytes, BinaryItem> items = new TreeMap<>();
     for (int i = 0; i < ITEMS; i++) {

@@ -76,7 +76,7 @@ class AccessKeysTest {
 
     assertThat(found.list()).containsExactly(kept);
     assertThatThrownBy(() -> restoring.restore(data.resolve("new/master.key")))
-        .hasMessageContaining("no access keys that");
+        .hasMessageContaining("no access keys encrypted with");
     String name = archive.list("keys/", "").getFirst();
     byte[] object = Objects.requireNonNull(archive.get(name));
     assertThat(new String(object, StandardCharsets.ISO_8859_1)).doesNotContain(SECRET, "builder");
@@ -179,7 +179,7 @@ class AccessKeysTest {
     Files.writeString(file, Files.readString(file).replace("AAAA", "BBBB"));
     assertThatThrownBy(() -> AccessKeys.open(folder, CLOCK))
         .isInstanceOf(IOException.class)
-        .hasMessage(file + " cannot be used: the secret of BBBB does not open with the master key");
+        .hasMessage(file + " cannot be used: cannot decrypt the secret of BBBB with the master key");
   }
 
   @Test
@@ -202,7 +202,7 @@ class AccessKeysTest {
     keys.add("AAAA", SECRET);
     assertThatThrownBy(() -> keys.add("AAAA", SECRET))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("there is an access key AAAA already");
+        .hasMessage("access key AAAA already exists");
     assertThatThrownBy(() -> keys.add("a/b/c", SECRET))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> keys.add("BBBB", "")).isInstanceOf(IllegalArgumentException.class);

@@ -25,7 +25,7 @@ class KeyRingTest {
         .isEqualTo(key("AAAA", "another"));
   }
 
-  /// Whoever hears what, in whatever order and how often: all know the same in the end.
+  /// All nodes converge, regardless of the order and number of merges.
   @Test
   void allComeToTheSame() {
     for (int seed = 0; seed < 200; seed++) {

@@ -15,7 +15,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// A request as a client sends it, with a signer of its own that shares nothing with the verifier.
+/// A client request for tests. It has its own signer, which shares no code with the verifier.
 public final class SentRequest implements RequestHead {
   private final String method;
   private final String path;
@@ -29,7 +29,7 @@ public final class SentRequest implements RequestHead {
     this.query = query;
   }
 
-  /// POST of that body, as the SDKs make it, not signed yet.
+  /// Creates an unsigned POST request like those that the SDKs send.
   public static SentRequest post(String host, String target, String body, String timestamp) {
     return new SentRequest("POST", "/", "")
         .with("Host", host)
@@ -84,12 +84,12 @@ public final class SentRequest implements RequestHead {
     return headers;
   }
 
-  /// Adds the `Authorization` header over all headers present.
+  /// Adds an `Authorization` header that signs all current headers.
   public SentRequest sign(String id, String secret, String region, String service) {
     return signAt(String.valueOf(header("x-amz-date")), id, secret, region, service);
   }
 
-  /// The same for a request that carries its time in another form.
+  /// Signs with an explicit timestamp, for a request that has no `X-Amz-Date` header.
   public SentRequest signAt(
       String timestamp, String id, String secret, String region, String service) {
     String scope = timestamp.substring(0, 8) + "/" + region + "/" + service + "/aws4_request";
@@ -101,7 +101,7 @@ public final class SentRequest implements RequestHead {
             .formatted(id, scope, names, signature));
   }
 
-  /// The same request signed in its query.
+  /// Returns a copy of this request that is signed in its query string.
   public SentRequest presign(
       String id, String secret, String region, String timestamp, int expiresSeconds) {
     String scope = timestamp.substring(0, 8) + "/" + region + "/dynamodb/aws4_request";

@@ -26,7 +26,7 @@ class SignatureV4Test {
   private Instant now = SIGNED_AT;
   private final SignatureV4 verifier = verifier("dynamodb");
 
-  /// The example of AWS's documentation "Deriving the signing key".
+  /// Uses the example from "Deriving the signing key" in the AWS documentation.
   @Test
   void signingKeyIsThatOfTheDocumentation() {
     byte[] key = SigningKeys.derive(SECRET, "20150830", new Scope(REGION, "iam")).getEncoded();
@@ -34,7 +34,7 @@ class SignatureV4Test {
         .isEqualTo("c4afb1cc5771d871763a393e44b703571b55cc28424d1a5e86da6ed3c154a4b9");
   }
 
-  /// From AWS's Signature Version 4 test suite.
+  /// The cases come from AWS's Signature Version 4 test suite.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -307,7 +307,7 @@ class SignatureV4Test {
     return String.valueOf(request.header("Authorization"));
   }
 
-  /// The signed request with that part of its header replaced.
+  /// Returns the signed request with part of its `Authorization` header replaced.
   private static SentRequest replaced(String part, String by) {
     return request().with("Authorization", authorization(signed()).replace(part, by));
   }

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A table that is to have between 50 and 2,000 writes a second, of which 70 % are used, minute by
-/// minute in virtual time.
+/// Drives a table with 50 to 2,000 WCU and a 70% utilization target, minute by minute in virtual
+/// time.
 final class AutoScalingTest {
   private static final int SEEDS = 100;
   private static final long LEAST = 50;
@@ -48,7 +48,7 @@ final class AutoScalingTest {
   private final AutoScaling scaling =
       new AutoScaling(tables.catalogue, scalings, dropped, tables.environment.clock());
 
-  /// What was provisioned after each minute.
+  /// The provisioned capacity after each minute.
   private final List<Long> provisioned = new ArrayList<>();
 
   @BeforeEach
@@ -92,7 +92,7 @@ final class AutoScalingTest {
     tables.environment.wallMillis = before + time.toMillis();
   }
 
-  /// So many units a second are wanted for a minute.
+  /// Simulates one minute at the given demand, in units per second.
   private void minute(double wanted) {
     pass(Duration.ofMinutes(1));
     Map<Long, Long> consumed = new HashMap<>();
@@ -139,7 +139,8 @@ final class AutoScalingTest {
       minutes(15, minute -> low * noise.applyAsDouble(minute));
       assertThat(units() * SHARE).as(name).isBetween(low * 0.95, low * 1.06);
       minutes(10, minute -> low * noise.applyAsDouble(minute));
-      // Up, perhaps a little more where the first two minutes were quiet ones; and down once.
+      // Expect one scale-out, possibly a few more if the first two minutes were low, and one
+      // scale-in.
       assertThat(changes()).as(name).isBetween(1L, 5L);
       pass(Duration.ofDays(1));
       minutes(1, _ -> low);
@@ -208,7 +209,7 @@ final class AutoScalingTest {
     assertThat(units()).isEqualTo(100);
   }
 
-  /// AWS allows four decreases a day at any time, then one an hour.
+  /// AWS allows four decreases per day at any time, then one per hour.
   @Test
   void aDayHasNoMoreDecreasesThanAwsAllows() {
     tables.environment.wallMillis =
@@ -238,7 +239,8 @@ final class AutoScalingTest {
     assertThat(units()).isEqualTo(100);
     minutes(1, _ -> 65);
     assertThat(units()).isEqualTo(500);
-    // A policy still works within the bounds; a maximum takes the minimum with it.
+    // The policy still applies within the bounds. Lowering the maximum below the minimum lowers the
+    // minimum too.
     minutes(2, _ -> 700);
     assertThat(units()).isEqualTo(1_000);
     minutes(28, _ -> 65);
@@ -273,7 +275,7 @@ final class AutoScalingTest {
     tables.call("DeleteTable", "{\"TableName\":\"tab\"}");
     tables.settle();
     scaling.passed(Map.of(), 60, _ -> true);
-    // To a view of the catalogue that is late a new table looks the same.
+    // The settings remain, because a new table looks the same in a stale catalogue view.
     assertThat(scalings.all()).hasSize(1);
     dropped.add(table.schema().partitioning());
     scaling.passed(Map.of(), 60, _ -> true);

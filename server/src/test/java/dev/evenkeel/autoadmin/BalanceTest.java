@@ -20,11 +20,11 @@ import java.util.function.BiPredicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Nodes 1, 4, 7 are in zone a, 2, 5, 8 in b, 3, 6, 9 in c.
+/// Nodes 1, 4 and 7 are in zone a, nodes 2, 5 and 8 in zone b, and nodes 3, 6 and 9 in zone c.
 class BalanceTest {
   private static final long MEGABYTE = 1 << 20;
 
-  /// Groups belong to them by turns.
+  /// Groups are assigned to the tables round-robin.
   private static final int TABLES = 2;
 
   private final SortedMap<Long, Route> routes = new TreeMap<>();
@@ -85,7 +85,7 @@ class BalanceTest {
         uses);
   }
 
-  /// Carries out what is wanted until nothing is; returns how many moves that took.
+  /// Applies planned moves until none remain and returns their number.
   private int evenOut() {
     int count = 0;
     for (List<Balance.Move> moves = balance().moves(List.of(), 8);
@@ -189,7 +189,7 @@ class BalanceTest {
     assertWithin(0.1, leads.values().stream().mapToLong(Long::longValue));
   }
 
-  /// Sixteen partitions that are made of one are where that was.
+  /// Sixteen partitions split from one parent all start on the parent's nodes.
   @Test
   void busyPartitionsGoToNodesWithRoom() {
     begin(90, 0);

@@ -17,40 +17,39 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// The groups of a large region, and its nodes: stand-ins that lead, are lost and take replicas.
-/// Where a group begins and who takes the place of a lost member decide [Placement] and
-/// [ZonePlacement].
+/// Models the groups and nodes of a large region. The stub nodes lead groups, fail and accept
+/// replicas. The real [Placement] and [ZonePlacement] choose initial members and replacements.
 final class GroupsAtScale {
   static final int NODES = 999;
   private static final int ZONES = 3;
   private static final int TABLES = 1_000;
   private static final int PARTITIONS = 1_000;
 
-  /// A lost leader is followed by another after its lease, within half a second.
+  /// A failed leader is replaced within half a second after its lease expires.
   private static final long LEASE = Duration.ofSeconds(2).toNanos();
 
   private static final long ELECTION = Duration.ofMillis(500).toNanos();
 
-  /// A leader looks at its groups so often.
+  /// Interval at which a leader checks its groups.
   private static final long LOOK = Duration.ofMillis(200).toNanos();
 
-  /// A node opens one replica after the other.
+  /// Time to open one replica. A node opens them one at a time.
   private static final long OPENING = Duration.ofMillis(1).toNanos();
 
   private final VirtualTime time;
   private final SplittableRandom random;
 
-  /// Hears of every change.
+  /// Receives every route change.
   private final Consumer<Route> told;
 
   private final Route[] routes = new Route[TABLES * PARTITIONS];
   private final List<Long> nodes = new ArrayList<>();
   private final ZonePlacement placement;
 
-  /// When a node has opened all replicas that it was asked for.
+  /// When each node will have opened all replicas requested from it.
   private final Map<Long, Long> busyUntil = new HashMap<>();
 
-  /// How many each node has taken.
+  /// Number of replacement replicas placed on each node.
   private final Map<Long, Integer> taken = new TreeMap<>();
 
   private boolean isZoneLost;
@@ -92,7 +91,7 @@ final class GroupsAtScale {
     return routes.length;
   }
 
-  /// As it is now.
+  /// Returns the current route of the group at the given index.
   Route route(int place) {
     return routes[place];
   }
@@ -101,12 +100,12 @@ final class GroupsAtScale {
     return !isZoneLost || NodeIdentity.node(node) % ZONES != 0;
   }
 
-  /// Groups in which a lost member has its place still.
+  /// Returns the number of groups whose lost member has not been replaced yet.
   int lacking() {
     return lacking;
   }
 
-  /// How many replicas each node has taken that took any.
+  /// Returns the number of replacement replicas on each node that received any.
   Map<Long, Integer> taken() {
     return taken;
   }
@@ -136,7 +135,7 @@ final class GroupsAtScale {
     tell(place, new Route(route.partition(), next, 2, route.configuration()));
   }
 
-  /// The leader has a replica opened, and gives it the place when it looks again.
+  /// Models the leader opening a replacement replica and adding it to the group on a later poll.
   private void replace(int place) {
     Route route = routes[place];
     long gone =

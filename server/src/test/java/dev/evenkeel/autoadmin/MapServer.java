@@ -8,15 +8,15 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.HdrHistogram.Histogram;
 
-/// A MemDS server at scale. It takes in one change after the other, and each takes as much virtual
-/// time as it takes processor time here.
+/// Models a MemDS server at scale. It processes one change at a time, and each change takes as much
+/// virtual time as it takes real CPU time.
 final class MapServer {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private final PartitionMap map = new PartitionMap();
   private final VirtualTime time;
 
-  /// From a change until a server knows it.
+  /// Delays from a change until a server has applied it.
   private final Histogram delays;
 
   private final Queue<News> waiting = new ArrayDeque<>();
@@ -33,7 +33,7 @@ final class MapServer {
     return map;
   }
 
-  /// @param since when it became true
+  /// Queues a route change that took effect at `since`.
   void hear(Route route, long since) {
     waiting.add(new News(route, since));
     if (!isBusy) {

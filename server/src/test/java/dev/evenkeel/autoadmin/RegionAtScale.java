@@ -20,11 +20,12 @@ import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/// 999 nodes with 1,000,000 partitions and 200 routers, in virtual time: what MemDS has to do while
-/// every router forgets all that it knows, and what happens when a zone is lost. Nodes and
-/// partitions are stand-ins ([GroupsAtScale]); the maps of MemDS, the routers' caches and
-/// questions, and the placement of replicas are the product's own. `RegionAtScale FOLDER` prints
-/// figures and writes pictures there.
+/// Simulates 999 nodes, 1,000,000 partitions and 200 routers in virtual time. Measures the load on
+/// MemDS when all routers clear their caches, and the effects of losing a zone.
+///
+/// Nodes and partitions are stubs ([GroupsAtScale]). The MemDS maps, the routers' caches and
+/// lookups, and replica placement are production code. `RegionAtScale DIRECTORY` prints the
+/// measurements and writes charts to that directory.
 final class RegionAtScale implements RouterAtScale.Region {
   private static final int ROUTERS = 200;
   private static final int SERVERS = 3;
@@ -32,7 +33,7 @@ final class RegionAtScale implements RouterAtScale.Region {
   private static final int FORGET_AT = 20;
   private static final int LOSS_AT = 40;
 
-  /// One way between two nodes takes this to twice this.
+  /// One-way network latency is between this value and twice this value.
   private static final long HOP_NANOS = 250_000;
 
   private static final int BINS_A_SECOND = 2;
@@ -47,7 +48,7 @@ final class RegionAtScale implements RouterAtScale.Region {
   private boolean isZoneLost;
   private double repaired;
 
-  // Counted in bins.
+  // Counters, one element per time bin.
 
   private final double[] asked = new double[SECONDS * BINS_A_SECOND];
   private final double[] lacking = new double[SECONDS * BINS_A_SECOND];
@@ -104,7 +105,7 @@ final class RegionAtScale implements RouterAtScale.Region {
     return HOP_NANOS + random.nextLong(HOP_NANOS);
   }
 
-  /// A leader tells all servers.
+  /// Sends a leader's route update to all MemDS servers.
   private void tell(Route route) {
     if (groups.lacking() == 0) {
       repaired = time.now() / 1e9 - LOSS_AT;
@@ -162,14 +163,14 @@ final class RegionAtScale implements RouterAtScale.Region {
         * BINS_A_SECOND;
   }
 
-  /// Of the requests, those that did not go to their leader at once.
+  /// Returns the number of requests per bin that did not go directly to their leader.
   private double[] unknown() {
     double[] unknown = count(Request.LACKS_A_ROUTE).clone();
     Arrays.setAll(unknown, bin -> unknown[bin] + count(Request.GOES_ASTRAY)[bin]);
     return unknown;
   }
 
-  /// Percent of the requests that went to their leader at once.
+  /// Returns the percentage of requests per bin that went directly to their leader.
   private double[] direct() {
     double[] share = unknown();
     Arrays.setAll(
@@ -214,7 +215,7 @@ final class RegionAtScale implements RouterAtScale.Region {
         taken.getCount(), taken.getAverage(), taken.getMax());
   }
 
-  /// Percent of the changes that were known within each step.
+  /// Returns the cumulative percentage of changes that were known by each step.
   private static double[] share(Histogram delays, int steps, double stepMillis) {
     double[] share = new double[steps];
     Arrays.setAll(

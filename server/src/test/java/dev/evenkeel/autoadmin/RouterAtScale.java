@@ -18,13 +18,14 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A router of a large region: its cache and its questions, and requests in the place of clients'.
+/// Models one router of a large region, with a real route cache and lookups and synthetic client
+/// requests.
 final class RouterAtScale extends NoReplicas {
-  /// Between two requests.
+  /// Interval between requests.
   private static final long PAUSE = Duration.ofMillis(2).toNanos();
 
-  /// Most requests go to so many partitions, few of which get the most; of so many one goes
-  /// anywhere.
+  /// Most requests go to a skewed working set of `USUAL` partitions. One in `STRAY_IN` goes to a
+  /// random partition.
   private static final int USUAL = 2_000;
 
   private static final int STRAY_IN = 400;
@@ -36,18 +37,18 @@ final class RouterAtScale extends NoReplicas {
   private final SplittableRandom random;
   private final RouteQuestions questions;
 
-  /// The first of its usual partitions.
+  /// Index of the first partition in this router's working set.
   private final int first;
 
-  /// Group → when a request first found its route out of date.
+  /// For each group, when a request first found its cached route stale.
   private final Map<Long, Long> outdated = new HashMap<>();
 
-  /// What a router sees of the rest.
+  /// The router's view of the rest of the simulation.
   interface Region {
-    /// A request was made.
+    /// Records a request.
     void requested(Request request);
 
-    /// A route that a request had found out of date is known again, after so long.
+    /// Records how long it took to correct a route after a request found it stale.
     void corrected(long nanos);
 
     List<Long> mapServers();
@@ -55,7 +56,7 @@ final class RouterAtScale extends NoReplicas {
     void where(long server, NodeMessage.Where questions, Consumer<List<Route>> done);
   }
 
-  /// What a request finds in the cache.
+  /// The result of a request's cache lookup.
   enum Request {
     GOES_TO_ITS_LEADER,
     LACKS_A_ROUTE,
@@ -127,7 +128,7 @@ final class RouterAtScale extends NoReplicas {
 
   private void learned(Route route) {
     @Nullable Long since = outdated.get(route.group());
-    // A server that has not heard yet says what was true before.
+    // A server that has not received the update yet returns the old route.
     if (since != null && groups.isThere(route.leader())) {
       outdated.remove(route.group());
       region.corrected(time.now() - since);

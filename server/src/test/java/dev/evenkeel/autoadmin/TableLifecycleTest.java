@@ -46,7 +46,7 @@ final class TableLifecycleTest {
   private volatile boolean failing;
   private volatile boolean unretired;
 
-  /// Run once, in the middle of the next step that tells a partition its schema.
+  /// Runs once, during the next step that sends a schema to a partition.
   private volatile Runnable meanwhile = () -> {};
 
   private final Partitions partitions =
@@ -193,7 +193,7 @@ final class TableLifecycleTest {
     lifecycle.close();
   }
 
-  /// What changes a table while autoadmin is at it.
+  /// A change made to a table while an autoadmin step is running.
   record Change(String name, UnaryOperator<Table> made) {
     @Override
     public String toString() {
@@ -284,7 +284,7 @@ final class TableLifecycleTest {
     lifecycle.close();
   }
 
-  /// Its disk may be full, which is why the table is deleted.
+  /// The disk may be full, which may be the very reason the table is being deleted.
   @Test
   void partitionThatCannotBeRetiredIsDroppedInTheEnd() throws Exception {
     unretired = true;

@@ -6,7 +6,8 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.Executor;
 
-/// Time that passes only when nothing is left to do at that moment, in nanoseconds from 0.
+/// A virtual clock and scheduler. Time starts at 0 nanoseconds and advances only when no task is
+/// due.
 final class VirtualTime implements Tasks {
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::sequence));
@@ -23,7 +24,7 @@ final class VirtualTime implements Tasks {
     events.add(new Event(now + nanos, sequence++, task));
   }
 
-  /// Until then, whatever is left to do.
+  /// Runs all events scheduled before the given time.
   void run(Duration until) {
     while (!events.isEmpty() && events.peek().at < until.toNanos()) {
       Event next = events.remove();

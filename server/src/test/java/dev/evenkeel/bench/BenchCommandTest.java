@@ -33,14 +33,14 @@ class BenchCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--workload, z, '--workload z is none of load, a, b, c, d, e, f, get, write, query, batch, transact, spread, scan'",
-    "--endpoint, localhost:8000, --endpoint localhost:8000 is not like http://host:port",
-    "--endpoint, http://h/path, --endpoint http://h/path is not like http://host:port",
-    "--duration, soon, '--duration soon is not a time such as 500ms, 30s or 2m'",
+    "--workload, z, '--workload z is not one of load, a, b, c, d, e, f, get, write, query, batch, transact, spread, scan'",
+    "--endpoint, localhost:8000, --endpoint localhost:8000 is not a URL of the form http://host:port",
+    "--endpoint, http://h/path, --endpoint http://h/path is not a URL of the form http://host:port",
+    "--duration, soon, '--duration soon is not a duration such as 500ms, 30s or 2m'",
     "--item-bytes, 20, an item with 10 fields needs at least 88 bytes (--item-bytes 20)",
     "--connections, 0, --connections must be 1 to 10000",
-    "--table, a b, --table a b is not a table's name",
-    "--distribution, hot, '--distribution hot is none of uniform, zipfian, latest'"
+    "--table, a b, --table a b is not a valid table name",
+    "--distribution, hot, '--distribution hot is not one of uniform, zipfian, latest'"
   })
   void wrongFlagsAreExplainedInALine(String flag, String value, String message) {
     BenchCommand command = parse(flag, value);

@@ -18,7 +18,7 @@ class BenchResultTest {
 
   @Test
   void aStallCountsForEveryOperationThatItHeldUp() {
-    // One connection, 1 ms each, and in the middle of 10 s one answer that takes 5 s.
+    // One connection runs for 10 s. Each response takes 1 ms, except one that takes 5 s.
     BenchResult result = result(0, stalled());
     assertThat(result.overall().getValueAtPercentile(99)).isLessThan(2 * MILLI);
     Histogram corrected = result.corrected();

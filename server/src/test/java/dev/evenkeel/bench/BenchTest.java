@@ -131,7 +131,7 @@ class BenchTest {
     BenchResult result = Bench.measure(options.withPace(pace), SILENT);
     assertThat(result.operations()).isEqualTo(100);
     assertThat(result.elapsed()).isGreaterThanOrEqualTo(Duration.ofMillis(190));
-    // Both connections are held up for 100 ms: the operations that were due then waited.
+    // Both connections stall for 100 ms, which delays the operations that were due in that time.
     assertThat(result.overall().getValueAtPercentile(80)).isGreaterThan(10_000_000);
     assertThat(result.overall().getCountBetweenValues(20_000_000, Long.MAX_VALUE / 2))
         .isGreaterThan(20);
@@ -172,7 +172,7 @@ class BenchTest {
         _ -> new FakeDynamo.Answer(400, "{\"__type\":\"x#AccessDenied\",\"message\":\"no way\"}"));
     ByteArrayOutputStream progress = new ByteArrayOutputStream();
     Bench.run(options(Workload.GET, 1, 1, 1), SILENT, new PrintStream(progress, true));
-    assertThat(progress.toString(UTF_8)).contains("answers 400 to DescribeTable: no way");
+    assertThat(progress.toString(UTF_8)).contains("returned HTTP 400 for DescribeTable: no way");
   }
 
   private BenchOptions options(Workload workload, long operations, int connections, int threads) {

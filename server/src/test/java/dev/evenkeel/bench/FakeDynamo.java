@@ -17,9 +17,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/// An endpoint that answers what a test tells it to, and remembers what it was asked.
+/// A fake endpoint that returns scripted responses and records the requests it receives.
 final class FakeDynamo implements AutoCloseable {
-  /// A status and a body.
+  /// An HTTP status and body.
   record Answer(int status, String body) {}
 
   private final HttpServer server;
@@ -47,7 +47,7 @@ final class FakeDynamo implements AutoCloseable {
     return new Answer(400, "{\"__type\":\"com.amazonaws.dynamodb.v20120810#" + type + "\"}");
   }
 
-  /// Answers `operation` by `answer`, which sees the request's body.
+  /// Registers a function that computes the response to `operation` from the request body.
   void on(String operation, Function<String, Answer> answer) {
     answers.put(operation, answer);
   }
@@ -61,7 +61,7 @@ final class FakeDynamo implements AutoCloseable {
     return count == null ? 0 : count.get();
   }
 
-  /// The bodies of all requests, in order of arrival.
+  /// Returns the bodies of all requests, in order of arrival.
   Queue<String> bodies() {
     return bodies;
   }

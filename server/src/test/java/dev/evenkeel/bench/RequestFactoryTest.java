@@ -155,7 +155,7 @@ class RequestFactoryTest {
         new SplittableRandom(1));
   }
 
-  /// Of a table whose items lie in collections of 50.
+  /// Returns a factory for a table with 50 items per partition key.
   private static RequestFactory collections() throws BenchFailure {
     return new RequestFactory(
         new Signer(null, "local", "localhost:8000", InstantSource.fixed(Instant.EPOCH)),

@@ -8,7 +8,7 @@ import dev.evenkeel.router.InMemorySystemTable;
 import dev.evenkeel.router.Tables;
 import org.junit.jupiter.api.Test;
 
-/// The backup that a table leaves when it is deleted, which every node sees to.
+/// Tests the final backup of a deleted table, which every node tries to create.
 class LastBackupTest {
   private final InMemorySystemTable items = new InMemorySystemTable();
   private final Backups backups = new Backups(items);
@@ -33,7 +33,8 @@ class LastBackupTest {
     assertThat(items.all()).isEmpty();
   }
 
-  /// A region that is brought back has the backups of the lost one, whose tables had numbers too.
+  /// A restored region inherits the lost region's backups, whose table IDs may collide with its
+  /// own.
   @Test
   void isNotTakenForThatOfAnotherRegion() {
     backups.add(Backup.begun("inherited", "last", table, 500, Backup.Type.SYSTEM));

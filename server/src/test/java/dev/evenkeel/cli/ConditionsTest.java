@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Conditions in people's words become DynamoDB's expressions.
+/// Tests the translation of the CLI's condition syntax into DynamoDB expressions.
 class ConditionsTest {
   private final Conditions conditions =
       new Conditions(
@@ -95,9 +95,9 @@ class ConditionsTest {
   @Test
   void whatCannotBeMeantIsRefused() {
     assertThatThrownBy(() -> conditions.expression("year = abc", true))
-        .hasMessage("'year' is a number, and 'abc' is none");
+        .hasMessage("'year' must be a number, but got 'abc'");
     assertThatThrownBy(() -> conditions.expression("country = \"PT", true))
-        .hasMessage("cannot read the condition from here: \"PT");
+        .hasMessage("invalid condition near: \"PT");
   }
 
   @ParameterizedTest

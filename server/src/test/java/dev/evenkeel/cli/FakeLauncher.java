@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Launches nothing: nodes that stop at once, or refuse, or break.
+/// A launcher whose fake nodes stop immediately. It can also simulate a startup error or a bug.
 final class FakeLauncher implements Launcher {
   private static final Clock STANDING_CLOCK =
       new Clock() {
@@ -32,7 +32,7 @@ final class FakeLauncher implements Launcher {
   @Nullable RuntimeException bug;
   Optional<String> failure = Optional.empty();
 
-  /// What happens while a node runs.
+  /// Runs while the fake node is up.
   Runnable meanwhile = () -> {};
 
   FakeLauncher(Path folder) {

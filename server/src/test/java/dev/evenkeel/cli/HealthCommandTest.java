@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What `evenkeel health` tells whoever runs it.
+/// Tests the exit status and output of `evenkeel health`.
 class HealthCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -69,7 +69,7 @@ class HealthCommandTest {
     Map<String, String> variables = variables();
     node.stop(0);
     assertThat(ask(variables, "health")).isEqualTo(1);
-    assertThat(err.toString(UTF_8)).startsWith("evenkeel: no node answers at http://127.0.0.1:");
+    assertThat(err.toString(UTF_8)).startsWith("evenkeel: cannot reach a node at http://127.0.0.1:");
   }
 
   @Test

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The launcher and its scripts in a project of their own, with stand-ins for Maven and the JDK:
-/// `java` prints what it is called with.
+/// Runs the launcher scripts in a temporary project with stubs for Maven and the JDK. The `java`
+/// stub prints its arguments.
 class LauncherScriptTest {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
   private static final String MAVEN =
@@ -158,13 +158,13 @@ class LauncherScriptTest {
     Files.delete(folder.resolve("bin/mvn"));
     variables.put("PATH", folder.resolve("bin") + ":" + bareTools());
     assertRefused(run("start"), "Maven");
-    // This machine has a JDK 25 in one of the usual places.
+    // Require JDK 99, because the script would find this machine's JDK 25 in a standard location.
     Path search = folder.resolve("scripts/find-java");
     Files.writeString(search, Files.readString(search).replace("wanted=25", "wanted=99"));
     assertRefused(run("start"), "no JDK 99");
   }
 
-  /// Those that the scripts use, and neither Maven nor Java.
+  /// Returns a directory with only the tools that the scripts need, excluding Maven and Java.
   private Path bareTools() throws IOException {
     for (String tool : List.of("bash", "dirname", "readlink", "find", "mkdir", "flock", "grep")) {
       program("tools/" + tool, "#!/bin/sh\nexec /usr/bin/" + tool + " \"$@\"\n");
@@ -174,7 +174,7 @@ class LauncherScriptTest {
 
   @Test
   void aFolderThatCannotBeWrittenToIsOneLine() throws Exception {
-    // Root may write to every folder, but not below a file.
+    // Root ignores permissions, so block the path with a regular file instead.
     Files.createFile(folder.resolve("server/target"));
     assertRefused(run("start"), "server/target cannot be written to");
   }

@@ -7,7 +7,7 @@ import dev.evenkeel.client.JsonText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How people see partitions.
+/// Tests the table that `evenkeel partitions` prints.
 class PartitionsCommandTest {
   private static List<String> lines(String json) throws Exception {
     return PartitionsCommand.table(Answers.elements(JsonText.parse(json.replace('\'', '"'))))

@@ -57,7 +57,7 @@ class ProgramTest {
     assertThat(run("strat")).isEqualTo(ExitCodes.MISUSE);
     assertThat(err()).startsWith("evenkeel: ").hasLineCount(1).contains("strat");
     assertThat(run("qurey", "places")).isEqualTo(ExitCodes.MISUSE);
-    assertThat(err()).isEqualTo("evenkeel: there is no command 'qurey'; is it 'query'?\n");
+    assertThat(err()).isEqualTo("evenkeel: unknown command 'qurey'; did you mean 'query'?\n");
   }
 
   @Test
@@ -72,7 +72,7 @@ class ProgramTest {
     assertThat(commands).contains("put", "import", "completion");
     for (String command : commands) {
       run(command, "--help");
-      // One that is too long goes on at the margin.
+      // An example that is too long wraps, leaving a flag at the start of a line.
       assertThat(out().lines().filter(line -> line.startsWith("--"))).as(command).isEmpty();
     }
   }
@@ -94,7 +94,7 @@ class ProgramTest {
   void bugShowsItsStackTraceAndIsCode70() {
     launcher.bug = new IllegalStateException("impossible");
     assertThat(run("start")).isEqualTo(ExitCodes.BUG);
-    assertThat(err()).contains("this is a bug", "IllegalStateException: impossible");
+    assertThat(err()).contains("please report this bug", "IllegalStateException: impossible");
   }
 
   @Test
@@ -111,7 +111,7 @@ class ProgramTest {
   @Test
   void bannerOfNodeInMemorySaysThatNothingIsKept() {
     run("start", "--in-memory");
-    assertThat(out()).contains("in memory: gone when this process ends");
+    assertThat(out()).contains("in memory (lost when the process exits)");
   }
 
   @Test
@@ -148,18 +148,18 @@ class ProgramTest {
     launcher.meanwhile = () -> fail("a node was started");
     Path notes = Files.writeString(folder.resolve("notes"), "mine");
     assertThat(run("start", "--ready-file", notes.toString())).isEqualTo(ExitCodes.REFUSED);
-    assertThat(err()).contains(notes + " holds something else").hasLineCount(1);
+    assertThat(err()).contains(notes + " already exists with other content").hasLineCount(1);
     assertThat(notes).hasContent("mine");
     Path nowhere = folder.resolve("none").resolve("ready");
     assertThat(run("start", "--ready-file", nowhere.toString())).isEqualTo(ExitCodes.REFUSED);
-    assertThat(err()).contains("there is no folder " + folder.resolve("none")).hasLineCount(1);
+    assertThat(err()).contains("no such directory: " + folder.resolve("none")).hasLineCount(1);
   }
 
   @Test
   void nobodyStartsAServerForAProcessThatHasEnded() {
     variables.put(Starter.VARIABLE, "999999999");
     assertThat(run("start", "--exit-with-parent")).isEqualTo(ExitCodes.REFUSED);
-    assertThat(err()).contains("not started: the process that asked for it has ended");
+    assertThat(err()).contains("not starting: the parent process has already exited");
   }
 
   @Test
@@ -178,9 +178,9 @@ class ProgramTest {
     assertThat(out()).contains(id);
     assertThat(run("keys", "remove", id)).isEqualTo(ExitCodes.DONE);
     assertThat(launcher.accessKeys().isEmpty()).isTrue();
-    assertThat(out()).contains("the last one", "open now");
+    assertThat(out()).contains("No access keys remain", "now accepts any credentials");
     assertThat(run("keys", "remove", id)).isEqualTo(ExitCodes.REFUSED);
-    assertThat(err()).contains("there is no access key " + id);
+    assertThat(err()).contains("access key " + id + " not found");
   }
 
   @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Settings files as people type and save them.
+/// Tests that configuration files are parsed in many spellings and encodings.
 class SettingsFileTest {
   @TempDir private Path folder;
 
@@ -36,7 +36,7 @@ class SettingsFileTest {
     assertThat(read("# Größe: 1 €\nport=8123".getBytes(windows)).port()).isEqualTo(8123);
     assertRefused(
         "port=1\ndata-dir=/srv/Müller".getBytes(windows),
-        ", line 2: the file is not saved as UTF-8, so its letters are uncertain: save it as UTF-8,"
+        ", line 2: the file is not UTF-8, so non-ASCII characters are ambiguous; save it as UTF-8,"
             + " or write data-dir=/srv/M\\u00fcller");
     assertThat(read("data-dir=/srv/M\\u00fcller").dataDirectory())
         .isEqualTo(Path.of("/srv/Müller"));
@@ -77,17 +77,17 @@ class SettingsFileTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "data-dir=C:\\evenkeel\\data\\  | under WSL write /mnt/c/evenkeel/data/",
-        "data-dir=\"D:\\\"              | under WSL write /mnt/d/",
-        "data-dir=C:\\\\evenkeel        | under WSL write /mnt/c/evenkeel",
-        "data-dir=C:/evenkeel           | under WSL write /mnt/c/evenkeel",
-        "data-dir=\\\\server\\share     | '\\\\server\\share' is not a path of this system",
+        "data-dir=C:\\evenkeel\\data\\  | under WSL, use /mnt/c/evenkeel/data/",
+        "data-dir=\"D:\\\"              | under WSL, use /mnt/d/",
+        "data-dir=C:\\\\evenkeel        | under WSL, use /mnt/c/evenkeel",
+        "data-dir=C:/evenkeel           | under WSL, use /mnt/c/evenkeel",
+        "data-dir=\\\\server\\share     | '\\\\server\\share' is not a valid path on this system",
         "data-dir=data\\new             | write data-dir=data/new",
-        "data-dir=/srv/x # the data     | a remark needs a line of its own: write data-dir=/srv/x",
-        "region=\"eu\" # ours           | a remark needs a line of its own: write region=\"eu\"",
+        "data-dir=/srv/x # the data     | a comment must be on its own line; write data-dir=/srv/x",
+        "region=\"eu\" # ours           | a comment must be on its own line; write region=\"eu\"",
         "port=8000 the port             | port in FILE, line 2: '8000 the port' is not a number",
         "port=                          | port in FILE, line 2: '' is not a number",
-        "[server]                       | line 2: no setting is named '[server]' (there are bind,",
+        "[server]                       | line 2: unknown setting '[server]' (valid settings: bind,",
       })
   void whatIsMeantOtherwiseIsRefusedWithItsLine(String line, String message) {
     assertRefused(("\n" + line + "\nzones=1\n").getBytes(StandardCharsets.UTF_8), message);
@@ -99,14 +99,14 @@ class SettingsFileTest {
     assertThat(read("port=1\nport=2").port()).isEqualTo(2);
     assertRefused(
         "port=1\n\nPORT=2".getBytes(StandardCharsets.UTF_8),
-        ", line 3: PORT is port of line 1, with another value: leave one of them");
+        ", line 3: PORT conflicts with port on line 1; remove one of them");
   }
 
   @Test
   void folderInsteadOfAFileIsRefused() {
     assertThatExceptionOfType(Refusal.class)
         .isThrownBy(() -> readAt(folder))
-        .withMessageStartingWith("cannot read the settings in " + folder);
+        .withMessageStartingWith("cannot read configuration file " + folder);
   }
 
   private Settings read(String text) throws IOException, Refusal {

@@ -57,7 +57,7 @@ class SettingsReaderTest {
         Map.of("config", file.toString()),
         Map.of(),
         "in-memory in " + file + ", line 1: 'perhaps' is not");
-    assertRefused(Map.of("region", "Mars!"), Map.of(), "--region: 'Mars!' is not a region's name");
+    assertRefused(Map.of("region", "Mars!"), Map.of(), "--region: 'Mars!' is not a valid region name");
     assertRefused(Map.of("bind", ""), Map.of(), "--bind is empty");
   }
 
@@ -70,7 +70,7 @@ class SettingsReaderTest {
     assertThat(read(shared, Map.of()).indexWait()).isZero();
     assertThat(read(Map.of("node", "1", "nodes", "1=a@h:1"), Map.of()).indexWait()).hasMillis(100);
     assertRefused(
-        shared, Map.of("EVENKEEL_INDEX_WAIT", "7"), "EVENKEEL_INDEX_WAIT is for a region");
+        shared, Map.of("EVENKEEL_INDEX_WAIT", "7"), "EVENKEEL_INDEX_WAIT applies only to a single-process");
     assertRefused(Map.of("index-wait", "1s"), Map.of(), "--index-wait: '1s' is not a number");
   }
 
@@ -88,8 +88,8 @@ class SettingsReaderTest {
     assertRefused(
         Map.of("partition-max", "999999999999999999T"),
         Map.of(),
-        "is not a size that any disk has");
-    assertRefused(Map.of("partition-max", "10"), Map.of(), "--partition-max: a partition may have");
+        "is not a supported size");
+    assertRefused(Map.of("partition-max", "10"), Map.of(), "--partition-max: must be at least 1 MB");
   }
 
   @Test
@@ -124,13 +124,13 @@ class SettingsReaderTest {
       assertRefused(Map.of("archive", place), Map.of(), "--archive: '" + place + "' is neither");
     }
     for (String place : List.of("s3:bucket", "s3://", "s3://A", "s3://b/", "s3://bucket/../a")) {
-      assertRefused(Map.of("archive", place), Map.of(), "--archive: '" + place + "' is not a b");
+      assertRefused(Map.of("archive", place), Map.of(), "--archive: '" + place + "' is not a valid b");
     }
     assertRefused(
-        Map.of("archive", "s3://bucket", "in-memory", "true"), Map.of(), "--archive is not for");
+        Map.of("archive", "s3://bucket", "in-memory", "true"), Map.of(), "--archive cannot be used with");
     Map<String, String> named = Map.of("EVENKEEL_ARCHIVE_ENDPOINT", "http://h");
-    assertRefused(Map.of(), named, "EVENKEEL_ARCHIVE_ENDPOINT is for an archive in a bucket");
-    assertRefused(Map.of("archive", "file:/a"), named, "EVENKEEL_ARCHIVE_ENDPOINT is for an");
+    assertRefused(Map.of(), named, "EVENKEEL_ARCHIVE_ENDPOINT applies only to an archive in a bucket");
+    assertRefused(Map.of("archive", "file:/a"), named, "EVENKEEL_ARCHIVE_ENDPOINT applies only to");
   }
 
   @Test
@@ -138,7 +138,7 @@ class SettingsReaderTest {
     for (String endpoint :
         List.of("h:9000", "ftp://h", "http://", "http://me:secret@h", "http://h?key=secret")) {
       Map<String, String> flags = Map.of("archive", "s3://bucket", "archive-endpoint", endpoint);
-      assertRefused(flags, Map.of(), "--archive-endpoint is not the address of a server");
+      assertRefused(flags, Map.of(), "--archive-endpoint is not a valid server URL");
       assertThatExceptionOfType(Refusal.class)
           .isThrownBy(() -> read(flags, Map.of()))
           .satisfies(refusal -> assertThat(refusal.getMessage()).doesNotContain("secret"));
@@ -157,12 +157,12 @@ class SettingsReaderTest {
             "archive-compared", "0");
     assertThat(read(flags, Map.of()).archiveLimits())
         .isEqualTo(new ArchiveLimits(50L << 30, 2L << 30, true, Duration.ZERO));
-    assertRefused(Map.of("archive-backlog-max", "10MB"), Map.of(), "the log needs 1 GB at least");
+    assertRefused(Map.of("archive-backlog-max", "10MB"), Map.of(), "must be at least 1 GB");
     assertRefused(Map.of("archive-full", "wait"), Map.of(), "leave-gap or refuse-writes");
     assertRefused(
         Map.of("archive", "s3://bucket", "archive-max", "1GB"),
         Map.of(),
-        "--archive-max is for an archive in a folder");
+        "--archive-max applies only to an archive in a directory");
   }
 
   @Test
@@ -172,7 +172,7 @@ class SettingsReaderTest {
     assertThat(read(Map.of("cert", "a.crt"), Map.of("EVENKEEL_KEY", "a.key")).tls())
         .isEqualTo(new ServerTls(Path.of("a.crt"), Path.of("a.key")));
     assertRefused(
-        Map.of("key", "a.key"), Map.of(), "--key is the key of a certificate: name that with");
+        Map.of("key", "a.key"), Map.of(), "--key requires a certificate; pass --cert");
   }
 
   @Test
@@ -211,12 +211,12 @@ class SettingsReaderTest {
     }
     Map<String, String> more = new HashMap<>(flags);
     more.put("nodes", "1=a@h:1");
-    assertRefused(more, Map.of(), "--nodes is for nodes that found a region");
-    assertRefused(flags, Map.of("EVENKEEL_IN_MEMORY", "true"), "EVENKEEL_IN_MEMORY is for");
-    assertRefused(Map.of("zone", "a"), Map.of(), "--zone is for a node that joins others");
+    assertRefused(more, Map.of(), "--nodes bootstraps a cluster");
+    assertRefused(flags, Map.of("EVENKEEL_IN_MEMORY", "true"), "EVENKEEL_IN_MEMORY applies only to");
+    assertRefused(Map.of("zone", "a"), Map.of(), "--zone requires --join");
     Map<String, String> nowhere = new HashMap<>(flags);
     nowhere.put("join", "h");
-    assertRefused(nowhere, Map.of(), "'h' is not an address (host:port)");
+    assertRefused(nowhere, Map.of(), "'h' is not a valid address (host:port)");
   }
 
   @Test
@@ -234,29 +234,29 @@ class SettingsReaderTest {
     assertRefused(Map.of("node", "1"), Map.of(), "--nodes is missing");
     assertRefused(Map.of("nodes", nodes), Map.of(), "--node is missing");
     assertRefused(Map.of("node", "3", "nodes", nodes), Map.of(), "node 3 is not one of --nodes");
-    assertRefused(Map.of("node", "1", "nodes", "1=a@h"), Map.of(), "'1=a@h' is not a node");
-    assertRefused(Map.of("node", "1", "nodes", "1=a@h:70000"), Map.of(), "is not a node");
-    assertRefused(Map.of("node", "1", "nodes", "1=a@h:1,1=b@h:2"), Map.of(), "twice: 1=b@h:2");
-    assertRefused(Map.of("node", "1", "nodes", "1=a@h:1,2=a@h:1"), Map.of(), "twice: 2=a@h:1");
+    assertRefused(Map.of("node", "1", "nodes", "1=a@h"), Map.of(), "'1=a@h' is not a valid node");
+    assertRefused(Map.of("node", "1", "nodes", "1=a@h:70000"), Map.of(), "is not a valid node");
+    assertRefused(Map.of("node", "1", "nodes", "1=a@h:1,1=b@h:2"), Map.of(), "duplicate node number or address: 1=b@h:2");
+    assertRefused(Map.of("node", "1", "nodes", "1=a@h:1,2=a@h:1"), Map.of(), "duplicate node number or address: 2=a@h:1");
     assertRefused(
-        Map.of("node", "1", "nodes", nodes, "zones", "3"), Map.of(), "--zones is for a region");
+        Map.of("node", "1", "nodes", nodes, "zones", "3"), Map.of(), "--zones applies only to a single-process");
     assertRefused(
-        Map.of("node", "1", "nodes", nodes, "in-memory", "true"), Map.of(), "--in-memory is for");
-    assertRefused(Map.of("node", "1", "nodes", nodes, "node-key", "k"), Map.of(), "one is missing");
-    assertRefused(Map.of("node-key", "k"), Map.of(), "--node-key is for a node among others");
+        Map.of("node", "1", "nodes", nodes, "in-memory", "true"), Map.of(), "--in-memory applies only to");
+    assertRefused(Map.of("node", "1", "nodes", nodes, "node-key", "k"), Map.of(), "must be used together");
+    assertRefused(Map.of("node-key", "k"), Map.of(), "--node-key applies only to a multi-node cluster");
   }
 
   @Test
   void unknownNameInTheFileIsRefused() throws Exception {
     Path file = file("prot=8000");
     assertRefused(
-        Map.of("config", file.toString()), Map.of(), file + ", line 1: no setting is named 'prot'");
+        Map.of("config", file.toString()), Map.of(), file + ", line 1: unknown setting 'prot'");
   }
 
   @Test
   void missingFileIsRefusedWhereItWasNamed() {
     Path file = folder.resolve("none");
-    assertRefused(Map.of("config", file.toString()), Map.of(), "cannot read the settings in");
+    assertRefused(Map.of("config", file.toString()), Map.of(), "cannot read configuration file");
   }
 
   private Path file(String text) throws IOException {

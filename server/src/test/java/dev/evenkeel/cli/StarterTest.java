@@ -20,17 +20,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Programs that end with whoever started them, below shells that are killed.
+/// Tests that a program exits with its parent, by killing the shells above it.
 @Tag("extended")
 class StarterTest {
   private static final long PATIENCE_SECONDS = 60;
 
-  /// Several looks of [Starter].
+  /// Long enough for [Starter] to poll several times.
   private static final long WHILE_MILLIS = 2_000;
 
   private final List<ProcessHandle> started = new ArrayList<>();
 
-  /// Says its process id and waits until its starter is gone.
+  /// Prints its PID and waits until its parent exits.
   static final class Program {
     private Program() {}
 
@@ -54,7 +54,7 @@ class StarterTest {
     started.forEach(ProcessHandle::destroyForcibly);
   }
 
-  /// Starts a shell that runs the program, which is called `$PROGRAM`.
+  /// Runs a shell script in which `$PROGRAM` starts the test program.
   private Run run(String script) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classPath =

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// What `evenkeel status` shows to programs and to people.
+/// Tests the output and exit status of `evenkeel status`.
 class StatusCommandTest {
   private static final String AT_RISK =
       "{\"tolerates\":\"zone\",\"state\":\"at risk\",\"problems\":[\"node 2 is away\"]}";
@@ -25,12 +25,12 @@ class StatusCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-  /// Asks a node that says this.
+  /// Runs the command against a node that returns this status, and expects success.
   private void ask(String status) throws IOException {
     assertThat(run(List.of(status))).isZero();
   }
 
-  /// Runs the command against a node that returns these bodies in turn, and then repeats the last.
+  /// Runs the command against a node that returns these bodies in order, and then repeats the last.
   private int run(List<String> statuses, String... options) throws IOException {
     Queue<String> left = new ConcurrentLinkedQueue<>(statuses);
     HttpServer node =
@@ -78,7 +78,7 @@ class StatusCommandTest {
   @Test
   void waitFailsWithTheReasonAfterItsTimeout() throws Exception {
     assertThat(run(List.of(AT_RISK), "--wait", "--timeout", "0")).isEqualTo(1);
-    assertThat(err.toString(UTF_8)).contains("not sound after 0 s: node 2 is away");
+    assertThat(err.toString(UTF_8)).contains("not healthy after 0 s: node 2 is away");
     assertThat(run(List.of(AT_RISK), "--timeout", "5")).isEqualTo(2);
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Access keys and regions come from where AWS's tools take them.
+/// Tests that credentials and regions are resolved as the AWS CLI does.
 class ProfileTest {
   @TempDir private Path home;
   private final Map<String, String> variables = new HashMap<>();
@@ -32,7 +32,7 @@ class ProfileTest {
         aws_secret_access_key=second
         aws_session_token=t
         """;
-    // As an editor on Windows saves it.
+    // Use a byte order mark and CRLF, as a Windows editor would.
     Files.writeString(
         home.resolve(".aws/credentials"), "\uFEFF" + credentials.replace("\n", "\r\n"));
     Files.writeString(

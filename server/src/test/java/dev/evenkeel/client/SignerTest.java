@@ -21,7 +21,7 @@ class SignerTest {
     for (int turn = 1; turn < 6; turn++) {
       AtomicInteger asked = new AtomicInteger();
       int until = turn;
-      // The second ends while the request is signed.
+      // The clock moves to the next second while the request is being signed.
       Signer.Signed signed =
           signer(() -> Instant.ofEpochSecond(asked.incrementAndGet() > until ? 2 : 1))
               .sign("target", BODY);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Repeat with `-Dseed=…`.
+/// Tests the validation of encoded items on random input. Reproduce a failure with `-Dseed=…`.
 @Tag("seeded")
 class ItemCheckTest {
   private static final int ROUNDS = 1_000;
@@ -78,32 +78,34 @@ class ItemCheckTest {
     }
     Map<String, AttributeValue> map = item.toMap();
     map.keySet().forEach(item::get);
-    // Bytes that are no UTF-8 read as replacement characters, and only they change the item.
+    // Invalid UTF-8 decodes to replacement characters, which is the only way re-encoding can
+    // differ.
     if (!item.toString().contains("\uFFFD")) {
       assertThat(BinaryItem.of(map)).isEqualTo(item);
     }
     return true;
   }
 
-  /// Each is close to `{a: …}` in its stored form, which is `01 ‖ size ‖ 01 ‖ 0161 ‖ value`.
+  /// Each input is a variation of the encoding of `{a: …}`, which is `01 ‖ size ‖ 01 ‖ 0161 ‖
+  /// value`.
   @ParameterizedTest
   @CsvSource({
     "020000, unknown format version",
-    "0102010161040161, bytes behind its end",
-    "010301016104, 'its size is 2, not 3'",
-    "018200010161 04, no number",
+    "0102010161040161, trailing bytes",
+    "010301016104, 'size is 2 but header says 3'",
+    "018200010161 04, invalid varint",
     "0101010004, a name of 0 bytes",
     "01020101610c, unknown value tag 12",
     "0104020162 04 0161 04, names or elements out of order",
     "0104020161 04 0161 04, names or elements out of order",
     "010201016107 00000001 00, an empty set",
-    "010301016107 00000003 02 0161 0162, 'a container of 5 bytes that states 3'",
+    "010301016107 00000003 02 0161 0162, 'container has 5 bytes but header says 3'",
     "010301016107 00000005 02 0162 0161, names or elements out of order",
-    "010401016102 03312e30, no number in its stored form",
-    "010401016102 03316531, no number in its stored form",
-    "010201016102 0178, no number in its stored form",
-    "010401016101 7f, it ends too early",
-    "01ffffffffff01, no number"
+    "010401016102 03312e30, invalid or non-canonical number",
+    "010401016102 03316531, invalid or non-canonical number",
+    "010201016102 0178, invalid or non-canonical number",
+    "010401016101 7f, unexpected end of input",
+    "01ffffffffff01, invalid varint"
   })
   void whatNoWriterWritesIsRefused(String hex, String problem) {
     byte[] bytes = HexFormat.of().parseHex(hex.replace(" ", ""));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Whatever is stored belongs to exactly one partition, however a table is divided.
+/// Checks that every stored key belongs to exactly one partition, however the table is partitioned.
 public class PartitionKeysTest {
   private static final long TABLE = 100;
   private static final AttributeValue SORT = AttributeValue.N.of(5);
@@ -30,7 +30,7 @@ public class PartitionKeysTest {
         && Arrays.compareUnsigned(key, range.to()) < 0;
   }
 
-  /// What is kept of single items under a partition key.
+  /// Returns one key of each per-item kind for the given partition key.
   private static List<byte[]> ofItem(AttributeValue partition) {
     byte[] item = StoredKeys.item(TABLE, partition, SORT);
     return List.of(
@@ -40,7 +40,7 @@ public class PartitionKeysTest {
         StoredKeys.itemCollectionSize(TABLE, partition));
   }
 
-  /// What is kept for each group.
+  /// Returns sample keys that are stored per group.
   private static List<byte[]> ofGroup(long group) {
     return List.of(
         StoredKeys.changeRecord(group, 7, 0),

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 
-/// Items of every type, small, with awkward names and values.
+/// Generates small random items with values of every type and edge-case names and values.
 public final class RandomItems {
   private static final int DEPTH_MAX = 4;
 

@@ -7,7 +7,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
-/// An environment whose clock and pauses the test holds in its hand; threads are real virtual ones.
+/// An environment in which the test controls the clock, timers and pauses. It uses real virtual
+/// threads.
 public final class ManualEnvironment implements Environment, AutoCloseable {
   public volatile long wallMillis = 1_700_000_000_000L;
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
@@ -20,14 +21,14 @@ public final class ManualEnvironment implements Environment, AutoCloseable {
     paused.acquire();
   }
 
-  /// Ends present pauses, and all later ones at once.
+  /// Ends all current pauses and makes later ones return immediately.
   public void endPauses() {
     pauses.release(1_000);
   }
 
-  /// Has all time pass that timers wait for.
+  /// Fires all pending timers.
   ///
-  /// @return how many there were
+  /// @return the number of timers fired
   int runTimers() {
     List<Runnable> due = List.copyOf(timers);
     timers.clear();
@@ -35,7 +36,7 @@ public final class ManualEnvironment implements Environment, AutoCloseable {
     return due.size();
   }
 
-  /// Waits until all threads have ended by themselves.
+  /// Waits until all forked threads have exited.
   public void awaitEnd() throws InterruptedException {
     for (Thread thread : threads) {
       thread.join();

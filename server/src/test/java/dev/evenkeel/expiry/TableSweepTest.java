@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// On a partition that no other sweep looks after by itself.
+/// Runs against a partition that has no background sweeper.
 final class TableSweepTest {
   private static final long GROUP = OnePartition.TABLE.id();
 

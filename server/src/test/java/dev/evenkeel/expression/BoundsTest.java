@@ -14,7 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What a client can send cannot cost more than its size: everything here runs on a small stack.
+/// Checks that large or deeply nested expressions use bounded resources, by running them on a
+/// thread with a small stack.
 class BoundsTest {
   private static final long STACK_BYTES = 512 * 1024;
   private static final String PARENTHESES = "The expression has redundant parentheses;";
@@ -103,7 +104,7 @@ class BoundsTest {
     return onSmallStack(() -> EXPRESSIONS.condition(condition, scope()).test(ITEM));
   }
 
-  /// What the task threw, or null.
+  /// Runs the task on a small stack and returns what it threw, or null.
   private static @Nullable Throwable onSmallStack(Runnable task) throws InterruptedException {
     AtomicReference<@Nullable Throwable> thrown = new AtomicReference<>();
     Thread thread = new Thread(null, task, "small stack", STACK_BYTES);

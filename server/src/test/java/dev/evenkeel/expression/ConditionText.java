@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/// Prints unbound conditions as expressions, with white space, case and single parentheses at
-/// random.
+/// Formats unbound conditions as expression text, with random whitespace, keyword case and optional
+/// parentheses.
 final class ConditionText {
   private final Random random;
 

@@ -30,9 +30,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The wire form of conditions and updates. Random ones: [RandomExpressionCodecTest].
+/// Tests the wire format of conditions and updates. [RandomExpressionCodecTest] covers random
+/// input.
 class ExpressionCodecTest {
-  /// Together they have every kind of node.
+  /// Together, these conditions use every kind of tree node.
   private static final List<String> CONDITIONS =
       List.of(
           "a = :s AND (num <> :zero OR NOT num < doc.list_[1])",
@@ -149,19 +150,19 @@ class ExpressionCodecTest {
     return List.of(
         Arguments.of("02" + "0100", "unknown expression format version 2"),
         Arguments.of("01" + "08", "unknown condition 8"),
-        Arguments.of("01" + "04" + "06" + path + path, "6 is none of"),
-        Arguments.of("01" + "04" + "ff" + path + path, "-1 is none of"),
-        Arguments.of("01" + "07" + "05" + path, "no condition: SIZE"),
-        Arguments.of("01" + "0400" + "0300" + path + path, "no operand: ATTRIBUTE_EXISTS"),
-        Arguments.of("01" + "0400" + "0308" + path + path, "no operand: PLUS"),
+        Arguments.of("01" + "04" + "06" + path + path, "6 is not a valid index"),
+        Arguments.of("01" + "04" + "ff" + path + path, "-1 is not a valid index"),
+        Arguments.of("01" + "07" + "05" + path, "not a predicate: SIZE"),
+        Arguments.of("01" + "0400" + "0300" + path + path, "not a valid operand: ATTRIBUTE_EXISTS"),
+        Arguments.of("01" + "0400" + "0308" + path + path, "not a valid operand: PLUS"),
         Arguments.of("01" + "0400" + "04", "unknown operand 4"),
         Arguments.of("01" + "0700" + "0100", "a path that does not begin with a name"),
         Arguments.of("01" + "0700" + "0101" + "0200", "a path that does not begin with a name"),
-        Arguments.of("01" + "0700" + "0101" + "030161", "unknown element of a path 3"),
-        Arguments.of("01" + "0700" + "0121" + "010161".repeat(33), "33 where at most 32 may be"),
-        Arguments.of("01" + "01ffffffff07", "it ends too early"),
-        Arguments.of("01" + "01ffffffff0f", "no number"),
-        Arguments.of("01" + "018000", "no number"));
+        Arguments.of("01" + "0700" + "0101" + "030161", "unknown path element 3"),
+        Arguments.of("01" + "0700" + "0121" + "010161".repeat(33), "count 33 exceeds the maximum of 32"),
+        Arguments.of("01" + "01ffffffff07", "unexpected end of input"),
+        Arguments.of("01" + "01ffffffff0f", "invalid varint"),
+        Arguments.of("01" + "018000", "invalid varint"));
   }
 
   @ParameterizedTest
@@ -176,7 +177,8 @@ class ExpressionCodecTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        // Paths that overlap; a comparison's function; an unknown wording; an unknown action.
+        // In order: overlapping paths, a condition-only function, an unknown wording, an unknown
+        // action.
         "01" + "00" + "02" + "02" + "01010161" + "02" + "01010161",
         "01" + "00" + "01" + "01" + "01010161" + "0305" + "01" + "01010162",
         "01" + "02" + "00",
@@ -203,7 +205,7 @@ class ExpressionCodecTest {
     }
   }
 
-  /// Who changes the format changes `package-info`, the golden file and the version together.
+  /// A format change must update `package-info`, the golden file and the version together.
   @Test
   void bytesAreThoseOfTheGoldenFile() throws IOException {
     StringBuilder text = new StringBuilder();
@@ -226,7 +228,7 @@ class ExpressionCodecTest {
     }
   }
 
-  /// There and back.
+  /// Helpers for encoding and decoding.
   static final class Wire {
     private Wire() {}
 
@@ -264,7 +266,7 @@ class ExpressionCodecTest {
       return update;
     }
 
-    /// What the update makes of the item, or the message that refuses it.
+    /// Returns the updated item, or the error message if the update is rejected.
     static Object applied(Update update, BinaryItem item) {
       try {
         return update.apply(item);

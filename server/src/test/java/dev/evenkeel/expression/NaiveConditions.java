@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What conditions mean, written down a second time without regard to speed: straight from unbound
-/// tree, names, values and a map of attributes.
+/// A simple reference implementation of conditions that ignores performance. It evaluates the
+/// unbound tree directly against the names, values and a map of attributes.
 record NaiveConditions(
     Map<String, String> names,
     Map<String, AttributeValue> values,
@@ -70,14 +70,14 @@ record NaiveConditions(
     };
   }
 
-  /// Text or binary as bytes.
+  /// Returns the bytes of a string or binary value.
   private static byte[] bytes(AttributeValue value) {
     return value instanceof AttributeValue.S(String text)
         ? text.getBytes(UTF_8)
         : ((AttributeValue.B) value).value().array();
   }
 
-  /// A form whose `equals` is DynamoDB's.
+  /// Returns a normalized form whose `equals` matches DynamoDB's equality.
   private static Object normal(AttributeValue value) {
     return switch (value) {
       case AttributeValue.S(String text) -> List.of("S", text);

@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Repeat with `-Dseed=…`.
+/// Tests parsing and evaluation on random conditions. Reproduce a failure with `-Dseed=…`.
 @Tag("seeded")
 class RandomConditionTest {
   private static final int ROUNDS = 5_000;
@@ -47,7 +47,7 @@ class RandomConditionTest {
       try {
         bound = new ConditionBinder(ExpressionKind.CONDITION, scope).bind(condition);
       } catch (ApiException _) {
-        // An operand of a type that the operator does not take.
+        // Skip conditions in which an operand has the wrong type for its operator.
         continue;
       }
       Map<String, AttributeValue> item = source.item();

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 
-/// Unbound conditions, values and items from few names and few values, so that they meet often.
+/// Generates unbound conditions, values and items from a small pool of names and values, so that
+/// conditions often match.
 final class RandomConditions {
   static final Map<String, String> NAMES = Map.of("#p", "p", "#q", "q", "#r", "r s");
   private static final List<String> PLAIN = List.of("p", "q", "Q1", "a_b");
@@ -23,7 +24,7 @@ final class RandomConditions {
     this.random = random;
   }
 
-  /// How many values the conditions so far refer to: `:v0`, `:v1` and so on.
+  /// Returns how many placeholders (`:v0`, `:v1`, …) the generated conditions have used so far.
   int placeholders() {
     return placeholders;
   }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Random conditions and updates there and back, and bytes that are nearly theirs. Repeat with
-/// `-Dseed=…`.
+/// Round-trips random conditions and updates, and decodes corrupted versions of their encodings.
+/// Reproduce a failure with `-Dseed=…`.
 @Tag("seeded")
 class RandomExpressionCodecTest {
   private static final int ROUNDS = 2_000;
@@ -144,7 +144,7 @@ class RandomExpressionCodecTest {
     return flipped;
   }
 
-  /// A bound condition; null where the operands did not suit.
+  /// Returns a random bound condition, or null if its operands are invalid.
   private static @Nullable Condition condition(RandomConditions source) {
     Condition unbound = source.condition(4);
     try {
@@ -154,7 +154,7 @@ class RandomExpressionCodecTest {
     }
   }
 
-  /// A bound update; null where paths or operands did not suit.
+  /// Returns a random bound update, or null if its paths or operands are invalid.
   private static @Nullable Update update(Random random, RandomConditions source) {
     List<UpdateAction> unbound = new ArrayList<>();
     for (int left = 1 + random.nextInt(3); left > 0; left--) {

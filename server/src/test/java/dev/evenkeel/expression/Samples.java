@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Names, values and an item that the tables of the expression tests are written against.
+/// The names, values and item shared by the table-driven expression tests.
 final class Samples {
   static final Expressions EXPRESSIONS = new Expressions();
 
@@ -50,7 +50,7 @@ final class Samples {
 
   private Samples() {}
 
-  /// A scope with all names and values, for tests that do not look at their use.
+  /// Returns a scope with all sample names and values, for tests that do not check for unused ones.
   static ExpressionScope scope() {
     return ExpressionScope.of(NAMES, VALUES);
   }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UpdateExpressionTest {
   private static final Map<String, AttributeValue> KEY = Map.of("pk", s("p"));
 
-  /// Expression, attribute to look at, its value afterwards or null.
+  /// Each case is an expression, the attribute to check, and its expected value (null if absent).
   static Stream<Arguments> changes() {
     return Stream.of(
         Arguments.of("SET a = :t", "a", s("y")),

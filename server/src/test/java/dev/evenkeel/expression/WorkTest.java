@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Work grows with the request and with the item, not with one times the other. What says nothing
-/// of bytes here would take hours if it did.
+/// Checks that the cost of an expression grows with the request size plus the item size, not with
+/// their product. The tests that do not measure allocations would take hours otherwise, and so rely
+/// on the timeout.
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class WorkTest {
   private static final int ATTRIBUTES = 60_000;
@@ -167,7 +168,7 @@ class WorkTest {
     assertThat(new ItemView(null).get("a")).isNull();
   }
 
-  /// Bytes that the task takes from the heap, given back or not.
+  /// Returns the number of bytes that the task allocates, including garbage.
   private static long allocated(Runnable task) {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();

@@ -3,22 +3,22 @@ package dev.evenkeel.fuzz;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Where all choices of a request come from.
+/// The source of all random decisions made while generating a request.
 @FunctionalInterface
 interface Choices {
-  /// One of `0` to `bound − 1`.
+  /// Returns a value from `0` to `bound − 1`.
   int below(int bound);
 
-  /// Those of a seed.
+  /// Returns choices generated from a seed.
   static Choices of(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     return random::nextInt;
   }
 
-  /// Those that bytes say: one for each choice among up to 256, more for others; all 0 when they
-  /// are used up.
+  /// Returns choices read from a byte array. A choice among up to 256 values consumes one byte, and
+  /// larger choices consume more. Once the bytes run out, every choice is 0.
   ///
-  /// @param next where the next byte is; one element, which goes on
+  /// @param next a one-element array holding the read position, which is advanced
   static Choices of(byte[] bytes, int[] next) {
     return bound -> {
       int value = 0;
@@ -29,7 +29,7 @@ interface Choices {
     };
   }
 
-  /// True once in so many times.
+  /// Returns true with a probability of 1 in `in`.
   default boolean once(int in) {
     return below(in) == in - 1;
   }

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What is done to a request: nothing, one thing, or a lot.
+/// Applies zero or more random mutations to a request.
 final class Damage {
   private static final List<String> STRINGS =
       List.of(
@@ -35,7 +35,7 @@ final class Damage {
           "=",
           "AAAA");
 
-  /// Written as they are.
+  /// JSON fragments that are inserted verbatim.
   private static final List<Json.Raw> RAW =
       List.of(
           new Json.Raw("null"),
@@ -60,7 +60,7 @@ final class Damage {
 
   private Damage() {}
 
-  /// The body of a request.
+  /// Mutates a request and returns its serialized body.
   static byte[] body(Map<String, Object> request, Choices choices) {
     int times =
         switch (choices.below(10)) {
@@ -75,7 +75,7 @@ final class Damage {
     return choices.once(25) ? bytes(body, choices) : body;
   }
 
-  /// A place in a request that can be changed.
+  /// A position in a request that can be mutated.
   private interface Place {
     Object get();
 

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What answers have had that later requests can use, the newest of each kind.
+/// The most recent values from responses that later requests can reuse, such as ARNs and iterators.
 final class Findings {
   private static final int KEPT_MAX = 8;
 
-  /// Member of an answer → member of requests that it is good for.
+  /// Maps a response member to the request member that accepts its value.
   private static final Map<String, String> USES =
       Map.ofEntries(
           Map.entry("ShardIterator", "ShardIterator"),
@@ -55,13 +55,13 @@ final class Findings {
     }
   }
 
-  /// One that is good for that member of a request; null where there is none.
+  /// Returns a random saved value for a request member, or null if there is none.
   @Nullable Object any(String use, Choices choices) {
     List<Object> kept = found.get(use);
     return kept == null ? null : copy(choices.among(kept));
   }
 
-  /// Requests change what they are made of.
+  /// Returns a deep copy, because requests are mutated in place.
   private static Object copy(Object value) {
     if (value instanceof Map<?, ?> members) {
       Map<Object, Object> copy = new LinkedHashMap<>();

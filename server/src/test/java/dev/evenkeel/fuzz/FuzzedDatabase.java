@@ -31,25 +31,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// A whole database in memory that is asked anything, and what its answers must be.
+/// An in-memory database that receives fuzzed requests, with the checks that every response must
+/// pass.
 final class FuzzedDatabase implements AutoCloseable {
   private static final long DISK_BYTES = 64L << 20;
 
-  /// No request may hold its client up for longer, on a busy machine.
+  /// The time limit for a request, with allowance for a busy machine.
   private static final long ANSWER_SECONDS_MAX = 60;
 
-  /// What a request may cost the whole process, and each byte of it more.
+  /// The base allocation limit per request, across the whole process. Each byte of the body raises
+  /// it.
   private static final long ALLOCATED_BYTES_MAX = 512L << 20;
 
   private static final long ALLOCATED_FOR_EACH_BYTE_MAX = 2_000;
 
-  /// Requests between two looks at the ordinary work.
+  /// The number of requests between checks that ordinary requests still work.
   private static final int LOOK_EVERY = 50;
 
-  /// Requests after which a new database takes over: a life's data stay small.
+  /// The database is replaced after this many requests, to keep its data small.
   private static final int LIFE = 5_000;
 
-  /// Where most of the code is: asked more often.
+  /// The operations that exercise the most code. They are chosen more often.
   private static final List<String> RICH =
       List.of(
           "BatchExecuteStatement",
@@ -69,7 +71,7 @@ final class FuzzedDatabase implements AutoCloseable {
           "UpdateItem",
           "UpdateTable");
 
-  /// Answered by any operation.
+  /// Errors that any operation may return.
   private static final Set<String> COMMON =
       Set.of("ValidationException", "SerializationException", "AccessDeniedException");
 
@@ -81,7 +83,7 @@ final class FuzzedDatabase implements AutoCloseable {
   private final List<String> operations;
   private final boolean measuresMemory;
 
-  /// How often each operation answered how.
+  /// The count of each outcome, by operation.
   private final Map<String, Map<String, Integer>> outcomes = new TreeMap<>();
 
   private Findings findings = new Findings();
@@ -89,8 +91,8 @@ final class FuzzedDatabase implements AutoCloseable {
   private Database database;
   private long requests;
 
-  /// @param measuresMemory whether requests may take so much memory only; not for a process in
-  ///   which others work, such as a fuzzer
+  /// @param measuresMemory whether to enforce the allocation limit; pass false if other code, such
+  ///     as a fuzzer, allocates in the same process
   FuzzedDatabase(boolean measuresMemory) throws IOException {
     this.measuresMemory = measuresMemory;
     environment = newEnvironment();
@@ -129,7 +131,7 @@ final class FuzzedDatabase implements AutoCloseable {
                 .withArchive(new MemoryObjects(), ArchiveOptions.DEFAULT, Scratch::inMemory)));
   }
 
-  /// All that the server has.
+  /// Returns all operations that the server implements.
   List<String> operations() {
     return operations;
   }
@@ -138,7 +140,7 @@ final class FuzzedDatabase implements AutoCloseable {
     return outcomes;
   }
 
-  /// Makes a request and judges its answer.
+  /// Generates and sends one request, and checks the response.
   void request(Choices choices) throws IOException {
     String operation = choices.among(choices.below(2) == 0 ? operations : RICH);
     Map<String, Object> request = Requests.of(operation, model(operation), findings, choices);
@@ -173,7 +175,7 @@ final class FuzzedDatabase implements AutoCloseable {
 
   private Response call(String operation, byte[] body) {
     CompletableFuture<Response> reply = new CompletableFuture<>();
-    // Apart from this thread, which looks at the clock.
+    // Dispatch on another thread, so that this one can enforce the timeout.
     environment
         .tasks()
         .fork("request", () -> database.dispatcher().dispatch(operation, body, reply::complete));
@@ -217,7 +219,7 @@ final class FuzzedDatabase implements AutoCloseable {
     }
   }
 
-  /// The ordinary work is done, whatever was asked before.
+  /// Checks that ordinary requests still work after the fuzzed ones.
   private void look() {
     createTables();
     for (TableKind kind : TableKind.ALL) {
@@ -245,8 +247,8 @@ final class FuzzedDatabase implements AutoCloseable {
     }
   }
 
-  /// Whether the table is there; has it made where it is not, and deleted where a request has made
-  /// one of its name with other keys.
+  /// Returns whether the table is active with the expected keys. Creates it if it is missing, and
+  /// deletes it if a fuzzed request recreated it with different keys.
   private boolean isThere(TableKind kind) {
     String table = "{\"TableName\":\"" + kind.name() + "\"";
     Response described = call("DescribeTable", (table + "}").getBytes(UTF_8));
@@ -262,7 +264,7 @@ final class FuzzedDatabase implements AutoCloseable {
         && kind.keys().stream().allMatch(key -> isOfType(kind, key, text))) {
       return true;
     }
-    // Either may be refused for the moment.
+    // Either call may be rejected for now. The caller retries.
     call("UpdateTable", (table + ",\"DeletionProtectionEnabled\":false}").getBytes(UTF_8));
     call("DeleteTable", (table + "}").getBytes(UTF_8));
     return false;

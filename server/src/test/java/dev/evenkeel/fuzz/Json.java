@@ -10,13 +10,13 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// JSON of maps, lists, strings, numbers and booleans.
+/// Converts between JSON and maps, lists, strings, numbers and Booleans.
 final class Json {
   private static final JsonFactory FACTORY = new JsonFactory();
 
   private Json() {}
 
-  /// Text that is taken for JSON.
+  /// Text that is written as JSON verbatim.
   record Raw(String text) {}
 
   static String text(Object value) {
@@ -53,7 +53,7 @@ final class Json {
     return text.append('"').toString();
   }
 
-  /// Reads an object; numbers, booleans and null become their text.
+  /// Parses a JSON object. Numbers, Booleans and null are returned as strings.
   static Map<String, Object> object(byte[] bytes, int length) {
     try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), bytes, 0, length)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {

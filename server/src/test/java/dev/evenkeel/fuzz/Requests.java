@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Makes requests by the service model. What the model knows nothing of, such as which table an
-/// item is for, it remembers on its way through the shapes.
+/// Generates requests from the service model. While it walks the shapes, it tracks context that the
+/// model lacks, such as which table an item belongs to.
 final class Requests {
-  /// Of old; not to be used together with expressions.
+  /// A valid resource policy.
   private static final String POLICY =
       "{\"Statement\":{\"Effect\":\"Deny\",\"Principal\":\"*\",\"Action\":\"dynamodb:Scan\","
           + "\"Resource\":\"*\"}}";
@@ -35,7 +35,8 @@ final class Requests {
           "FilterExpression",
           "KeyConditionExpression");
 
-  /// Refused, or in the way of what comes later, so not worth more than a request now and then.
+  /// Members that are rejected or that interfere with later requests. They are included only
+  /// rarely.
   private static final Set<String> ABSENT =
       Set.of(
           "DeletionProtectionEnabled",
@@ -51,7 +52,7 @@ final class Requests {
           "WarmThroughput",
           "ProvisionedThroughput");
 
-  /// Inputs of operations that make a table, or do away with it.
+  /// The inputs of the operations that create or delete a table.
   private static final Set<String> LIVES = Set.of("CreateTableInput", "DeleteTableInput");
 
   private static final String NAMES = "ExpressionAttributeNames";
@@ -62,12 +63,12 @@ final class Requests {
   private final Findings findings;
   private final Choices choices;
 
-  /// In how many requests an optional member is there once.
+  /// An optional member is included with a probability of 1 in this many.
   private final int sparsity;
 
   private final boolean legacy;
 
-  /// Statements of a batch do not read and write.
+  /// Whether the statements read or write. A batch cannot mix both.
   private final boolean reading;
 
   private TableKind table;
@@ -82,7 +83,7 @@ final class Requests {
     table = choices.among(TableKind.ALL);
   }
 
-  /// The members of a request that might well succeed.
+  /// Returns the members of a plausible request.
   static Map<String, Object> of(
       String operation, ServiceModel model, Findings findings, Choices choices) {
     Requests requests = new Requests(model, findings, choices);
@@ -151,7 +152,7 @@ final class Requests {
     return made;
   }
 
-  /// Has members agree that are there only together, or only with some values.
+  /// Adjusts members that are valid only together or only with certain values.
   private void agree(String shape, Map<String, Object> made) {
     if (made.containsKey("ReturnValues") && !shape.equals("UpdateItemInput")) {
       made.put("ReturnValues", choices.among(List.of("NONE", "ALL_OLD")));
@@ -178,7 +179,7 @@ final class Requests {
     }
   }
 
-  /// Structures of which one member is to be there.
+  /// Whether exactly one member of the structure must be set.
   private static boolean isOneOf(String shape, Map<String, String> members) {
     return members.containsKey("ConditionCheck")
         || shape.equals("WriteRequest")
@@ -230,7 +231,7 @@ final class Requests {
     return table.indexes().getOrDefault(String.valueOf(made.get("IndexName")), table.keys());
   }
 
-  /// What only sense can tell; null where the shape is enough.
+  /// Returns a meaningful value for a shape that needs context, or null if a generic value will do.
   private @Nullable Object known(String member, String shape) {
     return switch (shape) {
       case "Key" -> {
@@ -259,7 +260,7 @@ final class Requests {
     };
   }
 
-  /// Puts a statement there, and its parameters.
+  /// Adds a statement and its parameters to the request.
   private Map<String, Object> statement(Map<String, Object> made) {
     List<Object> parameters = new ArrayList<>();
     table = choices.among(TableKind.ALL);
@@ -322,7 +323,7 @@ final class Requests {
     return element;
   }
 
-  /// Defines just the attributes that the keys of a new table and its indexes name.
+  /// Defines exactly the attributes that are used as keys of a new table and its indexes.
   private void define(Map<String, Object> request) {
     if (choices.once(8)) {
       return;

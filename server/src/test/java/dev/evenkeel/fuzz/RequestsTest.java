@@ -6,16 +6,17 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// Requests by seeds. `-Dfuzz.seconds=600` goes on for longer, with fresh seeds; `-Dfuzz.seed=n`
-/// begins at one.
+/// Fuzzes the API from seeds. `-Dfuzz.seconds=600` runs longer with new seeds, and `-Dfuzz.seed=n`
+/// sets the first seed.
 class RequestsTest {
   private static final long SECONDS = Long.getLong("fuzz.seconds", 0);
   private static final long FIRST = Long.getLong("fuzz.seed", SECONDS > 0 ? System.nanoTime() : 1);
 
-  /// Enough for each operation to be done and to be refused, in seconds.
+  /// Enough for every operation to both succeed and fail, while taking only seconds.
   private static final int REQUESTS = 5_000;
 
-  /// They ask for what nobody can make, or, as those of backups, what few requests do make.
+  /// Operations that need not succeed, because they refer to resources that cannot be created or,
+  /// like backups, rarely are.
   private static final Set<String> OF_NOTHING =
       Set.of(
           "DeleteBackup",

@@ -3,12 +3,12 @@ package dev.evenkeel.fuzz;
 import java.util.List;
 import java.util.Map;
 
-/// A table that requests are made for.
+/// A table that fuzzed requests operate on.
 ///
-/// @param keys the partition key and, if there is one, the sort key
-/// @param types of all attributes that are keys of it or of an index
-/// @param indexes their keys, by name
-/// @param create the request that makes it
+/// @param keys the partition key, followed by the sort key if there is one
+/// @param types the types of all key attributes of the table and its indexes
+/// @param indexes the key attributes of each index, by index name
+/// @param create the CreateTable request
 record TableKind(
     String name,
     List<String> keys,
@@ -60,10 +60,10 @@ record TableKind(
                "KeySchema":[{"AttributeName":"p","KeyType":"HASH"},{"AttributeName":"s","KeyType":"RANGE"}]}
               """));
 
-  /// Names that requests make tables of, and delete again.
+  /// The names of the tables that fuzzed requests create and delete.
   static final List<String> OTHERS = List.of("new-1", "new-2", "new-3");
 
-  /// The kind of that name; that of `plain` for tables that requests have made.
+  /// Returns the kind with the given name, or `plain` for a table that a fuzzed request created.
   static TableKind named(String name) {
     return ALL.stream().filter(kind -> kind.name.equals(name)).findFirst().orElse(ALL.getFirst());
   }

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Expressions and statements, and the placeholders that they have used.
+/// Generates expressions and PartiQL statements, and records the placeholders they use.
 final class Texts {
   private static final List<String> COMPARATORS = List.of("=", "<>", "<", "<=", ">", ">=");
   private static final List<String> TYPES =
@@ -20,12 +20,12 @@ final class Texts {
     this.choices = choices;
   }
 
-  /// What `ExpressionAttributeNames` must be.
+  /// Returns the `ExpressionAttributeNames` for the expressions generated so far.
   Map<String, Object> names() {
     return names;
   }
 
-  /// What `ExpressionAttributeValues` must be.
+  /// Returns the `ExpressionAttributeValues` for the expressions generated so far.
   Map<String, Object> values() {
     return values;
   }
@@ -126,7 +126,7 @@ final class Texts {
     return path() + (choices.below(2) == 0 ? "" : ", " + path());
   }
 
-  /// On a table, or on an index of it.
+  /// Generates a key condition for a table or one of its indexes.
   String keyCondition(TableKind table, List<String> keys) {
     String partition = keys.getFirst();
     StringBuilder text = new StringBuilder(name(partition)).append(" = ");
@@ -155,10 +155,10 @@ final class Texts {
     return table.types().getOrDefault(attribute, "S");
   }
 
-  /// A statement of PartiQL.
+  /// Generates a PartiQL statement.
   ///
-  /// @param reading mostly whether it reads
-  /// @param parameters those that it has, in their order
+  /// @param reading whether to generate a read; occasionally inverted
+  /// @param parameters receives the statement's parameters in order
   String statement(TableKind table, boolean reading, List<Object> parameters) {
     String name = '"' + table.name() + '"';
     return switch (reading == choices.once(20) ? choices.below(3) : 3) {

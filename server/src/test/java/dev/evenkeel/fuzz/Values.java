@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Attribute values, as JSON.
+/// Generates random attribute values as JSON.
 final class Values {
   static final List<String> ATTRIBUTES =
       List.of("p", "s", "x", "y", "a", "b", "list", "map", "set", "ttl", "é", "with space", "size");
@@ -83,7 +83,7 @@ final class Values {
     return new LinkedHashMap<>(Map.of(type, value));
   }
 
-  /// Of a key: short, and often the same.
+  /// Returns a short key value from a small set, so that keys often collide.
   static Map<String, Object> key(String type, Choices choices) {
     Object value =
         switch (type) {

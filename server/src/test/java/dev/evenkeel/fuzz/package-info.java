@@ -1,24 +1,23 @@
-/// Requests at random for every operation of the API, made from the published service model, and
-/// what every answer to them must be.
+/// Fuzzes every API operation with random requests generated from the published service model, and
+/// checks each response.
 ///
 /// ```
-/// seed, or bytes of a fuzzer ─▶ Choices ─▶ Requests (model, Texts, Values) ─▶ Damage ─▶ body
-///                                              ▲                                         │
-///                                          Findings ◀── answers ── FuzzedDatabase ◀──────┘
+/// seed or fuzzer bytes ─▶ Choices ─▶ Requests (model, Texts, Values) ─▶ Damage ─▶ body
+///                                       ▲                                          │
+///                                    Findings ◀── responses ── FuzzedDatabase ◀────┘
 /// ```
 ///
-/// [Requests] makes a request from the shapes of the model, and fills in what makes sense: tables
-/// that are there ([TableKind]), their keys, expressions whose placeholders are defined, iterators
-/// and tokens that earlier answers had ([Findings]). [Damage] then leaves it as it is, or does one
-/// thing to it, or many.
+/// [Requests] builds a request from the model's shapes and fills in plausible values: existing
+/// tables ([TableKind]) and their keys, expressions with defined placeholders, and iterators and
+/// tokens from earlier responses ([Findings]). [Damage] then applies zero or more mutations.
 ///
-/// [FuzzedDatabase] holds the oracle. An answer is JSON with members that the model declares; an
-/// error is declared for the operation, or one of those that any operation may answer, and never
-/// the server's own fault. No request takes long, or much memory. From time to time the database
-/// must do its ordinary work.
+/// [FuzzedDatabase] is the oracle. A response must be JSON with only the members that the model
+/// declares. An error must be declared for the operation or common to all operations, and must
+/// never be an internal server error. No request may take too much time or memory, and ordinary
+/// requests must keep working.
 ///
-/// [RequestsTest] goes by seeds, a few seconds in `make test` and as long as asked in `make fuzz`;
-/// [CoverageTest] lets Jazzer look for choices that reach new code.
+/// [RequestsTest] runs from seeds, for a few seconds in `make test` and for a configurable time in
+/// `make fuzz`. [CoverageTest] uses Jazzer to search for inputs that reach new code.
 @NullMarked
 package dev.evenkeel.fuzz;
 

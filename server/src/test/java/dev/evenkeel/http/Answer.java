@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 
-/// An answer as a client reads it.
+/// An HTTP response as read by a client.
 ///
-/// @param headers by lower-case name
-/// @param end where the next answer begins
+/// @param headers the headers by lowercase name
+/// @param end the offset at which the next response starts
 @SuppressWarnings("ArrayRecordComponent")
 record Answer(int status, Map<String, String> headers, byte[] body, int end) {
-  /// Reads one answer, and checks the headers that every one has to have.
+  /// Parses one response and checks the headers that every response must have.
   static Answer parse(byte[] bytes, int from) {
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
     int headEnd = text.indexOf("\r\n\r\n", from);
@@ -52,7 +52,7 @@ record Answer(int status, Map<String, String> headers, byte[] body, int end) {
     }
   }
 
-  /// Empty where there is none of that name.
+  /// Returns a header's value, or an empty string if it is absent.
   String header(String name) {
     return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
   }

@@ -11,7 +11,8 @@ import java.nio.channels.WritableByteChannel;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A connection in memory whose client takes as many bytes as the test lets it, all to begin with.
+/// An in-memory connection in which the test controls how many bytes the client reads. Initially
+/// there is no limit.
 final class ClientChannel extends EmbeddedChannel {
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
   private final List<ClientChannel> served;
@@ -21,18 +22,18 @@ final class ClientChannel extends EmbeddedChannel {
     this(new ArrayList<>());
   }
 
-  /// @param served gets every channel as often as it is written to
+  /// @param served a list to which the channel adds itself on every write
   ClientChannel(List<ClientChannel> served) {
     this.served = served;
   }
 
-  /// From now on the client takes that many bytes.
+  /// Allows the client to read this many more bytes.
   void take(long bytes) {
     window = bytes;
     flush();
   }
 
-  /// What it has taken since the last call.
+  /// Returns the bytes that the client has read since the last call.
   byte[] received() {
     byte[] bytes = received.toByteArray();
     received.reset();

@@ -6,7 +6,7 @@ import dev.evenkeel.auth.AccessKey;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/// The data browser as its page and other sites reach it.
+/// Tests the console's routes, with both same-origin and cross-origin requests.
 class ConsolePagesTest {
   private static final String SECRET = "0123456789abcdef";
   private static final String SIGN_IN = "{\"id\":\"AKIA1\",\"secret\":\"" + SECRET + "\"}";
@@ -35,7 +35,7 @@ class ConsolePagesTest {
   @Test
   void withoutKeysItsOperationsNeedNoSession() {
     assertThat(call("").text()).isEqualTo("body");
-    assertThat(call("Origin: http://localhost:3000\r\n").text()).contains("other sites");
+    assertThat(call("Origin: http://localhost:3000\r\n").text()).contains("cross-origin requests");
     assertThat(get("/console/session").text()).contains("\"keys\":false,\"user\":\"\"");
   }
 
@@ -86,7 +86,7 @@ class ConsolePagesTest {
     return request("POST", "/console/api", "body", target + headers);
   }
 
-  /// On a connection that stays.
+  /// Sends a request on the keep-alive connection and returns its response.
   private Answer request(String method, String path, String body, String headers) {
     String head = method + " " + path + " HTTP/1.1\r\nHost: h\r\n" + headers;
     desk.send(head + "Content-Length: " + body.length() + "\r\n\r\n" + body);

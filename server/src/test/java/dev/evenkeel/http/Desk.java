@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
 
-/// The endpoint's handlers on a channel in memory, with a clock that the test moves. All on the
-/// test's thread: the event loop of such a channel keeps its tasks in a queue that is for one
-/// thread only, so what the endpoint does aside waits here until the test looks at the answers.
+/// Runs the endpoint's handlers on an in-memory channel with a manual clock. Everything runs on the
+/// test's thread, because the embedded event loop's task queue is not thread-safe. Offloaded work
+/// is therefore queued until the test reads the responses.
 final class Desk implements Clock {
   final FakeDispatcher dispatcher = new FakeDispatcher();
   final Map<String, AccessKey> keys = new HashMap<>();
@@ -96,7 +96,7 @@ final class Desk implements Clock {
     health = changed;
   }
 
-  /// The client sends those bytes.
+  /// Sends the text as the client.
   void send(String text) {
     send(text.getBytes(StandardCharsets.ISO_8859_1));
   }
@@ -107,13 +107,13 @@ final class Desk implements Clock {
     }
   }
 
-  /// All bytes that the server sent since the last call.
+  /// Returns all bytes that the server has sent since the last call.
   byte[] takeBytes() {
     runTasks();
     return channel.received();
   }
 
-  /// What is done aside and what comes back from there, until nothing is left to do.
+  /// Runs offloaded tasks and event loop tasks until none are left.
   private void runTasks() {
     channel.runPendingTasks();
     for (Runnable task = aside.poll(); task != null; task = aside.poll()) {
@@ -122,7 +122,7 @@ final class Desk implements Clock {
     }
   }
 
-  /// All answers that the server sent since the last call.
+  /// Returns all responses that the server has sent since the last call.
   List<Answer> take() {
     List<Answer> answers = new ArrayList<>();
     byte[] bytes = takeBytes();
@@ -135,7 +135,7 @@ final class Desk implements Clock {
     return answers;
   }
 
-  /// The only answer since the last call.
+  /// Returns the single response sent since the last call.
   Answer takeOne() {
     List<Answer> answers = take();
     if (answers.size() != 1) {
@@ -149,7 +149,7 @@ final class Desk implements Clock {
     return !channel.isOpen();
   }
 
-  /// Time passes and the loop looks at its deadlines.
+  /// Advances the clock and makes the event loop check its deadlines.
   void pass(Duration time) {
     nanos += time.toNanos();
     loop.tick();

@@ -22,13 +22,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// All that an endpoint does over plain sockets it does over TLS.
+/// Runs all endpoint tests over TLS.
 class EncryptedEndpointTest extends HttpEndpointTest {
   @TempDir private static Path folder;
   private static EndpointTls tls;
   private static SSLContext client;
 
-  /// Whether the next client speaks plain HTTP.
+  /// Whether the next client uses plain HTTP.
   private boolean plain;
 
   @BeforeAll
@@ -76,6 +76,6 @@ class EncryptedEndpointTest extends HttpEndpointTest {
     write(socket, Desk.post("Echo", "1"));
     assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
         .startsWith("HTTP/1.1 400 ")
-        .contains("its address begins with https://");
+        .contains("use an endpoint that starts with https://");
   }
 }

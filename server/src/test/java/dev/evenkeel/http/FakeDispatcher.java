@@ -9,15 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Operations that echo their body: `Echo` at once, `Later` when the test says so, `Fail` never
-/// well. `Gather` answers with as many bytes as its body says, within the room that there is.
+/// Fake operations. `Echo` returns the request body immediately, and `Later` returns it when the
+/// test triggers it. `Fail` throws an API error and `Break` simulates a bug. `Gather` returns as
+/// many bytes as its body specifies, subject to the response memory budget.
 final class FakeDispatcher implements Dispatcher {
   static final String PREFIX = "DynamoDB_20120810.";
 
-  /// Bodies in the order of dispatch.
+  /// The request bodies, in dispatch order.
   final List<String> bodies = new CopyOnWriteArrayList<>();
 
-  /// Who waits for them.
+  /// The callers of those requests.
   final List<Caller> callers = new CopyOnWriteArrayList<>();
 
   private final List<Runnable> later = new CopyOnWriteArrayList<>();
@@ -41,7 +42,7 @@ final class FakeDispatcher implements Dispatcher {
     }
   }
 
-  /// Replies to what waits, in the order of dispatch, on this thread; returns how many.
+  /// Completes all pending requests on this thread, in dispatch order, and returns their number.
   int replyToAll() {
     int waiting = later.size();
     for (int reply = 0; reply < waiting; reply++) {
@@ -50,7 +51,7 @@ final class FakeDispatcher implements Dispatcher {
     return waiting;
   }
 
-  /// Replies to one that waits.
+  /// Completes the pending request at this position.
   void reply(int position) {
     later.remove(position).run();
   }

@@ -41,7 +41,7 @@ class GzipMembersTest {
         .hasMessage("more than 1000 members");
   }
 
-  /// With everything that a header may have.
+  /// Uses every optional header field.
   @Test
   void headersAreSkipped() throws IOException {
     byte[] plain = member("content".getBytes(US_ASCII));

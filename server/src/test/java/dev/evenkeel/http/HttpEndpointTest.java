@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The endpoint on real sockets.
+/// Tests the endpoint over real sockets.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HttpEndpointTest {
   private final FakeDispatcher dispatcher = new FakeDispatcher();
@@ -81,7 +81,7 @@ class HttpEndpointTest {
     }
   }
 
-  /// More than the door lets in at a time, several times.
+  /// Opens several times as many connections as the accept throttle admits in one batch.
   @Test
   void manyWhoConnectAtOnceAreAllServed() throws IOException {
     HttpEndpoint endpoint = open(true);
@@ -167,7 +167,8 @@ class HttpEndpointTest {
 
   @Test
   void closeLetsWhatIsInFlightFinish() throws IOException {
-    // So that both connections are told in one go: once the idle one is closed, the busy one knows.
+    // With one loop, both connections start draining together. Once the idle one closes, the busy
+    // one must be draining too.
     eventLoops = 1;
     timeouts = timeouts.withDrain(Duration.ofSeconds(30));
     HttpEndpoint endpoint = open(true);
@@ -248,7 +249,7 @@ class HttpEndpointTest {
     return endpoint;
   }
 
-  /// For endpoints that are more than this one.
+  /// Lets subclasses adjust the endpoint's options.
   HttpOptions changed(HttpOptions options) {
     return options;
   }
@@ -291,7 +292,7 @@ class HttpEndpointTest {
     }
   }
 
-  /// Reads exactly one answer.
+  /// Reads exactly one response.
   static Answer read(Socket socket) throws IOException {
     InputStream in = socket.getInputStream();
     ByteArrayOutputStream head = new ByteArrayOutputStream();

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What clients cost that take large answers slowly or not at all.
+/// Tests the memory used by clients that read large responses slowly or not at all.
 class SlowClientTest {
   private static final int MEGABYTE = 1 << 20;
 
-  /// Room for 16 MB of answers.
+  /// Has a response memory budget of 16 MB.
   private final Desk desk = new Desk();
 
   private final MemoryBound answers = desk.loop.service().answers();
@@ -87,7 +87,7 @@ class SlowClientTest {
     desk.send(Desk.post("Echo", "x".repeat(MEGABYTE)));
     Answer answer = desk.takeOne();
     assertThat(answer.status()).isEqualTo(500);
-    assertThat(answer.text()).contains("was carried out");
+    assertThat(answer.text()).contains("was executed");
   }
 
   @Test
@@ -135,7 +135,7 @@ class SlowClientTest {
     assertThat(neighbour.isOpen()).isFalse();
   }
 
-  /// Has no memory outside of the heap.
+  /// An allocator that has run out of direct memory.
   private static final class Exhausted extends AbstractByteBufAllocator {
     @Override
     protected ByteBuf newHeapBuffer(int initialCapacity, int maxCapacity) {

@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Bytes on which two parsers could disagree where a request ends: one answer, then nothing more of
-/// what follows is looked at.
+/// Tests input for which two parsers could disagree on where a request ends. The endpoint must send
+/// one error response and ignore everything that follows.
 class SmugglingTest {
   private static final String HEAD =
       """

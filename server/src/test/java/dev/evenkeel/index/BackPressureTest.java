@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// A refusal names the indexes whose fault it is.
+/// Verifies that the throttling error names the lagging indexes.
 class BackPressureTest {
   private static final long GROUP = 7;
 

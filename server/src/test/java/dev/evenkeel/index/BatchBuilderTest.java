@@ -27,8 +27,8 @@ import java.util.random.RandomGeneratorFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// A table that changes at random, and an index that follows and is filled at random: at every step
-/// the index is what the table's items below its position make, as of its position.
+/// Applies random changes to a table while an index follows and backfills at random. After every
+/// step, the index must match the backfilled items as of its position.
 class BatchBuilderTest {
   private static final Partition BASE = Partition.whole(3);
   private static final int RUNS = 300;
@@ -45,13 +45,13 @@ class BatchBuilderTest {
           LocalIndex.Projection.INCLUDE,
           List.of("v"));
 
-  /// The table by stored key, and after each of its changes.
+  /// The table's items by stored key. `versions` holds a copy after each change.
   private final SortedMap<Bytes, BinaryItem> table = new TreeMap<>();
 
   private final List<SortedMap<Bytes, BinaryItem>> versions = new ArrayList<>();
   private final List<ChangeRecord> changes = new ArrayList<>();
 
-  /// The index, as its partition would hold it.
+  /// The index entries, as the index partition would store them.
   private final SortedMap<Bytes, BinaryItem> entries = new TreeMap<>();
 
   private IndexPosition position = new IndexPosition(ChangePosition.START, new Bytes(new byte[0]));
@@ -90,7 +90,7 @@ class BatchBuilderTest {
     Map<String, AttributeValue> attributes = new LinkedHashMap<>();
     attributes.put("pk", AttributeValue.N.of(random.nextInt(KEYS)));
     if (random.nextInt(4) > 0) {
-      // Now and then of a type that the index does not take.
+      // Occasionally use a type that does not match the index key.
       attributes.put(
           "g",
           random.nextInt(6) == 0
@@ -121,7 +121,7 @@ class BatchBuilderTest {
     int done = (int) position.upTo().slot();
     int upTo = done + random.nextInt(changes.size() - done + 1);
     if (!position.isFilled(BASE) && random.nextBoolean()) {
-      // The page is of some time; the records reach at least to it.
+      // Read the page at a random time that the change records cover.
       int time = done + random.nextInt(upTo - done + 1);
       fill(builder, versions.get(time), 1 + random.nextInt(4));
     }

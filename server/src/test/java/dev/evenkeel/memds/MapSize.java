@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
-/// Measures the map of all partitions, from 1,000 of them to 1,000,000: the bytes that each takes,
-/// and how many look-ups a second one thread makes with keys by chance. `MapSize FOLDER` prints
-/// figures and writes a picture there.
+/// Benchmarks the partition map with 1,000 to 1,000,000 partitions. Measures the memory per
+/// partition and the random-key lookups per second on one thread. `MapSize DIRECTORY` prints the
+/// results and writes a chart to that directory.
 final class MapSize {
   private static final List<Integer> PARTITIONS = List.of(1_000, 10_000, 100_000, 1_000_000);
   private static final int NODES = 1_000;
@@ -32,7 +32,7 @@ final class MapSize {
   private final SplittableRandom random = new SplittableRandom(1);
   private final long[] nodes = new long[NODES];
 
-  /// The number of each partition's table.
+  /// The table ID of each partition.
   private final long[] tables;
 
   private MapSize(int partitions) {
@@ -42,9 +42,9 @@ final class MapSize {
     }
   }
 
-  /// @param whole bytes a partition, with the index of the groups
-  /// @param tree bytes a partition in the tree alone
-  /// @param lookups a second
+  /// @param whole bytes per partition, including the group index
+  /// @param tree bytes per partition in the tree alone
+  /// @param lookups lookups per second
   private record Size(double whole, double tree, double lookups) {}
 
   static void main(String[] arguments) throws IOException {
@@ -86,8 +86,8 @@ final class MapSize {
     return new Size(whole, alone, rounds[ROUNDS / 2]);
   }
 
-  /// Most tables are small, and few have most of the partitions: each begins with four, and was
-  /// split where the hashes of its keys were in the middle.
+  /// Builds a map in which most tables are small and a few have most of the partitions. Each table
+  /// starts with four partitions, and the split points are random hashes.
   private PartitionMap fill() {
     PartitionMap map = new PartitionMap();
     long number = 2;
@@ -112,7 +112,7 @@ final class MapSize {
     return map;
   }
 
-  /// With a member in each zone.
+  /// Returns a route with one member in each zone.
   private Route route(Partition partition) {
     List<Member> members = new ArrayList<>();
     for (int zone = 0; zone < ZONES; zone++) {
@@ -127,7 +127,7 @@ final class MapSize {
     byte[] key = new byte[PREFIX_BYTES + HASH_BYTES + 12];
     key[Long.BYTES] = 1;
     ByteBuffer view = ByteBuffer.wrap(key);
-    // Drawn before, and read in their order: else the drawing would miss the cache as well.
+    // Pick the tables in advance and read them sequentially, so that picking adds no cache misses.
     long[] asked = random.ints(LOOKUPS, 0, tables.length).mapToLong(at -> tables[at]).toArray();
     int found = 0;
     long begun = System.nanoTime();

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// What the map makes of the routes that leaders tell, in whatever order they come.
+/// Tests how the partition map applies the routes that leaders publish, in any order of arrival.
 class PartitionMapTest {
   private static final long TABLE = 10;
   private static final Configuration MEMBERS =
@@ -67,7 +67,8 @@ class PartitionMapTest {
     assertThat(Objects.requireNonNull(map.find(TABLE)).configuration()).isEqualTo(next);
   }
 
-  /// In any order: a word from before the split comes last, and the second child first.
+  /// Tries several arrival orders, including the parent's stale route last and the second child
+  /// first.
   @Test
   void aSplitPartitionStaysUnderItsGroupAndGivesItsKeysAway() {
     Partition parent = Partition.whole(TABLE);
@@ -96,7 +97,7 @@ class PartitionMapTest {
     }
   }
 
-  /// As long as nobody has told the second child.
+  /// Covers the period before the second child's route has been published.
   @Test
   void aKeyBehindTheEndOfItsPartitionIsNowhere() {
     Partition first = Partition.whole(TABLE).split(new Bytes(new byte[] {1}), 20).getFirst();
@@ -125,7 +126,7 @@ class PartitionMapTest {
     assertThat(map.spread().of(9)).isEqualTo(new Spread.Share(0, 0));
   }
 
-  /// Their identities have other places in it.
+  /// The two maps intern the node identities in different orders, which must not affect the hashes.
   @Test
   void twoMapsThatHeardTheSameInAnotherOrderAreTheSame() {
     PartitionMap other = new PartitionMap();

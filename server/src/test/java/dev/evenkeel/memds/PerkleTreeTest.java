@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The tree against a sorted map. Repeat with `-Dseed=…`.
+/// Compares the tree with a sorted map under random changes. Reproduce a failure with `-Dseed=…`.
 @Tag("seeded")
 class PerkleTreeTest {
   private static final int STEPS = 4_000;
@@ -32,7 +32,7 @@ class PerkleTreeTest {
     return new Random(Arrays.hashCode(entry)).nextLong();
   }
 
-  /// Few different bytes, so that keys begin alike and some are the beginning of others.
+  /// Uses few distinct byte values, so that keys share prefixes and some are prefixes of others.
   private byte[] key() {
     byte[] key = new byte[random.nextInt(KEY_BYTES_MAX + 1)];
     for (int i = 0; i < key.length; i++) {
@@ -126,7 +126,7 @@ class PerkleTreeTest {
     }
   }
 
-  /// Whatever the way to it was.
+  /// The hash must not depend on the sequence of changes that produced the tree.
   @Test
   void theHashFollowsFromTheEntriesAlone() {
     for (int step = 0; step < STEPS; step++) {

@@ -17,7 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The wire form of requests and outcomes. Repeat with `-Dseed=…`.
+/// Tests the wire format of requests and outcomes. Reproduce a failure with `-Dseed=…`.
 @Tag("seeded")
 class MessageCodecTest {
   private static final int FLIPS = 2_000;
@@ -98,7 +98,7 @@ class MessageCodecTest {
     assertThat(read.members()).isEqualTo(error.members());
   }
 
-  /// As its name: two kinds may have the same.
+  /// Compares AWS error names, because two kinds may share one.
   @Test
   void everyKindOfErrorTravels() throws IOException {
     for (ApiException.Kind kind : ApiException.Kind.values()) {
@@ -145,7 +145,7 @@ class MessageCodecTest {
     } catch (IOException _) {
       return false;
     }
-    // What was read is whole: it travels once more.
+    // A message that decodes must also survive another round trip.
     try {
       assertThat(again.of(encoded)).as("-Dseed=%d", seed).isEqualTo(encoded);
     } catch (IOException e) {
@@ -163,7 +163,7 @@ class MessageCodecTest {
         .hasMessageContaining("unknown request format version 2");
     byte[] outcome = OutcomeCodec.encode(new ReadOutcome.Item(null));
     outcome[1] = 0x7f;
-    assertThatThrownBy(() -> OutcomeCodec.decode(outcome)).hasMessageContaining("no outcome: 127");
+    assertThatThrownBy(() -> OutcomeCodec.decode(outcome)).hasMessageContaining("unknown outcome kind 127");
     outcome[0] = 2;
     assertThatThrownBy(() -> OutcomeCodec.decode(outcome))
         .hasMessageContaining("unknown outcome format version 2");
@@ -176,10 +176,10 @@ class MessageCodecTest {
     byte[] bytes = RequestCodec.encode(new Request.Write(1, write));
     assertThatThrownBy(() -> RequestCodec.decode(bytes))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("a key of another type");
+        .hasMessageContaining("key type does not match");
   }
 
-  /// Who changes the format changes `package-info`, the golden file and the version together.
+  /// When changing the format, update `package-info`, the golden file and the version together.
   @Test
   void bytesAreThoseOfTheGoldenFile() throws IOException {
     StringBuilder text = new StringBuilder();

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// One message of each kind, by what it says.
+/// Sample requests and outcomes of every kind, keyed by a short description.
 public final class Messages {
   static final AttributeValue PARTITION = new AttributeValue.S("p");
   public static final AttributeValue SORT = AttributeValue.N.of(7);

@@ -32,7 +32,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The wire form of messages between nodes. Repeat with `-Dseed=…`.
+/// Tests the wire format of messages between nodes. Reproduce a failure with `-Dseed=…`.
 @Tag("seeded")
 class NodeMessageCodecTest {
   private static final int FLIPS = 1_000;
@@ -268,7 +268,7 @@ class NodeMessageCodecTest {
         refused++;
       }
     }
-    // Beat, support, protocol, request, three outcomes; three with a configuration; one not in use.
+    // The rejected kinds need a body or a configuration, or are no longer in use.
     assertThat(refused).isEqualTo(11);
   }
 
@@ -280,8 +280,8 @@ class NodeMessageCodecTest {
     assertThatThrownBy(() -> decode(out.toBytes())).isInstanceOf(IOException.class);
   }
 
-  /// Fields are cut off cleanly only between two of them; then a message may be left that has
-  /// defaults.
+  /// A message cut exactly between two fields may still decode, with defaults for the missing
+  /// fields.
   @Test
   void messagesThatAreCutOffAreRefusedOrWhole() throws IOException {
     int refused = 0;
@@ -311,7 +311,8 @@ class NodeMessageCodecTest {
     assertThat(read).as("still messages").isPositive();
   }
 
-  /// Nothing but an [IOException] may come of it; what is read travels once more.
+  /// Whether the bytes decode. Only an [IOException] may be thrown, and a decoded message must
+  /// survive another round trip.
   private boolean isRead(byte[] bytes) throws IOException {
     NodeMessage message;
     try {
@@ -324,7 +325,7 @@ class NodeMessageCodecTest {
     return true;
   }
 
-  /// Who changes the format changes `package-info`, the golden file and the version together.
+  /// When changing the format, update `package-info`, the golden file and the version together.
   @Test
   void bytesAreThoseOfTheGoldenFile() throws IOException {
     StringBuilder text = new StringBuilder();

@@ -6,9 +6,10 @@ import dev.evenkeel.model.AttributeValue.Bytes;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// How a table that was split finds the partition of a key.
+/// Tests finding a key's partition in a table that has been split.
 public class PartitioningTest {
-  /// Few different bytes, so that many keys begin alike and some are bounds.
+  /// Uses few distinct byte values, so that many keys share prefixes and some equal a partition
+  /// bound.
   private static Bytes place(Random random) {
     byte[] place = new byte[1 + random.nextInt(20)];
     for (int i = 0; i < place.length; i++) {

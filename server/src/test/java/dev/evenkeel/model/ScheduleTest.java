@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScheduleTest {
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
 
-  /// All times in Berlin that a schedule names within 400 days, `MM-dd HH:mm`, at most five.
+  /// Returns up to five times at which a schedule fires within 400 days, as `MM-dd HH:mm` in Berlin
+  /// time.
   private static List<String> times(String schedule, String from) {
     Schedule times = Schedule.parse(schedule, BERLIN);
     Instant begun = LocalDateTime.parse(from).atZone(BERLIN).toInstant();
@@ -32,7 +33,7 @@ class ScheduleTest {
     return named;
   }
 
-  /// November 2026 begins with a Sunday.
+  /// November 2026 starts on a Sunday.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -15,7 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 
-/// Every registered admin operation can be called over HTTP at a path of its own.
+/// Verifies that every registered admin operation has its own HTTP path.
 class AdminRoutesTest extends NodeCommands {
   @Test
   void everyAdminOperationHasAPath() throws Exception {

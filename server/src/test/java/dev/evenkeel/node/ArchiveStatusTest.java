@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Every node and router tells how the whole region's archive is.
+/// Verifies that every node and router reports the archive status of the whole region.
 @Tag("seeded")
 class ArchiveStatusTest {
   private static final HealthVerdict HEALTHY =
@@ -70,7 +70,7 @@ class ArchiveStatusTest {
     assertThat(statuses())
         .allSatisfy(status ->
             assertThat(status)
-                .containsPattern("\"problem\":\"it cannot be used: .* \\(node \\d\\)"));
+                .containsPattern("\"problem\":\"the archive is unusable: .* \\(node \\d\\)"));
   }
 
   @Test

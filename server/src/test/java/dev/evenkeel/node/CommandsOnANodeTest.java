@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Commands that ask a node that runs.
+/// Tests the CLI commands that query a running node.
 class CommandsOnANodeTest {
   private static final int POLLS_MAX = 10_000;
 
@@ -109,13 +109,13 @@ class CommandsOnANodeTest {
     assertThat(shell.err())
         .isEqualTo("evenkeel: Requested resource not found: Table: tub not found\n");
     assertThat(shell.run("ttl", "sweep", "a b", "--endpoint", endpoint)).isEqualTo(2);
-    assertThat(shell.err()).isEqualTo("evenkeel: 'a b' is no name of a table\n");
+    assertThat(shell.err()).isEqualTo("evenkeel: invalid table name 'a b'\n");
     assertThat(shell.run("ttl", "sweep")).isEqualTo(2);
     assertThat(shell.err()).startsWith("evenkeel: ").hasLineCount(1).contains("TABLE");
     assertThat(shell.run("ttl", "sweep", "tab", "--endpoint", "nonsense")).isEqualTo(2);
-    assertThat(shell.err()).contains("'nonsense' is not like http://127.0.0.1:8000");
+    assertThat(shell.err()).contains("'nonsense' is not a URL such as http://127.0.0.1:8000");
     assertThat(shell.run("ttl", "sweep", "tab", "--endpoint", "http://127.0.0.1:1")).isEqualTo(1);
-    assertThat(shell.err()).isEqualTo("evenkeel: no node answers at http://127.0.0.1:1\n");
+    assertThat(shell.err()).isEqualTo("evenkeel: cannot reach a node at http://127.0.0.1:1\n");
   }
 
   @Test

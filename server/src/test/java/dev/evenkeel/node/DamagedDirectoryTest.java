@@ -60,7 +60,7 @@ class DamagedDirectoryTest {
   void whatIsDamagedIsSetAsideAtTheNextStart() throws IOException {
     assertThat(directory().found(damage))
         .hasMessageContaining("log/7 at offset 9")
-        .hasMessageContaining("at the next start")
+        .hasMessageContaining("on the next start")
         .hasMessageContaining("damaged-1");
     assertThat(home.resolve("node")).as("as yet").hasContent("first");
     assertThat(directory().isMarked()).isTrue();
@@ -86,7 +86,8 @@ class DamagedDirectoryTest {
     assertThat(home.resolve("damaged-1").resolve("node")).hasContent("first");
   }
 
-  /// However far it came: what is left of a node is never without its identity, and follows.
+  /// An interrupted quarantine leaves the identity file in place, and the next attempt moves the
+  /// rest.
   @Test
   void goesOnWhereATryEnded() throws IOException {
     directory().found(damage);
@@ -112,7 +113,7 @@ class DamagedDirectoryTest {
     Files.createDirectory(home.resolve("damaged.new"));
     List<String> reasons = new ArrayList<>();
     new DamagedDirectory(home, 3, reasons::add).stop(damage);
-    assertThat(reasons).singleElement().asString().contains("log/7", "cannot be written down");
+    assertThat(reasons).singleElement().asString().contains("log/7", "marker could not be written");
   }
 
   @Test

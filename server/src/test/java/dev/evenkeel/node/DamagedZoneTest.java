@@ -20,14 +20,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Zones of a region in one process, whose stores are damaged while it is down.
+/// Tests a single-process region with corrupt stores in some of its zones.
 @Tag("extended")
 class DamagedZoneTest {
   @TempDir private Path folder;
 
-  /// Opens the region and closes it.
-  ///
-  /// @return the identities of its nodes
+  /// Opens and closes the region, and returns the identities of its nodes.
   private List<Long> run() throws Exception {
     Settings settings = new Settings("127.0.0.1", 0, folder, false, "local", 3);
     try (Parts parts = new Parts()) {
@@ -67,7 +65,7 @@ class DamagedZoneTest {
     assertThatThrownBy(this::run)
         .isInstanceOf(IOException.class)
         .hasMessageContaining("zone-b")
-        .hasMessageContaining("at the next start the node is rebuilt from its peers")
+        .hasMessageContaining("on the next start the node will be rebuilt from its peers")
         .hasMessageContaining("damaged-1");
     List<Long> after = run();
     assertThat(after.get(0)).isEqualTo(before.get(0));
@@ -99,12 +97,12 @@ class DamagedZoneTest {
       }
     }
     assertThat(why).hasSize(1);
-    assertThat(why.getFirst()).contains("zone-c").contains("at the next start");
+    assertThat(why.getFirst()).contains("zone-c").contains("on the next start");
     run();
     assertThat(folder.resolve("zone-c").resolve("damaged-1").resolve("node")).exists();
   }
 
-  /// The one that is left need not have all that was acknowledged.
+  /// The remaining zone may not have every acknowledged write.
   @Test
   void twoAreLeftAsTheyAre() throws Exception {
     run();

@@ -46,7 +46,7 @@ class DataDirectoryTest {
   @Test
   void foreignDirectoryIsRefusedAndLeftAlone() throws IOException {
     Files.writeString(folder.resolve("diary.txt"), "dear");
-    assertRefused(folder, "is not empty and not a data directory of Evenkeel");
+    assertRefused(folder, "is not empty and is not an Evenkeel data directory");
     assertThat(folder).isDirectoryNotContaining(file -> !file.endsWith("diary.txt"));
   }
 

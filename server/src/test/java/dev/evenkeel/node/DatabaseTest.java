@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The operations on a whole database in memory, as the endpoint calls them.
+/// Runs API operations against a complete in-memory database, the way the HTTP endpoint calls them.
 class DatabaseTest {
   private static final long MEMORY_BYTES = 256L << 20;
 
@@ -166,7 +166,7 @@ class DatabaseTest {
     throw new AssertionError("the table is never described with " + status);
   }
 
-  /// Single quotes stand for double quotes.
+  /// Calls an operation. Single quotes in the request and response stand for double quotes.
   private String call(String operation, String body) throws Exception {
     CompletableFuture<Response> reply = new CompletableFuture<>();
     database

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The documentation names metrics as `/metrics` shows them, and its alerts fire.
+/// Verifies that the documented metric names match `/metrics` and that the documented alerts fire.
 class DocumentedMetricsTest {
   private static final Path DOCUMENTS = Path.of("../docs");
   private static final Path PAGE = DOCUMENTS.resolve("watching.md");
@@ -41,7 +41,8 @@ class DocumentedMetricsTest {
 
   @TempDir private Path folder;
 
-  /// Some are there when there was a request, and when one failed.
+  /// Sends a failing request before scraping, because some metrics appear only after a request or
+  /// an error.
   @BeforeAll
   static void ask() throws Exception {
     Settings settings = new Settings("127.0.0.1", 0, Path.of("unused"), true, "local", 3);
@@ -107,7 +108,7 @@ class DocumentedMetricsTest {
         .doesNotContainAnyElementsOf(shown);
   }
 
-  /// `alerts-test.yml` says what is measured, and which alerts that is a reason for.
+  /// `alerts-test.yml` defines the input series and the alerts that they should trigger.
   @Test
   void everyAlertFires() throws Exception {
     String rules =

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node whose clients speak TLS, and the commands that ask it.
+/// Tests CLI commands against a node that serves clients over TLS.
 @Tag("extended")
 class EncryptedNodeTest {
   @TempDir private Path folder;
@@ -68,7 +68,7 @@ class EncryptedNodeTest {
   void aCertificateOfNobodyKnownIsRefusedWithWhatHelps() {
     for (String command : new String[] {"tables", "status"}) {
       assertThat(shell.run(command, "--endpoint", endpoint)).isNotZero();
-      assertThat(shell.err()).contains("AWS_CA_BUNDLE may name its file");
+      assertThat(shell.err()).contains("set AWS_CA_BUNDLE to the CA's PEM file");
     }
   }
 

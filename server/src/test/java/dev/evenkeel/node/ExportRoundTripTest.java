@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// `export` followed by `import` gives identical items in every format, for names and values that
-/// resemble the syntax of a format. `-DroundTripSeeds=N` runs more seeds.
+/// Verifies that `export` followed by `import` yields identical items in every format, even for
+/// names and values that resemble a format's syntax. `-DroundTripSeeds=N` runs more seeds.
 @Tag("extended")
 class ExportRoundTripTest extends NodeCommands {
   private static final List<String> RESPONSE_NAMES = List.of("Count", "Items", "ScannedCount");
@@ -160,7 +160,7 @@ class ExportRoundTripTest extends NodeCommands {
     return type == 2 ? AttributeValue.B.of(text.getBytes(UTF_8)) : new AttributeValue.S(text);
   }
 
-  /// @param type 1 to 9 select a type other than string
+  /// Returns a random value. A `type` from 1 to 9 selects a type other than string.
   private AttributeValue value(int type, int depth) {
     BigDecimal number = BigDecimal.valueOf(random.nextInt(-2000, 2000), random.nextInt(-3, 4));
     int size = depth > 2 ? 0 : random.nextInt(3);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// Nodes are shown, emptied and taken out, as a person asks for it; here of a region that has one.
+/// Tests the CLI commands that list, drain and decommission nodes, against a single-node region.
 class FleetCommandsTest extends NodeCommands {
   @Test
   void nodesAreShownWithWhatTheyHave() {
@@ -17,9 +17,9 @@ class FleetCommandsTest extends NodeCommands {
 
   @Test
   void aNodeLeavesAndStays() {
-    assertThat(done("drain", "1", "--dry-run")).startsWith("dry run: ").contains("of node 1 go to");
+    assertThat(done("drain", "1", "--dry-run")).startsWith("dry run: ").contains("of node 1 move to");
     assertThat(done("nodes")).contains("here");
-    assertThat(done("drain", "1", "--no-wait")).contains("when a node is there that can take them");
+    assertThat(done("drain", "1", "--no-wait")).contains("must wait until a suitable node is available");
     assertThat(done("nodes")).contains("leaving");
     assertThat(done("jobs")).contains("drain node 1");
     assertThat(done("jobs", "--json")).startsWith("[{'job':1,'kind':'drain','table':'',");
@@ -50,7 +50,7 @@ class FleetCommandsTest extends NodeCommands {
   void whatCannotMoveIsRefusedWithTheReason() {
     assertRefused(
         1,
-        "Partition 1 cannot move there: the region has no node 7 that keeps replicas",
+        "Partition 1 cannot move there: the region has no node 7 that stores replicas",
         "move",
         "1",
         "--from",
@@ -61,7 +61,7 @@ class FleetCommandsTest extends NodeCommands {
         1, "Node 2 has no replica of partition 1", "move", "1", "--from", "2", "--to", "1");
     assertRefused(
         1,
-        "There is no partition 4711 that has a leader now",
+        "Partition 4711 does not exist or has no leader",
         "move",
         "4711",
         "--from",

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The verdict for one group on nodes 1 to 3, led by node 1.
+/// Tests the health verdict for one group on nodes 1 to 3, led by node 1.
 class HealthAssessmentTest {
   private static final long GROUP = 7;
   private static final long SLOT = 100;
@@ -36,7 +36,7 @@ class HealthAssessmentTest {
   private final Map<Integer, Disks.State> disks = new HashMap<>();
   private final Map<Long, Long> targetSlots = new HashMap<>();
 
-  /// The second node receives no heartbeats from the first.
+  /// Pairs of nodes in which the second receives no heartbeats from the first.
   private final Set<List<Integer>> cuts = new HashSet<>();
 
   private Map<Integer, String> zones = Map.of(1, "a", 2, "b", 3, "c");

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `import` never skips or changes input silently. In the inputs, `'` stands for `"`, and each
-/// character is one byte.
+/// Verifies that `import` never silently skips or changes input. In the inputs, `'` stands for `"`
+/// and each character is one byte.
 class ImportInputsTest extends NodeCommands {
   @TempDir private Path directory;
   private String messages = "";

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Plain commands on tables and items, as a person types them.
+/// Tests the basic CLI commands for tables and items.
 class ItemCommandsTest extends NodeCommands {
   @BeforeEach
   void makePlaces() {
@@ -29,8 +29,8 @@ class ItemCommandsTest extends NodeCommands {
         .isEqualTo(
             "{\n  'country': 'PT',\n  'city': 'Porto',\n  'people': 231962,\n  'tags': {'SS':['old']}\n}\n");
     assertThat(done("delete", "places", "PT", "Porto")).isEmpty();
-    assertRefused(4, "there is no such item in places", "get", "places", "PT", "Porto");
-    assertRefused(4, "there was no such item in places", "delete", "places", "PT", "Porto");
+    assertRefused(4, "item not found in places", "get", "places", "PT", "Porto");
+    assertRefused(4, "item not found in places", "delete", "places", "PT", "Porto");
   }
 
   @Test
@@ -108,35 +108,35 @@ class ItemCommandsTest extends NodeCommands {
 
   @Test
   void mistakesAreOneLineWithARemedy() {
-    assertRefused(4, "there is no table 'place'; is it 'places'?", "scan", "place");
+    assertRefused(4, "table 'place' not found; did you mean 'places'?", "scan", "place");
     assertRefused(
-        4, "there is no table 'xyz'; 'evenkeel tables' lists those that are", "get", "xyz", "1");
+        4, "table 'xyz' not found; run 'evenkeel tables' to list tables", "get", "xyz", "1");
     assertRefused(
-        2, "the key of places is country and city; give a value for each", "get", "places", "PT");
+        2, "the key of places is country and city; pass one value for each attribute", "get", "places", "PT");
     assertRefused(
         2,
         "'city' is missing: the key of places is country and city",
         "get",
         "places",
         "{'country':'PT'}");
-    assertRefused(2, "'city' is a text in places", "get", "places", "{'country':'PT','city':1}");
+    assertRefused(2, "'city' must be a string in places", "get", "places", "{'country':'PT','city':1}");
     assertRefused(
         4,
-        "places has no index 'by_siez'; is it 'by_size'?",
+        "places has no index 'by_siez'; did you mean 'by_size'?",
         "query",
         "places",
         "country=PT",
         "--index",
         "by_siez");
-    assertRefused(2, "this deletes places (items: 3) for good; say --yes", "drop", "places");
+    assertRefused(2, "this permanently deletes places (items: 3); pass --yes to confirm", "drop", "places");
     assertRefused(
         5,
-        "no server answers at http://127.0.0.1:1 (nothing listens there)",
+        "cannot reach a server at http://127.0.0.1:1 (connection refused)",
         "tables",
         "--endpoint",
         "http://127.0.0.1:1");
     assertRefused(
-        2, "--endpoint: 'x' is not like http://127.0.0.1:8000", "tables", "--endpoint", "x");
+        2, "--endpoint: 'x' is not a URL such as http://127.0.0.1:8000", "tables", "--endpoint", "x");
   }
 
   @Test

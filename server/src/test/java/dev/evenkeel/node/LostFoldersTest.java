@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Real directories of which a part was taken away.
+/// Starts nodes on real data directories from which files or subdirectories were removed.
 @Tag("extended")
 class LostFoldersTest {
   private static final String MARK = "begun=true\n";
@@ -58,7 +58,7 @@ class LostFoldersTest {
     Path store = folder.resolve(StoreFolder.NAME);
     Path away = folder.resolve("away");
     Files.move(store, away);
-    assertRefused(1, "the ordered store is missing: " + store, "put back", "new identity");
+    assertRefused(1, "the ordered store is missing: " + store, "put the missing files back", "new identity");
     assertThat(store).as("none is begun").doesNotExist();
     Files.move(away, store);
     start(1);
@@ -127,7 +127,7 @@ class LostFoldersTest {
     assertThat(Files.readString(zone.resolve(NodeFile.NAME))).contains("life=1\n").endsWith(MARK);
   }
 
-  /// One zone's word is not enough, and it would wait for the others for ever.
+  /// A single zone cannot form a quorum and would wait for the others forever.
   @Test
   void aRegionThatLostTwoZonesNamesThemAndBeginsNone() throws Exception {
     start(3);
@@ -136,7 +136,7 @@ class LostFoldersTest {
       for (String zone : lost) {
         Files.move(folder.resolve(zone), away.resolve(zone));
       }
-      assertRefused(3, "lacks " + String.join(" and ", lost) + ",", "put back");
+      assertRefused(3, "is missing " + String.join(" and ", lost) + ",", "put the missing directories back");
       for (String zone : lost) {
         assertThat(folder.resolve(zone)).doesNotExist();
         Files.move(away.resolve(zone), folder.resolve(zone));

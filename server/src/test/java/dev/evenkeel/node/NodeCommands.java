@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Commands as a person types them, at a node of their own.
+/// Base class for tests that run CLI commands against a dedicated in-memory node.
 abstract class NodeCommands {
   private static Launcher.Running node;
 
@@ -27,10 +27,10 @@ abstract class NodeCommands {
   final Map<String, String> variables =
       new HashMap<>(Map.of("AWS_ENDPOINT_URL_DYNAMODB", endpoint()));
 
-  /// What comes in by standard input.
+  /// The standard input of the next command.
   String in = "";
 
-  /// Whether a person reads what is printed.
+  /// Whether commands treat their output as a terminal.
   boolean isRead;
 
   @BeforeAll
@@ -48,7 +48,8 @@ abstract class NodeCommands {
     return "http://127.0.0.1:" + node.address().getPort();
   }
 
-  /// Apostrophes stand for quotation marks in JSON.
+  /// Runs a command and returns its exit status. In JSON arguments, single quotes stand for double
+  /// quotes.
   final int run(String... command) {
     out.reset();
     err.reset();
@@ -66,17 +67,17 @@ abstract class NodeCommands {
     return Program.run(command, new NodeLauncher(), surroundings);
   }
 
-  /// The standard output of the last command.
+  /// Returns the standard output of the last command.
   final String output() {
     return out.toString(UTF_8);
   }
 
-  /// The standard error of the last command.
+  /// Returns the standard error of the last command.
   final String errors() {
     return err.toString(UTF_8);
   }
 
-  /// What a command prints that succeeds.
+  /// Runs a command, asserts that it succeeds and returns its output.
   final String done(String... command) {
     assertThat(run(command)).as(err.toString(UTF_8)).isZero();
     assertThat(err.size()).isZero();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What the metrics of a process say of the three nodes in it.
+/// Tests the per-node metrics of a process that runs three nodes.
 class NodeGaugesTest {
   private final Telemetry telemetry = new Telemetry();
   private final Parts parts = new Parts();

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A founding node that binds beyond loopback gets its access keys from the cluster.
+/// Verifies that a replacement for an initial member gets its access keys from the cluster when it
+/// binds beyond loopback.
 @Tag("extended")
 class NodeReplacementTest {
   private static final String LOOPBACK = "127.0.0.1";

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Partitions are shown and split, as a person asks for it.
+/// Tests the CLI commands that list and split partitions.
 class PartitionCommandsTest extends NodeCommands {
   private static final int POLLS_MAX = 10_000;
 
@@ -66,7 +66,8 @@ class PartitionCommandsTest extends NodeCommands {
     assertThat(done("query", "places", "country = PT")).hasLineCount(2);
   }
 
-  /// Only items have local index entries beside them.
+  /// Local index entries are stored with the table's items, so only the table must be split between
+  /// partition keys.
   @Test
   void aTableWithLocalIndexesIsSplitBetweenKeysAndItsGlobalIndexAnywhere() throws Exception {
     String created =
@@ -101,8 +102,7 @@ class PartitionCommandsTest extends NodeCommands {
         .doesNotContain(" 0 B");
     assertRefused(
         1,
-        "There is no key to split at: the partition has one item at most, or one partition"
-            + " key, which a table with local indexes keeps together",
+        "There is no key to split at: the partition has at most one item, or only one" + " partition key in a table with local indexes",
         "split",
         "both");
     done("put", "both", "{'h':'other','r':1,'o':1}");
@@ -124,18 +124,18 @@ class PartitionCommandsTest extends NodeCommands {
 
   @Test
   void whatCannotBeSplitIsOneLine() {
-    assertRefused(4, "there is no table 'place'; is it 'places'?", "partitions", "place");
-    assertRefused(4, "there is no table 'place'; is it 'places'?", "split", "place");
+    assertRefused(4, "table 'place' not found; did you mean 'places'?", "partitions", "place");
+    assertRefused(4, "table 'place' not found; did you mean 'places'?", "split", "place");
     assertRefused(
         4,
-        "places has no index 'by_siez'; is it 'by_size'?",
+        "places has no index 'by_siez'; did you mean 'by_size'?",
         "split",
         "places",
         "--index",
         "by_siez");
     assertRefused(
         2,
-        "--at: 'PT' is neither a key as JSON nor hexadecimal digits",
+        "--at: 'PT' is neither a JSON key nor hexadecimal digits",
         "split",
         "places",
         "--at",
@@ -149,7 +149,7 @@ class PartitionCommandsTest extends NodeCommands {
         "{'city':'one'}");
     assertRefused(
         2,
-        "--at says where; --by-load would have the server decide",
+        "--at and --by-load cannot be used together",
         "split",
         "places",
         "--at",
@@ -157,15 +157,14 @@ class PartitionCommandsTest extends NodeCommands {
         "--by-load");
     assertRefused(
         1,
-        "No key is known that halves the load of the partition: it had too few requests of late, or"
-            + " all were for one key",
+        "Cannot split by load: the partition had too few recent requests, or all of them" + " were for one key",
         "split",
         "places",
         "--by-load");
     done("split", "places", "--at", "80");
     assertRefused(
         1,
-        "The partition cannot be split there: nothing would be left on one side",
+        "The partition cannot be split at this key: one side would be empty",
         "split",
         "places",
         "--at",
@@ -174,8 +173,7 @@ class PartitionCommandsTest extends NodeCommands {
     done("create", "empty", "key");
     assertRefused(
         1,
-        "There is no key to split at: the partition has one item at most, or one partition"
-            + " key, which a table with local indexes keeps together",
+        "There is no key to split at: the partition has at most one item, or only one" + " partition key in a table with local indexes",
         "split",
         "empty");
   }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// What the status says while a node that has lost its disk is rebuilt.
+/// Tests the status report while a node that lost its disk is being rebuilt.
 @Tag("extended")
 @Tag("seeded")
 class RebuildStatusTest {
@@ -88,7 +88,8 @@ class RebuildStatusTest {
     await(() -> region.nodes().stream().noneMatch(this::lacks));
   }
 
-  /// Two of three nodes are gone: the third leads nothing, and names what stands still and why.
+  /// With two of three nodes down, the third leads nothing and reports which groups are unavailable
+  /// and why.
   @Test
   void whoIsLeftAloneNamesWhatStandsStill() {
     region.start();

@@ -14,14 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/// A database whose store falls back to what it had flushed, as after a crash, and is brought
-/// forward by the log.
+/// Tests recovery from the log after a crash reverts the store to its last flush.
 class RecoveryTest {
   private static final long MEMORY_BYTES = 512L << 20;
   private static final StorageOptions NO_CHECKPOINTS =
       new StorageOptions(Duration.ofHours(1), Integer.MAX_VALUE);
 
-  /// More than the log keeps anyway, so that a premature release would lose slots.
+  /// More data than the log retains by default, so that releasing it too early would lose slots.
   private static final int ITEMS = 60;
 
   private static final String LARGE = "x".repeat(380_000);
@@ -93,7 +92,7 @@ class RecoveryTest {
     throw new AssertionError("the table is never described as " + answer);
   }
 
-  /// Single quotes stand for double quotes.
+  /// Calls an operation. Single quotes in the request and response stand for double quotes.
   private static String call(Database database, String operation, String body) throws Exception {
     CompletableFuture<Response> reply = new CompletableFuture<>();
     database

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What is wrong is logged once for each change.
+/// Verifies that each change in a health problem is logged once.
 class RegionWatchTest {
   private static final Problem REFUSED = new Problem("node 2", "refused", "2 refuses", "2 is back");
   private static final Problem SILENT =

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A storage node whose store takes no writes any more.
+/// Tests a storage node whose store has stopped accepting writes.
 public class ReopeningTest {
   private static final byte[] KEY = StoredKeys.item(7, new AttributeValue.S("k"), null);
 
@@ -57,7 +57,8 @@ public class ReopeningTest {
   private LocalNode local;
   private Reopening reopening;
 
-  /// Called in a mutant's own classes: what is found; empty for nothing.
+  /// Entry point for mutation tests, called in the mutant's own classes. Returns the failure
+  /// message, or an empty string if the check passes.
   public static String verdict(long ignored) throws Exception {
     ReopeningTest test = new ReopeningTest();
     test.folder = Files.createTempDirectory(Path.of("target"), "reopening");
@@ -150,7 +151,8 @@ public class ReopeningTest {
     assertThat(ends).isEmpty();
   }
 
-  /// The others have gone on, and may count on what its former life has promised them (R1).
+  /// The other nodes kept running and may rely on the promises that the node made before it was
+  /// reopened (R1).
   @Test
   void aNodeThatIsOpenedAnewElectsNobodyElseForAWhile() throws Exception {
     electWhenOpenedAnew();
@@ -173,7 +175,7 @@ public class ReopeningTest {
         .isEqualTo(new Message.Reject(new Ballot(90, three), new Ballot(50, two), true));
   }
 
-  /// What the node answers to the ballot's owner.
+  /// Sends a Prepare as the ballot's owner and returns the node's response.
   private Message prepare(long group, Ballot ballot) throws Exception {
     BlockingQueue<Message> answers = new LinkedBlockingQueue<>();
     Receiver<NodeMessage> owner =

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A region of three zones in one process, whose nodes are opened anew one after the other while
-/// clients write and read.
+/// Reopens the nodes of a three-zone, single-process region one after another while clients read
+/// and write.
 class ReopeningUnderLoadTest {
   private static final int ZONES = 3;
   private static final int ROUNDS = 6;
@@ -143,9 +143,7 @@ class ReopeningUnderLoadTest {
     }
   }
 
-  /// Counts an item up, and reads it each time.
-  ///
-  /// @return what was acknowledged last
+  /// Repeatedly increments an item and reads it back. Returns the last acknowledged value.
   private long count(String key) throws Exception {
     long acknowledged = 0;
     for (long next = 1; !ended; next++) {

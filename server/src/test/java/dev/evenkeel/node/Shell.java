@@ -9,7 +9,7 @@ import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Runs commands as a shell does, and keeps what the last one printed.
+/// Runs CLI commands in-process and captures the output of the last one.
 final class Shell {
   final Map<String, String> variables = new HashMap<>();
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Commands sign what they send with the key that they are given.
+/// Verifies that CLI commands sign their requests with the configured access key.
 class SignedCommandsTest {
   private final Shell shell = new Shell();
 
@@ -32,8 +32,7 @@ class SignedCommandsTest {
       assertThat(shell.run("tables", "--region", "eu-2")).isEqualTo(1);
       assertThat(shell.err())
           .isEqualTo(
-              "evenkeel: Credential should be scoped to a valid region, not 'eu-2'. Name the server's"
-                  + " --region.\n");
+              "evenkeel: Credential should be scoped to a valid region, not 'eu-2'. Pass the server's" + " region with --region.\n");
       shell.variables.put("AWS_SECRET_ACCESS_KEY", "other");
       assertThat(shell.run("tables")).isEqualTo(1);
       assertThat(shell.err()).contains("signature").hasLineCount(1);

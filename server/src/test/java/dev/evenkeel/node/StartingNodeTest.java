@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The endpoint of a cluster member before and after it has a quorum.
+/// Tests a cluster member's endpoint before and after it has a quorum.
 @Tag("extended")
 @Timeout(120)
 class StartingNodeTest {

@@ -2,20 +2,20 @@ package dev.evenkeel.node;
 
 import java.util.random.RandomGenerator;
 
-/// How many partitions tables have in tests of whole databases: one, unless the property
-/// `tests.partitions` says more.
+/// The partition count of tables in whole-database tests. Defaults to one and can be raised with
+/// the system property `tests.partitions`.
 public final class TestPartitions {
   private static final int COUNT = Integer.getInteger("tests.partitions", 0);
   private static final int SEVERAL = 3;
 
   private TestPartitions() {}
 
-  /// Options of a database in a test.
+  /// Applies the configured partition count to database options.
   public static Database.Options of(Database.Options options) {
     return options.withPartitions(Math.max(1, COUNT));
   }
 
-  /// One or several in a simulation, unless the property says how many.
+  /// Returns the configured partition count or, if none is set, randomly picks one or several.
   public static int drawn(RandomGenerator random) {
     return COUNT > 0 ? COUNT : random.nextBoolean() ? SEVERAL : 1;
   }

@@ -14,9 +14,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/// Items a second by single puts, and by transactions of four puts in one group and in four: a
-/// region of one zone in memory, so that it is the processor that is measured, 64 requests at a
-/// time. A figure to look at: `main [seconds a round] [rounds]`.
+/// Benchmarks items per second for single puts and for transactions of four puts in one group and
+/// in four groups. Uses an in-memory, single-zone region so that it measures CPU cost, with 64
+/// requests in flight.
+///
+/// Run it manually: `main [seconds per round] [rounds]`.
 final class TransactionThroughput {
   private static final int IN_FLIGHT = 64;
   private static final int KEYS = 100_000;

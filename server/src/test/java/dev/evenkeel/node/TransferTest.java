@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Files as people save them go into tables, and tables into files.
+/// Tests importing real-world files into tables and exporting tables to files.
 class TransferTest {
   private static final String CSV =
       """
@@ -79,7 +79,7 @@ class TransferTest {
     return Files.write(folder.resolve(name), text.getBytes(encoding));
   }
 
-  /// Imports a file and yields what the table has then, in the order of its keys.
+  /// Imports a file and returns the table's items, sorted.
   private List<String> imported(Path file, String... options) {
     List<String> command = new ArrayList<>(List.of("import", "places", file.toString()));
     command.addAll(Arrays.asList(options));
@@ -137,14 +137,14 @@ class TransferTest {
         .containsExactly(
             "{'city':'Porto','country':'PT','people':231962,'price':'2,75','zip':'04000'}",
             "{'city':'Évora','country':'PT','opened':'01/02/2024','people':53591,'price':'1,50','zip':'07000'}");
-    assertThat(said()).contains("people is number").contains("price has commas in its numbers");
+    assertThat(said()).contains("people is number").contains("price is imported as text because its numbers contain commas");
   }
 
   @Test
   void whatCanBeTwoThingsIsAskedFor() throws IOException {
     Path file = file("a.csv", "country;city;people\nPT;Porto;231.962\n", UTF_8);
     assertThat(run("import", "places", file.toString())).isEqualTo(2);
-    assertThat(said()).contains("line 2: 231.962 in column people").contains("--decimal comma");
+    assertThat(said()).contains("line 2: ambiguous number '231.962' in column 'people'").contains("--decimal comma");
     assertThat(imported(file, "--decimal", "comma"))
         .containsExactly("{'city':'Porto','country':'PT','people':231962}");
     assertThat(imported(file, "--decimal", "point"))
@@ -159,9 +159,9 @@ class TransferTest {
     Path file = file("a.csv", text, UTF_8);
     assertThat(imported(file, "--decimal", "point"))
         .contains("{'city':'A','country':'PT','m':1234.5,'n':'1'}");
-    assertThat(said()).contains("n stays text, for line 3 has 'n/a' among its numbers");
+    assertThat(said()).contains("n is imported as text because line 3 has 'n/a', which is not a number");
     assertThat(run("import", "places", file.toString(), "--types", "n=number")).isEqualTo(6);
-    assertThat(said()).contains("line 3: n is number, and 'n/a' is none");
+    assertThat(said()).contains("line 3: invalid value 'n/a' in column 'n': expected number");
   }
 
   @Test
@@ -182,17 +182,17 @@ class TransferTest {
     assertThat(out.toString(UTF_8))
         .startsWith("{\"items\":4,\"refused\":2,\"repeated\":1,\"file\":\"");
     assertThat(said())
-        .contains("line 3: the key country is missing")
-        .contains("line 4: there are 4 cells for 3 columns")
-        .contains("1 had the key of an earlier one")
-        .contains("2 of 4 were refused");
+        .contains("line 3: key attribute 'country' is missing")
+        .contains("line 4: the row has 4 cells but the header has 3")
+        .contains("1 replaced an earlier item with the same key")
+        .contains("2 of 4 were rejected");
     assertThat(items()).containsExactly("{'city':'Porto','country':'PT','people':5}");
     Path refused = folder.resolve("a.refused.csv");
     assertThat(Files.readString(refused).replace("\uFEFF", "").lines())
         .containsExactly(
             "(refused because),country,city,people",
-            "line 3: the key country is missing,,Faro,2",
-            "line 4: there are 4 cells for 3 columns,PT,Vila,3,4");
+            "line 3: key attribute 'country' is missing,,Faro,2",
+            "line 4: the row has 4 cells but the header has 3,PT,Vila,3,4");
     Files.writeString(
         refused, Files.readString(refused).replace(",,Faro", ",PT,Faro").replace("3,4", "3"));
     assertThat(imported(refused)).hasSize(3).contains("{'city':'Faro','country':'PT','people':2}");
@@ -238,7 +238,7 @@ class TransferTest {
         .content()
         .contains("# line 1: invalid JSON: trailing comma before }")
         .endsWith(
-            "# line 3: the key country is of type N, and S in the table\n{\"country\":1,\"city\":\"x\"}\n");
+            "# line 3: key attribute 'country' has type N, but the table requires S\n{\"country\":1,\"city\":\"x\"}\n");
   }
 
   @ParameterizedTest

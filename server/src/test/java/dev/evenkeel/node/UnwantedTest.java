@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// When a node that others refuse must stop.
+/// Tests when a node whose connections are rejected must stop.
 class UnwantedTest {
   private static final Duration SOON = Duration.ofSeconds(8);
   private static final Duration A_MOMENT = Duration.ofMillis(1);
@@ -94,7 +94,8 @@ class UnwantedTest {
     assertThat(stops).hasSize(1);
   }
 
-  /// It was refused at its start for a moment, then the machine slept, or all was well for a day.
+  /// For example, the node was briefly rejected at startup and then was suspended, or ran normally
+  /// for a day.
   @Test
   void refusalsThatAreFarApartDoNotAddUp() {
     refuse(Reason.CLONED, true);

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Whatever a statement is, it is read, or refused with a ValidationException, in little time.
-/// Repeat with `-Dseed=…`.
+/// Checks that any input is quickly either parsed or rejected with a ValidationException. Reproduce
+/// a failure with `-Dseed=…`.
 @Tag("seeded")
 class RandomStatementTest {
   private static final int ROUNDS = 5_000;
@@ -101,7 +101,7 @@ class RandomStatementTest {
     assertThat(bound).as("statements that were bound").isGreaterThan(ROUNDS / 20);
   }
 
-  /// What it compiles to can be planned, and travels between nodes.
+  /// Plans the statement and checks that its conditions survive wire encoding.
   private static void use(BoundStatement statement) throws IOException {
     switch (statement) {
       case BoundStatement.Select select -> {
@@ -178,7 +178,7 @@ class RandomStatementTest {
     }
   }
 
-  /// Returns 1 for a statement that was read.
+  /// Returns 1 if the statement was parsed, or 0 if it was rejected.
   private static int assertReadOrRefused(String text, long seed) {
     try {
       StatementParser.parse(text);

@@ -4,7 +4,7 @@ import dev.evenkeel.model.AttributeValue;
 import java.util.List;
 import java.util.Random;
 
-/// A generator of statements, of text that looks like statements, and of text.
+/// Generates random valid statements, near-valid statements and arbitrary text.
 final class RandomStatements {
   private static final String[] WORDS = {
     "SELECT",
@@ -119,7 +119,7 @@ final class RandomStatements {
     };
   }
 
-  /// A statement of the grammar.
+  /// Returns a syntactically valid statement.
   static String statement(Random random) {
     return switch (random.nextInt(6)) {
       case 0 -> "INSERT INTO T VALUE " + map(random, DEPTH);

@@ -217,8 +217,8 @@ class StatementParserTest {
           SELECT * FROM T WHERE a=1 GROUP BY a   │ Unsupported clause: GROUP at 1:27:5
           SELECT DISTINCT a FROM T               │ Unsupported clause: DISTINCT at 1:8:8
           UPDATE T.i SET a = 1                   │ This operation is not supported on an index
-          INSERT INTO T VALUE {} RETURNING ALL OLD * │ INSERT takes no RETURNING
-          DELETE FROM T RETURNING ALL OLD a      │ RETURNING takes * only
+          INSERT INTO T VALUE {} RETURNING ALL OLD * │ INSERT does not support RETURNING
+          DELETE FROM T RETURNING ALL OLD a      │ RETURNING supports only *
           """)
   void whatDynamoDbDoesNotDoIsRefused(String text, String message) {
     assertRefused(text, message);
@@ -260,7 +260,7 @@ class StatementParserTest {
           .isInstanceOf(ApiException.class);
     }
     assertRefused(
-        from + "(".repeat(most + 1), NOT_WELL_FORMED + "It nests more than 100 levels deep");
+        from + "(".repeat(most + 1), NOT_WELL_FORMED + "The statement is nested more than 100 levels deep");
   }
 
   @Test

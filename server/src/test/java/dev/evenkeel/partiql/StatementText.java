@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A statement's tree in brackets, so that a table of examples can show it.
+/// Formats a syntax tree as compact parenthesized text for table-driven tests.
 final class StatementText {
   private StatementText() {}
 

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What a partition keeps of its changes, and what it is told to keep.
+/// Tests how a partition stores and trims change records.
 class ChangeRecordsTest {
   private static final StreamSettings STREAM =
       new StreamSettings("2026-01-01T00:00:00.000", StreamSettings.View.NEW_AND_OLD_IMAGES);

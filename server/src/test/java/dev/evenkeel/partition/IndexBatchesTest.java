@@ -20,7 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// A batch of a global index changes it only from the very position at which it begins.
+/// Tests that a global index batch applies only if the index is exactly at the batch's start
+/// position.
 class IndexBatchesTest {
   private static final long BASE = 3;
   private static final IndexPosition FIRST = at(10);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Entries of items that expire, and what a leader deletes.
+/// Tests expiry entries and the deletion of expired items.
 class ItemExpiryTest {
   private static final long NOW = 1_800_000_000L;
   private static final long TABLE = OnePartition.TABLE.id();
@@ -45,7 +45,7 @@ class ItemExpiryTest {
             TABLE, new PartitionSchema(generation, List.of(), stream, attribute)));
   }
 
-  /// Second and key of each entry, in order.
+  /// Returns the expiry time and item key of each entry, in order.
   private List<String> entries() throws IOException {
     List<String> entries = new ArrayList<>();
     StoredKeys.Range all = StoredKeys.all(TABLE, StoredKeys.Kind.EXPIRY_ENTRY);
@@ -152,7 +152,7 @@ class ItemExpiryTest {
         Objects.requireNonNull(
             ExpiryFilling.next(
                 partition.replica().store(), partition.replica().partition(), "until", 9));
-    // What changes between the look and the step counts.
+    // The step must see changes made after it was planned.
     partition.put("a", OnePartition.item("a", "until", 8));
     partition.delete("c");
     partition.change(step);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Whoever judges writes waits for the disk only where it is allowed.
+/// Tests that write evaluation blocks on the disk only when allowed to.
 class JudgeTest {
   private static final long GROUP = 7;
   private static final AttributeValue KEY = new AttributeValue.S("k");
@@ -57,7 +57,8 @@ class JudgeTest {
 
   @TempDir Path parent;
 
-  /// The size of the collection is on the disk; that the item is not there is known in memory.
+  /// Opens a store in which the collection size needs a disk read, but the item's absence is known
+  /// in memory.
   private ItemStore store(String folder) throws IOException {
     byte[] size = ByteBuffer.allocate(Long.BYTES).putLong(100).array();
     try (ItemStore store = StoreInFolder.open(parent.resolve(folder));

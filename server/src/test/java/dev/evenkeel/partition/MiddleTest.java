@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Where a partition is split.
+/// Tests the choice of a partition's split key.
 class MiddleTest {
   private static final Partition PARTITION = Partition.whole(7);
 
@@ -44,7 +44,7 @@ class MiddleTest {
     }
   }
 
-  /// Items before the split, and behind it.
+  /// Returns the number of items before and after the split key.
   private List<Integer> parts() throws IOException {
     return parts(Middle.of(store, PARTITION, bytes));
   }
@@ -91,7 +91,7 @@ class MiddleTest {
     assertThat(parts()).containsExactly(5, 5);
   }
 
-  /// Behind the large one both parts are more even than before it.
+  /// Splitting after the large item is more even than splitting before it.
   @Test
   void aLargeItemGoesToTheSmallerSide() throws IOException {
     int[] sizes = {1_000, 6_000, 1_000, 1_000, 1_000};
@@ -124,7 +124,7 @@ class MiddleTest {
     assertThat(parts()).containsExactlyInAnyOrder(1, 10);
   }
 
-  /// As it is found in a partition that is too large to be read.
+  /// Covers the estimator, which is used for partitions that are too large to scan.
   @Test
   void estimatesLeadToAboutTheMiddle() throws IOException {
     assertThat(RoughMiddle.of(store, PARTITION, false)).isNull();

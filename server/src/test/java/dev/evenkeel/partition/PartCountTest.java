@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class PartCountTest {
-  /// The same store, but that one of its scans fails.
+  /// Wraps a store so that the scan with the given number fails.
   private static ItemStore failingAt(int scan, ItemStore store) {
     AtomicInteger scans = new AtomicInteger();
     return (ItemStore)

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Where streams begin and end in a partition's log, and what has been let go.
+/// Tests where streams start and end in a partition's log, and how they are trimmed.
 class StreamBoundsTest {
   private static final StreamSettings FIRST = stream("2026-01-01T00:00:00.000");
   private static final StreamSettings SECOND = stream("2026-01-02T00:00:00.000");
@@ -56,7 +56,7 @@ class StreamBoundsTest {
         .toList();
   }
 
-  /// As of a table that is deleted.
+  /// A partition is retired when its table is deleted.
   @Test
   void aRetiredPartitionKeepsWhatItsStreamShowsAndNoItem() {
     configure(1, FIRST);

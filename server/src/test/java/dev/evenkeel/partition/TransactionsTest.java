@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What transactions do to one partition.
+/// Tests transactions on a single partition.
 class TransactionsTest {
   private static final long GROUP = OnePartition.TABLE.id();
   private static final Expressions EXPRESSIONS = new Expressions();
@@ -42,7 +42,7 @@ class TransactionsTest {
   private static final Transaction SECOND =
       new Transaction(new TransactionId(2_000, 2), "token/second");
 
-  /// Less than a transaction may hold.
+  /// A limit on outstanding bytes that is below the maximum transaction size.
   private static final long OPEN_BYTES = 2 << 20;
 
   private final OnePartition partition;
@@ -149,7 +149,7 @@ class TransactionsTest {
     assertThat(partition.unsettled()).isEmpty();
   }
 
-  /// The bound on what is open stands in the way of a request, not of its second half.
+  /// The limit on outstanding bytes applies when a request starts, not to its later entries.
   @Test
   void aTransactionOfMoreBytesThanMayBeOpenGoesOnAsItBegan() {
     int bytes = 390_000;

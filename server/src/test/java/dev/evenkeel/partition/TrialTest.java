@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 public class TrialTest {
-  /// More than may run at the same time.
+  /// Enough tasks to saturate the read pool.
   private static final int READ_TASKS = 64;
 
   private static final BinaryItem LARGE = OnePartition.item("k", "x".repeat(100_000));

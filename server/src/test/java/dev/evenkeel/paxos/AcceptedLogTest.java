@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class AcceptedLogTest {
   private static final Ballot BALLOT = new Ballot(1, 1);
 
-  /// Whatever is accepted, replaced, chosen, forgotten or left out, in any order.
+  /// Applies a random sequence of accepts, overwrites, choices, evictions and bases.
   @Test
   void openBytesAreThoseOfTheEntriesThatAreNotChosen() {
     for (int seed = 0; seed < 200; seed++) {

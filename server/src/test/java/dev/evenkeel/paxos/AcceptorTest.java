@@ -17,7 +17,8 @@ class AcceptorTest {
   private static final List<Ballot> BALLOTS =
       List.of(new Ballot(1, C), new Ballot(2, B), new Ballot(2, C), new Ballot(3, B));
 
-  /// What an acceptor has: its promise, and perhaps an entry in slot 1 or in slots 1 and 2.
+  /// Returns acceptor states with each promise and with no entries, an entry in slot 1, or entries
+  /// in slots 1 and 2.
   private static List<Recovered> states() {
     List<Recovered> states = new ArrayList<>();
     for (Ballot promised : BALLOTS) {
@@ -37,8 +38,8 @@ class AcceptorTest {
     return states;
   }
 
-  /// Every Prepare at every state: a promise is given if and only if the ballot is not below the
-  /// promised one, tells all that was accepted, and is durable first.
+  /// Sends every Prepare in every state. The acceptor must promise if and only if the ballot is not
+  /// below the promised one, report all accepted entries, and make the promise durable first.
   @Test
   void everyPrepareInEveryStateIsAnsweredByTheRules() {
     for (Recovered state : states()) {
@@ -67,7 +68,7 @@ class AcceptorTest {
     }
   }
 
-  /// Every Accept of one value at every state.
+  /// Sends every single-value Accept in every state.
   @Test
   void everyAcceptInEveryStateIsAnsweredByTheRules() {
     for (Recovered state : states()) {
@@ -119,7 +120,7 @@ class AcceptorTest {
                 : List.of());
   }
 
-  /// How far the state has come in that ballot.
+  /// Returns the last slot of the state's contiguous prefix in the given ballot.
   private static long contiguous(Recovered state, Ballot ballot) {
     long slot = state.chosen();
     for (Entry entry : state.accepted()) {
@@ -182,8 +183,7 @@ class AcceptorTest {
     assertThat(subject.participant.storedEverywhere()).isZero();
   }
 
-  /// What a snapshot brought is on the disk only once the store is flushed, and a crash before that
-  /// leaves nothing.
+  /// A snapshot is durable only once the store is flushed. A crash before that loses all of it.
   @Test
   void hasStoredNothingOfASnapshotBeforeItIsFlushed() {
     Ballot ballot = new Ballot(2, B);

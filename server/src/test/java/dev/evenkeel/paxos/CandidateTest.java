@@ -142,7 +142,8 @@ class CandidateTest {
         .containsExactly(new Message.Resign(ballot, B));
   }
 
-  /// It would wait for ever. Nor is it told where to begin: it has said nothing of that.
+  /// A log replica never campaigns, so yielding to it would stall the election. It also receives no
+  /// base, because its position is unknown.
   @Test
   void doesNotLeaveItToALogReplica() {
     Subject subject = beforeAnEmptiedLogReplica();
@@ -161,7 +162,7 @@ class CandidateTest {
     assertThat(subject.chosen).hasSize(4);
   }
 
-  /// It may not lack what this one does, and another may not lack it either.
+  /// Another candidate may have the entries that this one is missing, so it gets time to campaign.
   @Test
   void waitsLongerWhenALogReplicaLacksWhatItNeeds() {
     Subject subject = beforeAnEmptiedLogReplica();
@@ -198,7 +199,7 @@ class CandidateTest {
     assertThat(subject.participant.leads()).isFalse();
   }
 
-  /// Else two candidates could take the majority from one another for ever.
+  /// Without a random backoff, two candidates could preempt each other forever.
   @Test
   void aCandidateThatLostWaitsAWhileEachTime() {
     Subject subject = Subject.candidate();

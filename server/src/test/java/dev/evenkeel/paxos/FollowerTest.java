@@ -12,7 +12,7 @@ class FollowerTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Ballot OF_B = new Ballot(5, B);
 
-  /// Follows B, whose support has lapsed here: nothing of it has come for a lease.
+  /// Returns a follower of B that has received no heartbeat from B for longer than a lease.
   private static Subject abandoned() {
     Subject subject = new Subject(Subject.recovered(OF_B, 0), false);
     subject.pass(Duration.ofSeconds(5));
@@ -20,7 +20,7 @@ class FollowerTest {
     return subject;
   }
 
-  /// Time passes; whenever the follower asks, C answers.
+  /// Advances time while C responds to every leader probe.
   private static void pass(Subject subject, Duration time, boolean isHeard) {
     long end = subject.now + time.toNanos();
     while (subject.now < end) {
@@ -41,7 +41,7 @@ class FollowerTest {
 
   @Test
   void theTurnOfTheLostLeaderIsNotWaitedFor() {
-    // In group 2 the turns are C, this member, B; without B it is this member's.
+    // In group 2 the campaign order is C, this member, B. Without B, this member goes first.
     Subject subject = new Subject(2, Subject.recovered(OF_B, 0), false);
     subject.pass(Duration.ofSeconds(5));
     subject.tick();
@@ -50,11 +50,11 @@ class FollowerTest {
     assertThat(subject.ballot()).isEqualTo(new Ballot(6, Subject.ME));
   }
 
-  /// A candidate that comes in the middle of another's candidacy takes it away.
+  /// A campaign that starts during another one would preempt it.
   @Test
   void membersTakeTurnsInAskingSoThatTheyDoNotDuel() {
     assertThat(nanosUntilItAsks(0)).isLessThan(nanosOfATurn());
-    // Without B there are two turns, and in group 1 the first is C's.
+    // Without B there are two turns, and in group 1 C goes first.
     assertThat(nanosUntilItAsks(1)).isGreaterThanOrEqualTo(3 * nanosOfATurn());
   }
 

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Messages, support and records as bytes.
+/// Tests the binary encodings of messages, heartbeats and acceptor records.
 class FormatsTest {
   private static final int ROUNDS = 3_000;
   private static final Ballot BALLOT = new Ballot(300, 0x0102030405060708L);
@@ -30,7 +30,7 @@ class FormatsTest {
               new Member(0x22, Member.Kind.STORAGE),
               new Member(0x33, Member.Kind.LOG)));
 
-  /// Something that reads bytes, and writes what it has read again.
+  /// Decodes bytes and encodes the result again.
   @FunctionalInterface
   private interface Reader {
     byte[] again(byte[] bytes) throws IOException;
@@ -179,7 +179,8 @@ class FormatsTest {
     };
   }
 
-  /// Nothing but an [IOException] may come of it; what is read can be written and read again.
+  /// Checks that decoding either throws an [IOException] or yields a value that survives a round
+  /// trip.
   private static void readsOrRefuses(Reader reader, byte[] bytes) {
     byte[] again;
     try {

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The laws of the protocol, one by one.
+/// Tests the protocol's safety rules R1 to R8 individually.
 class LawsTest {
   private static final Ballot OF_B = new Ballot(5, B);
   private static final Ballot OF_C = new Ballot(6, C);
@@ -87,8 +87,8 @@ class LawsTest {
     assertThat(subject.take(C, Message.Promise.class)).hasSize(1);
   }
 
-  /// Removed and taken in again while its node lives: the leader may count it by the epoch of which
-  /// the former replica told it.
+  /// The replica is removed and re-added without a node restart. The leader may still count it
+  /// under the epoch that the previous replica reported.
   @Test
   void replicaThatComesAgainInOneLifeIsBoundAsBefore() {
     Subject again = followerOfB().again(Subject.recovered(OF_B, 0));
@@ -190,8 +190,9 @@ class LawsTest {
         .containsExactly(new Message.Resign(ballot, B));
   }
 
-  // R5: who a disk is, the protocol is told. That one that lost its data is another, and does not
-  // vote in its former place: LostDiskTest (simulation), NodeFileTest, FirstStartTest.
+  // R5: the host supplies node identities. LostDiskTest (simulation), NodeFileTest and
+  // FirstStartTest verify that a node that lost its data gets a new identity and cannot vote as its
+  // former self.
 
   // R6
 
@@ -241,7 +242,8 @@ class LawsTest {
     assertThat(subject.participant.last()).as("and the barrier").isEqualTo(3);
   }
 
-  /// Its own log holds something behind, of a lower ballot: another value may have to be proposed.
+  /// The leader's own log has a later entry from a lower ballot, which may have to be replaced by
+  /// another value.
   @Test
   void whatIsNotProposedAgainYetIsSentToNobody() {
     Ballot old = new Ballot(0, C);
@@ -306,8 +308,8 @@ class LawsTest {
     assertThat(subject.participant.reconfigure(next, subject.now)).isEqualTo(2);
   }
 
-  /// The joiner's log begins where it came in: without a store of its own that is durable it would
-  /// have nothing of what came before.
+  /// A joiner's log starts at the slot where it joined, so without a durable store it would have
+  /// none of the earlier state.
   @Test
   void leaderTakesNobodyInWhoHasStoredNothing() {
     Subject subject = Subject.leader();

@@ -36,7 +36,8 @@ class LeaderTest {
     assertThat(subject.chosen).hasSize(2);
   }
 
-  /// A member that was away has campaigned in vain, and holds to its own ballot.
+  /// A member campaigned unsuccessfully while it was unreachable and has promised its own higher
+  /// ballot.
   @Test
   void takesAHigherBallotThanAMemberWithoutLettingGoOfTheGroup() {
     Subject subject = Subject.leader();
@@ -111,7 +112,7 @@ class LeaderTest {
     assertThat(subject.take(C, Message.Accept.class)).anyMatch(each -> each.first() == 2);
   }
 
-  /// Else the others would keep the log of a group in which nothing happens any more.
+  /// Otherwise the other members could never truncate the log of an idle group.
   @Test
   void tellsWhatAllStoresHoldThoughNothingIsProposed() {
     Subject subject = Subject.leader();
@@ -154,7 +155,7 @@ class LeaderTest {
     assertThat(rest.getFirst().values()).as("all that gathered").hasSize(7);
   }
 
-  /// Proposes commands that are as large as half of what may be open.
+  /// Fills the open-bytes limit by proposing two commands of half that size.
   private static void fill(Subject subject) {
     int half = Math.toIntExact(Options.DEFAULT.openBytes() / 2);
     for (int i = 0; i < 2; i++) {
@@ -212,7 +213,7 @@ class LeaderTest {
     assertThat(subject.participant.isCrowded()).isFalse();
   }
 
-  /// Its own votes of a lower ballot are proposed anew, and counted once.
+  /// The leader's own entries from a lower ballot are re-proposed and must be counted only once.
   @Test
   void whatItProposesAgainIsOpenUntilItIsChosen() {
     byte[] half = new byte[Math.toIntExact(Options.DEFAULT.openBytes() / 2)];
@@ -287,7 +288,7 @@ class LeaderTest {
     assertThat(subject.events).contains("paxos.stalled-leader-resigned");
   }
 
-  /// What the others say of their disks, heard now.
+  /// Delivers heartbeats from B and C that report whether their disks are full.
   private static void hears(Subject subject, boolean isFullAtB, boolean isFullAtC) {
     hears(subject, B, new Disks.State(isFullAtB, false));
     hears(subject, C, new Disks.State(isFullAtC, false));
@@ -432,8 +433,7 @@ class LeaderTest {
     assertThat(subject.participant.mayPropose()).isTrue();
   }
 
-  /// A machine that was suspended: all at once its clock shows much more, and what was on its way
-  /// to it comes.
+  /// Simulates a suspended machine: its clock jumps forward, and then delayed messages arrive.
   @Test
   void aLeaderThatWakesUpHasNoLeaseBeforeItHasAskedAnew() {
     Subject subject = Subject.leader();
@@ -488,7 +488,7 @@ class LeaderTest {
     assertThat(subject.participant.reconfigure(THREE.replacing(C, log), subject.now)).isPositive();
   }
 
-  /// It was to join, and the member came back whose place it would have had.
+  /// The node was about to join, but the member that it would have replaced came back.
   @Test
   void countsNothingThatANodeSaidWhichMayForgetIt() {
     Subject subject = Subject.leader();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Messages and records of every kind, drawn from a seed; edge values are frequent.
+/// Generates random messages and records of every kind from a seed, with a bias toward edge values.
 final class RandomMessages {
   private static final int KINDS = 9;
 

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Law R9: how a group ends in favour of two others, and how those begin.
+/// Tests rule R9: how a split ends a group and starts its two children.
 public class SplitTest {
   private static final byte[] CHILDREN = {1, 2, 3};
   private static final long END = 2;

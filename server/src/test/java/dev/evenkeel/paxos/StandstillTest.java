@@ -15,7 +15,7 @@ class StandstillTest {
 
   private final Standstill standstill = new Standstill(Options.DEFAULT);
 
-  /// The two clocks began at different times; the second may have passed its greatest value.
+  /// The origin of the peer's clock, chosen so that the clock overflows during the test.
   private static final long OTHERS = Long.MAX_VALUE - BEAT;
 
   @Test
@@ -44,7 +44,7 @@ class StandstillTest {
     }
   }
 
-  /// Some take up to a lease and hold up those behind them.
+  /// Some heartbeats are delayed by up to a lease and hold up the following ones.
   @Test
   void lateMessagesShowNone() {
     SplittableRandom random = new SplittableRandom(1);
@@ -56,8 +56,8 @@ class StandstillTest {
     }
   }
 
-  /// A host holds its machines one after the other, for a copy of each: those that were held before
-  /// seem to send late from then on.
+  /// A hypervisor pauses its machines one after another to copy them. Heartbeats from a machine
+  /// that was paused earlier appear late from then on.
   @Test
   void aStandstillIsSeenByAClockThatHasStoodStillItself() {
     long stood = 5 * LEASE;

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// One participant, in whose place a test speaks for all others. What it wants of the world is
-/// kept.
+/// A test harness around one participant. The test plays all other members, and the harness records
+/// the participant's effects.
 final class Subject implements Effects {
   static final long ME = 1;
   static final long B = 2;
@@ -49,7 +49,7 @@ final class Subject implements Effects {
     participant.start(now);
   }
 
-  /// Another replica of the same group in the same life of the node.
+  /// Returns a new replica of the same group within the same incarnation of the node.
   Subject again(Recovered recovered) {
     return new Subject(0, recovered, support, now);
   }
@@ -62,7 +62,8 @@ final class Subject implements Effects {
     return new Configuration(generation, members);
   }
 
-  /// Leads a fresh group of three by the promises of itself and B; its barrier, slot 1, is chosen.
+  /// Returns the leader of a new three-member group, elected by itself and B. Its barrier at slot 1
+  /// is chosen.
   static Subject leader() {
     Subject subject = candidate();
     subject.receive(B, subject.promise(1, 0));
@@ -71,14 +72,14 @@ final class Subject implements Effects {
     return subject;
   }
 
-  /// Has asked the others of a fresh group for their promises.
+  /// Returns a candidate in a new group that has sent its Prepare messages.
   static Subject candidate() {
     Subject subject = new Subject(Recovered.fresh(THREE), false);
     subject.sync();
     return subject;
   }
 
-  /// A follower in the ballot of B with something accepted.
+  /// Returns a recovered state with the given promise, chosen slot and accepted entries.
   static Recovered recovered(Ballot promised, long chosen, Entry... accepted) {
     return new Recovered(promised, 0, 0, THREE, chosen, List.of(accepted), 0, false);
   }
@@ -115,12 +116,12 @@ final class Subject implements Effects {
     participant.tick(now);
   }
 
-  /// That node gives this one support, asked for now.
+  /// Sends a heartbeat and receives support from `node` in response.
   void isSupportedBy(long node, long epoch) {
     support.received(node, new Support.Supported(support.heartbeat(now).sent(), epoch), now);
   }
 
-  /// This node gives that one support.
+  /// Grants this node's support to `node`.
   void supports(long node) {
     support.heard(node, new Support.Heartbeat(0, 1), now);
   }
@@ -130,7 +131,7 @@ final class Subject implements Effects {
     return lease != null && lease.holds(now);
   }
 
-  /// What went to that node since the last look.
+  /// Removes and returns the messages of the given type that were sent to a node.
   <T extends Message> List<T> take(long to, Class<T> type) {
     List<T> found =
         sent.stream()

@@ -59,7 +59,7 @@ class SupportTest {
     assertThat(support.untilLapse(START + LEASE + 2)).isEqualTo(LEASE + 1);
   }
 
-  /// What ends before its time is there to be seen at once.
+  /// Support that ends early is reported as lapsed immediately.
   @Test
   void supportThatIsWithdrawnOrOfADeadProcessHasLapsedNow() {
     support.heard(A, heartbeat(1), START);
@@ -73,7 +73,7 @@ class SupportTest {
     assertThat(support.untilLapse(START + 1)).isEqualTo(Long.MAX_VALUE);
   }
 
-  /// A process that is stopped sees neither the beginning nor the end of an epoch.
+  /// A paused process may miss both the start and the end of an epoch.
   @Test
   void lapseIsSeenThoughItsEpochBeganAfterTheLastLook() {
     assertThat(support.lapsed(START)).isEmpty();
@@ -133,8 +133,8 @@ class SupportTest {
     assertThat(support.isHeld(A, START + 100 + Options.DEFAULT.heldNanos() - 1)).isTrue();
   }
 
-  /// Answers take longer than a lease for a while; the other hears every heartbeat, so its epoch
-  /// stays. Leaders here have fallen silent towards it.
+  /// For a while, responses take longer than a lease. The peer receives every heartbeat, so its
+  /// epoch is unchanged, but local leaders have stopped sending to it.
   @Test
   void supportThatWasMissedForAWhileIsNewsWhenItIsBack() {
     long sent = support.heartbeat(START + 10).sent();
@@ -155,7 +155,7 @@ class SupportTest {
     assertThat(support.isHeld(A, START + 100)).isFalse();
   }
 
-  /// The clock of this node stood still, for how long nobody here knows.
+  /// The local clock has stalled for an unknown time.
   @Test
   void inDoubtNothingCountsBeforeItIsGivenAgain() {
     long sent = support.heartbeat(START + 10).sent();
@@ -172,7 +172,7 @@ class SupportTest {
     assertThat(support.isHeld(A, again)).isTrue();
   }
 
-  /// Two threads ask, and the one that looked at the clock first comes last.
+  /// Two threads send heartbeats, and the one that read the clock first sends last.
   @Test
   void inDoubtNoAnswerCountsToWhatWasAskedBefore() {
     long sent = support.heartbeat(START + 100).sent();
@@ -183,7 +183,7 @@ class SupportTest {
     assertThat(support.isHeld(A, START + 101)).isFalse();
   }
 
-  /// A clock that has stood still may show the same time for a while.
+  /// A stalled clock may keep returning the same time.
   @Test
   void doubtThatComesTwiceInOneMomentEndsWhatWasHeld() {
     long sent = support.heartbeat(START).sent();
@@ -211,7 +211,7 @@ class SupportTest {
     assertThat(support.isInDoubt()).isFalse();
   }
 
-  /// Whatever the two clocks do within the bound, the holder stops counting before the giver does.
+  /// For any drift within the bound, support expires for the holder before it does for the grantor.
   @Test
   void theHolderStopsCountingBeforeTheGiver() {
     double fast = 1 + Options.DRIFT_PERCENT / 100.0;
@@ -222,7 +222,7 @@ class SupportTest {
     assertThat(heldForReal).isGreaterThan(givenForReal * 0.99);
   }
 
-  /// Support that was given on a slow clock is waited out on a fast one.
+  /// Covers the worst case: support granted on a slow clock and waited out on a fast one.
   @Test
   void theWaitAfterARestartOutlastsWhatWasGiven() {
     double fast = 1 + Options.DRIFT_PERCENT / 100.0;

@@ -1,4 +1,4 @@
-/// The protocol core, proven or broken: units and formats here, the world of seeds in `world`.
+/// Unit and format tests of the Paxos core. The seeded simulation is in the `world` subpackage.
 @NullMarked
 package dev.evenkeel.paxos;
 

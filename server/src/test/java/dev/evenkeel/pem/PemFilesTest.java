@@ -23,10 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Keys and certificates in the forms in which openssl and people leave them. What is refused comes
-/// with a command, which is run as it is told.
+/// Tests keys and certificates in the formats that OpenSSL and users produce. When a file is
+/// rejected, the test runs the conversion command from the error message.
 class PemFilesTest {
-  private static final Pattern ADVICE = Pattern.compile("name (.*) after this command: (.*)");
+  private static final Pattern ADVICE = Pattern.compile("use (.*) instead, after running: (.*)");
 
   @TempDir private static Path folder;
 
@@ -122,11 +122,11 @@ class PemFilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "pkcs8 -topk8 -passout pass:word, has a password, -passin pass:word",
-    "ec -aes256 -passout pass:word, has a password, -passin pass:word",
-    "pkey -outform DER, is in the form DER, ''",
-    "ec -outform DER, is in the form DER, ''",
-    "pkcs12 -export -inkey ec.pem -in node.crt -passout pass:word, is in the form PKCS #12,"
+    "pkcs8 -topk8 -passout pass:word, is password-protected, -passin pass:word",
+    "ec -aes256 -passout pass:word, is password-protected, -passin pass:word",
+    "pkey -outform DER, is in DER format, ''",
+    "ec -outform DER, is in DER format, ''",
+    "pkcs12 -export -inkey ec.pem -in node.crt -passout pass:word, is in PKCS #12 format,"
         + " -passin pass:word",
   })
   void commandConvertsAKeyThatIsRefused(String openssl, String what, String password)
@@ -143,7 +143,7 @@ class PemFilesTest {
   @ParameterizedTest
   @CsvSource({
     "x509 -trustout, TRUSTED CERTIFICATE, ''",
-    "pkcs12 -export -nokeys -passout pass:word, is in the form PKCS #12, -passin pass:word",
+    "pkcs12 -export -nokeys -passout pass:word, is in PKCS #12 format, -passin pass:word",
   })
   void commandConvertsACertificateThatIsRefused(String openssl, String what, String password)
       throws Exception {
@@ -156,8 +156,8 @@ class PemFilesTest {
                 .isEqualTo(certificates("node.crt")));
   }
 
-  /// Runs the command that a refusal tells, with what openssl would ask for, and gives the file
-  /// that is to be named.
+  /// Runs the command suggested in an error message, supplying the password, and returns the
+  /// converted file.
   private static String converted(Exception refusal, String password) throws Exception {
     Matcher advice = ADVICE.matcher(String.valueOf(refusal.getMessage()));
     assertThat(advice.find()).as(refusal.getMessage()).isTrue();
@@ -179,16 +179,16 @@ class PemFilesTest {
   @Test
   void filesThatWereMixedUpOrCutOffAreNamed() throws Exception {
     shell("head -n 3 ec.pem >half.pem; echo password >note.txt; : >empty.pem");
-    assertRefused("node.crt", "node.crt holds no private key, only CERTIFICATE");
-    assertRefused("half.pem", "half.pem is cut off: it has no line -----END PRIVATE KEY-----");
-    assertRefused("note.txt", "note.txt holds nothing in PEM form");
-    assertRefused("empty.pem", "empty.pem holds nothing in PEM form");
+    assertRefused("node.crt", "node.crt contains no private key, only CERTIFICATE");
+    assertRefused("half.pem", "half.pem is truncated: missing the line -----END PRIVATE KEY-----");
+    assertRefused("note.txt", "note.txt contains no PEM data");
+    assertRefused("empty.pem", "empty.pem contains no PEM data");
     assertThatExceptionOfType(GeneralSecurityException.class)
         .isThrownBy(() -> certificates("ec.pem"))
-        .withMessageContaining("ec.pem holds no certificate, only PRIVATE KEY");
+        .withMessageContaining("ec.pem contains no certificate, only PRIVATE KEY");
     assertThatExceptionOfType(IOException.class)
         .isThrownBy(() -> key("none.pem"))
-        .withMessage("there is no file " + folder.resolve("none.pem"));
+        .withMessage("file not found: " + folder.resolve("none.pem"));
   }
 
   private static void assertRefused(String file, String message) {

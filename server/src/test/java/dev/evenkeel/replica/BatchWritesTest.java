@@ -24,7 +24,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Writes that travel together are one entry, and yet each succeeds or fails alone.
+/// Tests that the writes of a batch form one log entry but succeed or fail independently.
 class BatchWritesTest {
   private static final long GROUP = OnePartition.TABLE.id();
 
@@ -106,7 +106,8 @@ class BatchWritesTest {
     assertThat(partition.read("locked")).isNull();
   }
 
-  /// A collection that is full takes nothing; what was drafted before and after stays.
+  /// A write to a full item collection is rejected without affecting the writes before and after
+  /// it.
   @Test
   void aRefusedWriteLeavesItsDraftAsItWas() {
     Draft draft = Draft.open(7);

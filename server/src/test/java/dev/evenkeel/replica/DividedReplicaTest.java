@@ -27,7 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Two partitions of a table on one node: each answers for its own keys, and keeps to them.
+/// Tests that two partitions of one table on the same node each serve and modify only their own
+/// keys.
 public class DividedReplicaTest {
   private static final Partitioning TABLE = new Partitioning(100, 2);
   private static final TableSchema SCHEMA =
@@ -35,7 +36,7 @@ public class DividedReplicaTest {
   private static final String LOW = key(0);
   private static final String HIGH = key(1);
 
-  /// One that lies in that partition.
+  /// Returns a key that belongs to the given partition.
   private static String key(int ordinal) {
     return IntStream.range(0, 1_000)
         .mapToObj(number -> "key" + number)

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What is left of a replica that is removed.
+/// Tests the state that remains after a replica is removed.
 public class DroppedReplicaTest {
   private static final long GROUP = OnePartition.TABLE.id() + 1;
 
@@ -36,7 +36,8 @@ public class DroppedReplicaTest {
     partition.close();
   }
 
-  /// Called in a mutant's own classes: what is found; empty for nothing.
+  /// The entry point for mutation testing. Returns the failure message, or an empty string if the
+  /// checks pass.
   public static String verdict(long ignored) throws IOException {
     DroppedReplicaTest test = new DroppedReplicaTest();
     try {
@@ -55,7 +56,7 @@ public class DroppedReplicaTest {
     return ReplicaState.decode(GROUP, Objects.requireNonNull(state));
   }
 
-  /// As where nothing is applied yet of the ballot that was promised last.
+  /// Clears the stored promise, as if no entry of the last promised ballot had been applied yet.
   private void unsavePromise() {
     SerialWork.await(
         replica.serial(),
@@ -65,7 +66,7 @@ public class DroppedReplicaTest {
         });
   }
 
-  /// A replica that is opened later must use no ballot twice.
+  /// A later replica of the group must not reuse a ballot.
   @Test
   void itsPromiseStaysThoughNoCheckpointHasSavedIt() throws IOException {
     dropAndLookAtItsPromise();
@@ -80,7 +81,7 @@ public class DroppedReplicaTest {
     assertThat(stored().promised()).isEqualTo(promised);
   }
 
-  /// Else the log would let go of what the store still takes for a member.
+  /// Otherwise the log would drop the records of a replica that the store still lists as a member.
   @Test
   void itIsThereUntilTheStoreKnowsThatItIsGone() throws IOException {
     dropWhileTheStoreTakesNothing();
@@ -111,7 +112,7 @@ public class DroppedReplicaTest {
     assertThat(stored().phase()).isEqualTo(ReplicaState.Phase.REMOVED);
   }
 
-  /// A snapshot that was on its way comes to its end, for instance.
+  /// For example, a snapshot installation that was in progress might complete after the drop.
   @Test
   void nothingThatWasUnderWayBringsItBack() throws IOException {
     ReplicaState before = replica.state();
@@ -121,7 +122,7 @@ public class DroppedReplicaTest {
     assertThat(stored().phase()).isEqualTo(ReplicaState.Phase.REMOVED);
   }
 
-  /// The log lets go of the former replica at a checkpoint, which nothing else asks for.
+  /// The log releases the former replica only at a checkpoint, which nothing else would trigger.
   @Test
   void anotherIsTakenInThoughTheNodeWritesLittle() throws Exception {
     StorageNode node = partition.node();
@@ -134,8 +135,8 @@ public class DroppedReplicaTest {
     assertThat(node.replica(GROUP)).isNotNull();
   }
 
-  /// What this node had voted for is gone: with a majority that counts on it an acknowledged write
-  /// could be lost.
+  /// This node's earlier votes are gone, so a quorum that relied on them could lose an acknowledged
+  /// write.
   @Test
   void onlyALeaderHasItJoinAgain() throws Exception {
     StorageNode node = partition.node();
@@ -148,11 +149,11 @@ public class DroppedReplicaTest {
         new NodeMessage.Open(Partition.whole(GROUP), 3, true, both, Ballot.NONE, true);
     assertThat(node.drop(GROUP)).isEmpty();
     awaitRemoved(node, open);
-    assertThat(node.open(open)).contains("only a leader");
+    assertThat(node.open(open)).contains("only the leader");
     assertThat(node.replica(GROUP)).isNull();
   }
 
-  /// Asks until the log has let go of the former replica.
+  /// Retries opening the replica until the log has released the former one.
   private static void awaitRemoved(StorageNode node, NodeMessage.Open open) throws Exception {
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
     while (node.open(open).contains("is being removed") && System.nanoTime() - until < 0) {
@@ -160,7 +161,7 @@ public class DroppedReplicaTest {
     }
   }
 
-  /// The checkpoint had asked before.
+  /// Covers a checkpoint that selected the replica before it was dropped.
   @Test
   void aCheckpointDoesNotBringItBack() throws IOException {
     unsavePromise();

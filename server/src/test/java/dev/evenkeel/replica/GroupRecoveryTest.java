@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// What a node finds of partitions that were split, where its store has fallen back and its log has
-/// not.
+/// Tests recovery, including that of split partitions, when a crash has reverted the store but not
+/// the log.
 class GroupRecoveryTest {
   private static final long SELF = 1;
   private static final Ballot BALLOT = new Ballot(1, SELF);
@@ -93,7 +93,8 @@ class GroupRecoveryTest {
     read(recovery, LEFT, born(LEFT, PARENT));
     read(recovery, RIGHT, born(RIGHT, PARENT));
     read(recovery, PARENT, LogRecords.line(new AcceptorRecord.Based(5, MEMBERS), 0));
-    // The end of the left child is not in the log any more, but a child of it is.
+    // The log no longer has the left child's split entry, but it has a record of one of its
+    // children.
     Partition later = LEFT.split(new Bytes(new byte[] {0x40}), 30).getFirst();
     read(recovery, later, born(later, LEFT));
     List<ReplicaState> found =
@@ -119,7 +120,7 @@ class GroupRecoveryTest {
     assertItemsAreLeftIn(RIGHT);
   }
 
-  /// Up to where the log is passed on to nobody, where it holds those records.
+  /// Recovers from the given records and returns the slot up to which the log counts as truncated.
   private long truncated(AcceptorRecord... records) throws IOException {
     return recovered(records).truncated();
   }
@@ -168,7 +169,7 @@ class GroupRecoveryTest {
     store(ReplicaState.first(PARENT, MEMBERS));
     assertThatIOException()
         .isThrownBy(() -> recovered(noop(7, 6), noop(8, 7)))
-        .withMessage("group 7 misses slots up to 6 in the log");
+        .withMessage("group 7 is missing slots up to 6 in the log");
     AcceptorRecord marker = new AcceptorRecord.Based(MembershipMarker.SLOT, MEMBERS);
     assertThat(recovered(noop(7, 6), noop(8, 7), marker, noop(1, 0), noop(2, 1)).applied()).isOne();
   }
@@ -186,7 +187,7 @@ class GroupRecoveryTest {
     Ballot later = new Ballot(2, 2);
     AcceptorRecord overtaken =
         new AcceptorRecord.Accepted(new Entry(1, BALLOT, new Value.Command(new byte[1])), 0);
-    // The power fails before the log has this one.
+    // Simulate a power failure after this entry is applied but before it is in the log.
     apply(new Entry(1, later, new Value.Noop()));
 
     assertThat(truncated(overtaken)).isEqualTo(1);

@@ -39,7 +39,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A node without peers, in memory, with one partition at first; its table has the string key `pk`.
+/// A single in-memory storage node for tests. It starts with one partition, whose table has the
+/// string key `pk`.
 public final class OnePartition implements AutoCloseable {
   public static final TableSchema TABLE =
       new TableSchema(
@@ -124,7 +125,7 @@ public final class OnePartition implements AutoCloseable {
     return node;
   }
 
-  /// The node's, which is real but for its disk.
+  /// Returns the node's environment, which is real except for the disk.
   public Environment environment() {
     return environment;
   }
@@ -133,7 +134,7 @@ public final class OnePartition implements AutoCloseable {
     return store;
   }
 
-  /// Has the node hear of another's wall clock.
+  /// Simulates a wall clock reading from a peer.
   public void hear(long other, long wallMicros) {
     replica().clocks().heard(other, wallMicros);
   }
@@ -158,7 +159,7 @@ public final class OnePartition implements AutoCloseable {
     return all.orTimeout(30, TimeUnit.SECONDS).join();
   }
 
-  /// Has the replica read again what it keeps in memory of its store, as after a start.
+  /// Reloads the replica's in-memory state from the store, as on startup.
   public void reload() {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     replica()
@@ -179,7 +180,7 @@ public final class OnePartition implements AutoCloseable {
     return write(key, new ItemWrite.Change.Put(item));
   }
 
-  /// An item whose attribute `name` is a number.
+  /// Returns an item with a numeric attribute of the given name.
   public static BinaryItem item(String key, String name, long number) {
     return BinaryItem.of(
         Map.of("pk", new AttributeValue.S(key), name, AttributeValue.N.of(number)));
@@ -189,7 +190,7 @@ public final class OnePartition implements AutoCloseable {
     return write(key, new ItemWrite.Change.Put(item));
   }
 
-  /// @param now seconds since 1970
+  /// @param now the current time in epoch seconds
   public WriteOutcome expire(String key, long now) {
     return write(key, new ItemWrite.Change.Expire(now));
   }

@@ -18,7 +18,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// A node crashes while its log still holds records of a replica that it has removed.
+/// Tests recovery from a crash while the log still holds records of a removed replica.
 public class RejoinTest {
   private static final long GROUP = OnePartition.TABLE.id() + 1;
   private static final long BASE = 3;

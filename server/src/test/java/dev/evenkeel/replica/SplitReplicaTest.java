@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// A partition of the only node of a region ends, and two others go on in its place.
+/// Tests splitting a partition into two children on a single node.
 public class SplitReplicaTest {
   private static final long PARENT = OnePartition.TABLE.id();
   private static final long LEFT = 20;

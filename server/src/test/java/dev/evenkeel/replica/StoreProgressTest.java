@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What a checkpoint may count on.
+/// Tests the state that a checkpoint saves.
 public class StoreProgressTest {
-  /// What is done in the replica's own thread.
+  /// A task that runs on the replica's serial executor.
   private interface Work<T> {
     T run() throws IOException;
   }
@@ -34,8 +34,9 @@ public class StoreProgressTest {
     partition.close();
   }
 
-  /// Called in a mutant's own classes: what is found; empty for nothing. A replica that has died of
-  /// the bug, in this thread or in another, answers nothing any more and is not closed.
+  /// The entry point for mutation testing. Returns the failure message, or an empty string if the
+  /// check passes. The replica is not closed, because one that the bug has crashed no longer
+  /// responds.
   public static String verdict(long ignored) throws IOException {
     try {
       new StoreProgressTest().applyBeforeTheTurnOfACheckpoint();
@@ -63,8 +64,8 @@ public class StoreProgressTest {
     return new Entry(slot, new Ballot(1, 1), new Value.Noop());
   }
 
-  /// An entry is applied between the checkpoint's question and its turn. The state of before would
-  /// have the store forget that entry.
+  /// An entry is applied after the checkpoint is requested but before it runs. Saving the earlier
+  /// state would lose that entry.
   @Test
   void aCheckpointSavesWhatIsAppliedWhenItsTurnComes() {
     applyBeforeTheTurnOfACheckpoint();
@@ -91,7 +92,7 @@ public class StoreProgressTest {
     partition.put("a", "1");
     onSerial(() ->
         assertThatThrownBy(() -> replica.applier().replace(before, null))
-            .hasMessageContaining("the state goes back from SERVING"));
+            .hasMessageContaining("replica state regresses from SERVING"));
   }
 
   @Test

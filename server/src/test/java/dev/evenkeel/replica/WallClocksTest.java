@@ -6,7 +6,7 @@ import dev.evenkeel.environment.Clock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// Whose clock is believed.
+/// Tests when a node trusts its own wall clock.
 class WallClocksTest {
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -33,7 +33,7 @@ class WallClocksTest {
     micros += time.toNanos() / 1_000;
   }
 
-  /// Another node whose clock is ahead of this one's.
+  /// Records a reading from a peer whose clock is ahead of the local one by the given amount.
   private void hear(long node, Duration ahead) {
     clocks.heard(node, micros + ahead.toNanos() / 1_000);
   }

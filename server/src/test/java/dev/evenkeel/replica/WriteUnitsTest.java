@@ -19,7 +19,7 @@ class WriteUnitsTest {
           .definition();
   private final WriteUnits units = new WriteUnits(List.of(global));
 
-  /// Two units of the item, five of a local index.
+  /// Two units for the item and five for a local index.
   private final WriteOutcome.Effect effect =
       new WriteOutcome.Effect(0, 2_000, Map.of("local", 10L, global.name(), 100L), 0);
 

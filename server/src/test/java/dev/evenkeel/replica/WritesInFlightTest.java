@@ -23,7 +23,7 @@ class WritesInFlightTest {
       StorageReplica replica = partition.replica();
       int fit = Math.toIntExact(Options.DEFAULT.openBytes() / VALUE_BYTES);
       List<CompletableFuture<WriteOutcome>> outcomes = new ArrayList<>();
-      // All are in the queue before any runs, and so before any is said to be durable.
+      // Queue all writes before any of them runs, so that none can become durable in between.
       replica
           .serial()
           .execute(() -> {

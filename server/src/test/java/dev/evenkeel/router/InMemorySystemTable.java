@@ -11,23 +11,23 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// A system table in memory, with the conditions of the real one.
+/// An in-memory system table with the same conditional write semantics as the real one.
 public final class InMemorySystemTable implements SystemTable {
   private final TreeMap<String, BinaryItem> items = new TreeMap<>();
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// Run once before the next conditional write is judged, as another node's write would.
+  /// Runs once before the next conditional write is evaluated, to simulate another node's write.
   private @Nullable Runnable interference;
 
-  /// Whether the next write is stored and then answered with an error.
+  /// Whether the next write is applied but then reported as failed.
   private boolean unknownOutcome;
 
-  /// Lets another writer come in before the next conditional write.
+  /// Schedules a competing write to run just before the next conditional write.
   public void interfere(Runnable write) {
     interference = write;
   }
 
-  /// Makes the outcome of the next write unknown to its writer.
+  /// Makes the next write succeed but return an error, so that the writer cannot know its outcome.
   public void loseAnswer() {
     unknownOutcome = true;
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What a router has that only finds out where partitions are: routes, and no replica anywhere.
+/// A stub with routes but no replicas, for routers that only look up partitions.
 public class NoReplicas implements Replicas {
   private final RouteMap routes;
 

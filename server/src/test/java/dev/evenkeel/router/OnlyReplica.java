@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A region whose only replica, of whatever group is asked for, is in this process.
+/// A stub that resolves every group to the same local replica.
 public record OnlyReplica(Supplier<StorageReplica> replica) implements Replicas {
   @Override
   public StorageReplica leaderHere(long group) {

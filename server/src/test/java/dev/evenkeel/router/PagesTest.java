@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// A page reads alike, whatever partitions it comes from.
+/// Checks that a page has the same contents regardless of how many partitions it spans.
 public class PagesTest {
   private static final long TABLE = 100;
   private static final Partitioning DIVIDED = new Partitioning(TABLE, 7);
@@ -34,7 +34,7 @@ public class PagesTest {
     return items;
   }
 
-  /// What a partition has of a page; nothing of another one.
+  /// Reads one partition's part of a page, and checks that the range stays within that partition.
   private static Page read(long group, PageRead read) {
     Partition partition =
         DIVIDED.all().stream().filter(each -> each.group() == group).findFirst().orElseThrow();

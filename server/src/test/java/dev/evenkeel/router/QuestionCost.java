@@ -15,16 +15,17 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
 
-/// Measures what routing costs a request: to find the partition of its key, the route, and to put
-/// down the question for MemDS, which is in this process. Prints the time and the memory that the
-/// thread takes for it, and the processor time of the process, in which the answer is.
+/// Measures the per-request cost of routing: finding the key's partition and route, and enqueuing
+/// the lookup for an in-process MemDS. Prints the CPU time and allocations of the calling thread
+/// and of the whole process, which includes serving the lookups.
 final class QuestionCost {
   private static final int PARTITIONS = 100;
   private static final int KEYS = 1_000;
   private static final int REQUESTS = 1_000_000;
   private static final int ROUNDS = 5;
 
-  /// So that questions find room, as those of requests do, which take longer.
+  /// Pauses after this many lookups so that the queue does not overflow. Real requests are slow
+  /// enough to avoid that.
   private static final int BURST = 300;
 
   private QuestionCost() {}

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Tables for tests.
+/// Table fixtures for tests.
 public final class Tables {
   private Tables() {}
 
-  /// A table with a sort key, a local index, and something in every field.
+  /// Returns a table with a sort key, a local index, and a value in every field.
   public static Table rich(long id, String name, Table.Status status) {
     KeySchema.KeyAttribute hash = new KeySchema.KeyAttribute("pk", AttributeValue.Type.S);
     KeySchema.KeyAttribute sort = new KeySchema.KeyAttribute("sk", AttributeValue.Type.N);
@@ -58,7 +58,7 @@ public final class Tables {
         status);
   }
 
-  /// An index of such a table whose partition is still to be made.
+  /// Returns a global index for such a table, before its partition has been created.
   public static TableIndex index(long id, String name) {
     KeySchema.KeyAttribute hash = new KeySchema.KeyAttribute("pk", AttributeValue.Type.S);
     KeySchema.KeyAttribute sort = new KeySchema.KeyAttribute("sk", AttributeValue.Type.N);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Each side knows why a node is not connected.
+/// Tests that each side reports why its peer is unreachable.
 @Tag("extended")
 class AbsenceTest {
   private static final long ONE = NodeIdentity.of(1, 1);
@@ -38,7 +38,7 @@ class AbsenceTest {
         .anyMatch(each -> each.node() == node && each.why().kind() == kind);
   }
 
-  /// Starts both, and waits until each says so of the other.
+  /// Starts both nodes and waits until each reports the expected failure for the other.
   private static void require(
       @Nullable TlsFiles one, Kind seenByFirst, @Nullable TlsFiles two, Kind seenBySecond)
       throws Exception {

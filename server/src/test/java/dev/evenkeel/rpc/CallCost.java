@@ -7,11 +7,11 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/// Measures what a call costs over this machine's loopback interface: processor time of both sides
-/// together, with so many calls in flight, each answered with as many bytes as were sent. A
-/// program, not a test.
+/// A benchmark that measures the CPU time per call over loopback, for both sides combined. It keeps
+/// a fixed number of calls in flight, and each response is as large as its request. Run it as a
+/// program; it is not a test.
 ///
-/// Arguments: calls in flight, payload bytes, rounds of three seconds.
+/// Arguments: calls in flight, payload bytes, number of three-second rounds.
 final class CallCost {
   private static final long ONE = NodeIdentity.of(1, 1);
   private static final long TWO = NodeIdentity.of(2, 2);
@@ -75,7 +75,7 @@ final class CallCost {
     }
   }
 
-  /// Calls again as soon as it has an answer.
+  /// Issues the next call as soon as it receives a response.
   private static final class Caller implements Consumer<CallOutcome<Note>> {
     private final Messenger<Note> messenger;
     private final Note request;

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/// An authority and the certificates that it issues, made by the JDK's keytool.
+/// A test certificate authority (CA) that issues certificates with the JDK's keytool.
 public final class Certificates {
   private static final String PASSWORD = "password";
 
@@ -41,9 +41,9 @@ public final class Certificates {
     return certificates;
   }
 
-  /// The files of a node whose certificate names it so.
+  /// Issues a certificate for the DNS name `name` and returns the node's TLS files.
   ///
-  /// @param more what keytool is told besides
+  /// @param more additional keytool arguments
   public TlsFiles issue(String name, String... more)
       throws IOException, InterruptedException, GeneralSecurityException {
     List<String> arguments = new ArrayList<>(List.of("-signer", "authority"));

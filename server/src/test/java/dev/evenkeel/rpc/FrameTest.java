@@ -70,7 +70,7 @@ class FrameTest {
     assertThatThrownBy(() -> Frame.parse(with(1, 0))).hasMessageContaining("kind 0");
   }
 
-  /// A frame that differs in one byte, with the checksum that goes with it.
+  /// Returns a frame with one byte changed and its checksum recomputed.
   private static ByteBuffer with(int at, int value) {
     ByteBuffer frame = copy(request());
     frame.put(at, (byte) value);

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Who is refused, and that both sides are told why.
+/// Tests which peers the handshake rejects, and that both sides learn the reason.
 class HandshakeTest {
   private static final long ONE = NodeIdentity.of(1, 0xaa);
   private static final long TWO = NodeIdentity.of(2, 0xbb);
@@ -67,7 +67,7 @@ class HandshakeTest {
     world.node(1).kill();
     TestNode old = start(1, hello("here", ONE, 4, 2));
     world.await(() -> !old.refusals.isEmpty());
-    bothHear(three, old, Reason.OLDER_LIFE, "started 4 times, but 5 starts are known", "old copy");
+    bothHear(three, old, Reason.OLDER_LIFE, "reports 4 starts, but 5 starts are known", "old copy");
   }
 
   @Test
@@ -75,7 +75,7 @@ class HandshakeTest {
     TestNode three = start(3, hello("here", NodeIdentity.of(3, 0xcc), 1, 3));
     TestNode one = start(1, hello("here", ONE, 5, 1));
     world.await(() -> three.messenger.connected().contains(ONE));
-    // A copy of the directory of node 1, started later.
+    // Start a copy of node 1's data directory with a higher start count.
     TestNode copy = start(4, hello("here", ONE, 6, 2));
     world.await(() -> reasons(three).contains(Reason.CLONED));
     world.pass(5 * Peer.SILENCE_MAX.toNanos());
@@ -91,7 +91,7 @@ class HandshakeTest {
     TestNode three = start(3, hello("here", NodeIdentity.of(3, 0xcc), 1, 3));
     start(1, hello("here", ONE, 5, 1));
     world.await(() -> three.messenger.connected().contains(ONE));
-    // Without power nothing closes the connection.
+    // After a power loss, the connection is not closed.
     world.node(1).crash();
     start(1, hello("here", ONE, 6, 2));
     long from = world.simulator.nowNanos();
@@ -148,7 +148,7 @@ class HandshakeTest {
     assertThat(Hello.decode(MessageInput.of(out.toBytes()))).isEqualTo(hello);
   }
 
-  /// Both sides hear that one refuses the other, one of them because the other says so.
+  /// Asserts that both nodes report the rejection, and that one of them received it from its peer.
   private void bothHear(TestNode a, TestNode b, Reason reason, String... words) {
     world.await(() -> hears(a, reason, words) && hears(b, reason, words));
     assertThat(a.messenger.connected()).isEmpty();
@@ -172,7 +172,7 @@ class HandshakeTest {
     return node.refusals.stream().map(Refusal::reason).toList();
   }
 
-  /// At that address, whatever the identity says.
+  /// Starts a node at the given address, regardless of the node number in its identity.
   private TestNode start(int address, Hello hello) throws IOException {
     Environment environment = world.start(world.node(address));
     NetworkMessenger<Note> messenger = world.messenger(environment, RpcLimits.DEFAULT, hello);

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/// Several nodes in one process, each with an environment of its own.
+/// Tests the in-process messenger, with a separate environment for each node.
 class LocalMessengerTest extends MessengerContract {
   private static final long ONE = NodeIdentity.of(1, 1);
   private static final long TWO = NodeIdentity.of(2, 2);
@@ -109,7 +109,7 @@ class LocalMessengerTest extends MessengerContract {
     public void request(long from, Note request, Consumer<Note> answer) {}
   }
 
-  /// Stays with its first message until it is told to go on.
+  /// A receiver that blocks on its first message until it is released.
   private static final class Stuck implements Receiver<Note> {
     private final CountDownLatch entered = new CountDownLatch(1);
     private final CountDownLatch leave = new CountDownLatch(1);

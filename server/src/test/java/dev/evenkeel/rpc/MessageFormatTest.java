@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// Protobuf's own library reads what we write and writes what we read.
+/// Tests wire compatibility with the protobuf library in both directions.
 class MessageFormatTest {
   private static final long[] NUMBERS = {
     0, 1, 127, 128, 16_383, 16_384, Integer.MAX_VALUE, Long.MAX_VALUE, -1, Long.MIN_VALUE
@@ -180,8 +180,8 @@ class MessageFormatTest {
 
   @Test
   void everyBrokenRuleHasItsException() {
-    assertThatThrownBy(() -> first(0x0a, 5, 1).view()).hasMessageContaining("cut off");
-    assertThatThrownBy(() -> first(0x09, 1, 2, 3).fixed64()).hasMessageContaining("cut off");
+    assertThatThrownBy(() -> first(0x0a, 5, 1).view()).hasMessageContaining("truncated");
+    assertThatThrownBy(() -> first(0x09, 1, 2, 3).fixed64()).hasMessageContaining("truncated");
     assertThatThrownBy(() -> first(0x08, 1).bytes()).hasMessageContaining("wire type 0");
     assertThatThrownBy(() -> first(0x0b)).hasNoCause();
     assertThatThrownBy(() -> first(0x00)).hasMessageContaining("number 0");
@@ -193,7 +193,8 @@ class MessageFormatTest {
         .hasMessageContaining("out of bounds");
   }
 
-  /// At the first field of those bytes; a second look finds the end or throws.
+  /// Returns a reader positioned at the first field. For the unsupported wire type 3, it also
+  /// advances past that field, which throws.
   private static MessageInput first(int... bytes) throws IOException {
     byte[] message = new byte[bytes.length];
     for (int i = 0; i < bytes.length; i++) {

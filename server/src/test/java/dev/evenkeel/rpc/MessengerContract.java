@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What holds for every messenger.
+/// The behavior that every messenger must have.
 abstract class MessengerContract {
   private static final long ONE = NodeIdentity.of(1, 11);
   private static final long TWO = NodeIdentity.of(2, 22);

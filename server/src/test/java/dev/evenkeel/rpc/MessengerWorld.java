@@ -2,20 +2,20 @@ package dev.evenkeel.rpc;
 
 import java.util.function.BooleanSupplier;
 
-/// Where messengers are tested: it makes them, and lets time pass until something has happened.
+/// A test environment that creates messengers and waits for conditions in real or virtual time.
 interface MessengerWorld extends AutoCloseable {
-  /// A messenger that is not started yet and knows where all others are.
+  /// Creates a messenger that has not been started and can resolve the other nodes' addresses.
   Messenger<Note> messenger(long identity, RpcLimits limits);
 
-  /// The messenger has been started: it is to know the others.
+  /// Connects a newly started messenger to the other nodes.
   default void started(Messenger<Note> messenger) {}
 
-  /// Something has happened that a test may wait for.
+  /// Signals a state change that a test may be waiting for.
   void changed();
 
-  /// Waits until it holds.
+  /// Waits until the condition holds.
   ///
-  /// @throws AssertionError when it does not come to hold
+  /// @throws AssertionError if the wait times out
   void await(BooleanSupplier condition) throws InterruptedException;
 
   @Override

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Nodes that prove who they are.
+/// Tests mutual TLS authentication between nodes.
 class MutualTlsTest {
   private static final long ONE = NodeIdentity.of(1, 1);
   private static final long TWO = NodeIdentity.of(2, 2);

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Trouble on the way, over the simulated network.
+/// Tests the network messenger under faults in the simulated network.
 class NetworkMessengerTest {
   private static final long SECOND = 1_000_000_000L;
   private static final long ONE = NodeIdentity.of(1, 1);

@@ -2,15 +2,15 @@ package dev.evenkeel.rpc;
 
 import java.io.IOException;
 
-/// The message of these tests.
+/// The message type used in the transport tests.
 ///
-/// @param padding bytes behind the number, so that notes can be large
+/// @param padding the number of filler bytes after the number, for creating large messages
 record Note(long number, int padding) {
   static Note of(long number) {
     return new Note(number, 0);
   }
 
-  /// Refuses what the test says is unreadable: a negative number.
+  /// A codec that fails on negative numbers, so that tests can send undecodable messages.
   static final class Codec implements MessageCodec<Note> {
     @Override
     public void encode(Note note, MessageOutput out) {

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Whatever goes wrong, each call has one outcome, and the outcome is true.
+/// Tests that under random faults each call has exactly one outcome, and that it matches what
+/// happened.
 @Tag("seeded")
 class OutcomesTest {
   private static final long MILLI = 1_000_000;
@@ -26,7 +27,7 @@ class OutcomesTest {
   private static final long ONE = NodeIdentity.of(1, 1);
   private static final long TWO = NodeIdentity.of(2, 2);
 
-  /// @param seconds the lives of node 2, one after the other
+  /// @param seconds the successive runs of node 2
   private record Run(
       SimulatedWorld world, Map<Long, TestNode.Outcomes> calls, List<TestNode> seconds) {
     Set<Long> received() {

@@ -1,6 +1,6 @@
 package dev.evenkeel.rpc;
 
-/// The contract over sockets.
+/// Runs the messenger contract over real sockets.
 class RealMessengerTest extends MessengerContract {
   @Override
   MessengerWorld open() {

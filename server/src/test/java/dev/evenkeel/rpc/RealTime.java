@@ -4,7 +4,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// Waiting in real time, for what another thread does.
+/// Waits in real time for a condition that another thread makes true.
 public final class RealTime {
   private static final long SECONDS_MAX = 60;
 
@@ -14,7 +14,8 @@ public final class RealTime {
     changes.release();
   }
 
-  /// Looks again after each change, and now and then for what nobody announces.
+  /// Waits for the condition. Rechecks it after each signaled change, and periodically in case a
+  /// change is not signaled.
   public void await(BooleanSupplier condition) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
     while (!condition.getAsBoolean()) {

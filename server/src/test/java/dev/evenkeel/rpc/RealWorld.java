@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Nodes 1 to 3 on sockets of this machine's loopback interface.
+/// Runs nodes 1 to 3 on real loopback sockets.
 final class RealWorld implements MessengerWorld {
   private static final int NODES = 3;
 
@@ -34,10 +34,10 @@ final class RealWorld implements MessengerWorld {
   private final AtomicReference<Throwable> bug = new AtomicReference<>();
   private long life;
 
-  /// How often somebody asked for an address.
+  /// The number of address lookups so far.
   final AtomicInteger attempts = new AtomicInteger();
 
-  /// @param certificates of each node; null: plain
+  /// @param certificates returns each node's TLS files, or null for plaintext
   RealWorld(IntFunction<@Nullable TlsFiles> certificates) {
     this.certificates = certificates;
   }

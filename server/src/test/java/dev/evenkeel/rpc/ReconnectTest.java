@@ -14,29 +14,29 @@ import java.util.List;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 
-/// When a node tries again to connect to one whose process is dead.
+/// Tests the backoff between attempts to reconnect to a node whose process is dead.
 class ReconnectTest {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
   private static final long ONE = NodeIdentity.of(1, 1);
   private static final long TWO = NodeIdentity.of(2, 2);
 
-  /// Before the second attempt; each pause is twice the one before, up to the longest.
+  /// The delay before the second attempt. Each later delay doubles, up to the maximum.
   private static final long FIRST_PAUSE_NANOS = 100 * MILLI;
 
   private static final long LONGEST_PAUSE_NANOS = 2 * SECOND;
 
-  /// For the refusal to come back, and timers that are late.
+  /// Allowance for the round trip of the refused connection and for late timers.
   private static final long SLACK_NANOS = 50 * MILLI;
 
   private static final long TIME_NANOS = 60 * SECOND;
 
   private final SimulatedWorld world = new SimulatedWorld(5);
 
-  /// When node 1 tried.
+  /// The times of node 1's connection attempts.
   private final List<Long> attempts = new ArrayList<>();
 
-  /// The environment of node 1, which counts.
+  /// Wraps node 1's environment to record its connection attempts.
   private record Counted(Environment real, IntConsumer attempt) implements Environment, Network {
     @Override
     public Clock clock() {
@@ -109,7 +109,8 @@ class ReconnectTest {
     assertThat((long) attempts.size()).isGreaterThan(TIME_NANOS / LONGEST_PAUSE_NANOS);
   }
 
-  /// All nodes of a region look for one that is gone: they shall not come all at once.
+  /// Every node in a cluster reconnects to a lost node, so the attempts must be spread out by
+  /// jitter.
   @Test
   void pausesAreSpread() throws IOException {
     start();

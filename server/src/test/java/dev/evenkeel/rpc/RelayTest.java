@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Nodes 1 and 2 cannot reach each other, and both reach node 3.
+/// Tests relaying when nodes 1 and 2 cannot reach each other but both can reach node 3.
 class RelayTest {
   private static final long SECOND = 1_000_000_000;
   private static final long ONE = NodeIdentity.of(1, 1);
@@ -141,7 +141,7 @@ class RelayTest {
   void noTunnelRunsOverAnotherTunnel() throws Exception {
     TestNode four = TestNode.start(world, NodeIdentity.of(4, 4));
     four.awaitPeers(one, two, three);
-    // What remains is the chain 1, 3, 4, 2.
+    // Only the chain of links 1-3, 3-4 and 4-2 remains.
     cutBothWays(1, 2);
     cutBothWays(1, 4);
     cutBothWays(2, 3);

@@ -1,6 +1,6 @@
 package dev.evenkeel.rpc;
 
-/// The contract over the simulated network.
+/// Runs the messenger contract over the simulated network.
 class SimulatedMessengerTest extends MessengerContract {
   @Override
   MessengerWorld open() {

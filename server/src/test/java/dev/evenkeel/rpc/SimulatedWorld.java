@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/// Nodes 1 to 3 in one thread under virtual time.
+/// Runs nodes 1 to 3 on one thread in virtual time.
 final class SimulatedWorld implements MessengerWorld {
   private static final int NODES = 3;
   private static final long WAIT_NANOS_MAX = 120_000_000_000L;
@@ -24,7 +24,7 @@ final class SimulatedWorld implements MessengerWorld {
     network = new SimulatedNetwork(simulator);
   }
 
-  /// In a new life of the node, its first process with that life number.
+  /// Starts or restarts the node and creates a messenger with its new start count.
   @Override
   public NetworkMessenger<Note> messenger(long identity, RpcLimits limits) {
     int number = NodeIdentity.node(identity);
@@ -49,7 +49,7 @@ final class SimulatedWorld implements MessengerWorld {
                 simulator, network, key, "node-" + key, (environment, store) -> environment));
   }
 
-  /// Starts the node's machine; what it serves is its environment.
+  /// Starts the node's machine and returns its environment.
   Environment start(SimulatedNode<Environment> node) {
     node.start();
     await(() -> node.service() != null);
@@ -65,7 +65,7 @@ final class SimulatedWorld implements MessengerWorld {
     connect(messenger, NODES);
   }
 
-  /// Tells the messenger of nodes 1 to `nodes`.
+  /// Connects the messenger to nodes 1 to `nodes`.
   static void connect(Messenger<Note> messenger, int nodes) {
     for (int node = 1; node <= nodes; node++) {
       if (node != NodeIdentity.node(messenger.self())) {
@@ -82,7 +82,7 @@ final class SimulatedWorld implements MessengerWorld {
     simulator.runUntil(condition, WAIT_NANOS_MAX);
   }
 
-  /// Lets time pass.
+  /// Advances virtual time.
   void pass(long nanos) {
     long until = simulator.nowNanos() + nanos;
     await(() -> simulator.nowNanos() >= until);

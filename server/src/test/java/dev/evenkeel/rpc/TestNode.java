@@ -9,14 +9,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/// A node that keeps what comes and answers as the test says.
+/// A test node that records what it receives and responds as the test directs.
 final class TestNode implements AutoCloseable {
   static final Duration LONG = Duration.ofSeconds(30);
 
   final Messenger<Note> messenger;
   final Queue<Note> received = new ConcurrentLinkedQueue<>();
 
-  /// Connections and first messages, as they were told.
+  /// Connection events and the first message received, in order.
   final List<String> news = new CopyOnWriteArrayList<>();
 
   final List<Refusal> refusals = new CopyOnWriteArrayList<>();
@@ -24,7 +24,7 @@ final class TestNode implements AutoCloseable {
   /// Bytes by which each response is larger than its request.
   volatile int responsePadding;
 
-  /// Answers that are held back.
+  /// Responses that are being withheld.
   final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
 
   volatile boolean holds;
@@ -52,7 +52,7 @@ final class TestNode implements AutoCloseable {
     return node;
   }
 
-  /// An answer is the request's number and one.
+  /// Responds to each request with the request's number plus one.
   private final class Reception implements Receiver<Note> {
     @Override
     public void message(long from, Note message) {
@@ -121,7 +121,7 @@ final class TestNode implements AutoCloseable {
     return outcomes;
   }
 
-  /// All outcomes of one call; there must be one.
+  /// Collects the outcomes of one call, of which there must be exactly one.
   final class Outcomes implements Consumer<CallOutcome<Note>> {
     private final List<CallOutcome<Note>> all = new CopyOnWriteArrayList<>();
 

@@ -1,5 +1,5 @@
-/// Tests of node-to-node messages. [MessengerContract] holds for every messenger; each
-/// [MessengerWorld] is one kind of messengers in one kind of environment.
+/// Tests of the node-to-node transport. [MessengerContract] applies to every messenger, and each
+/// [MessengerWorld] provides one messenger implementation in one environment.
 @NullMarked
 package dev.evenkeel.rpc;
 

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// S3Proxy: a server that speaks like S3, on this machine only, in a process of its own. Its
-/// buckets are folders.
+/// Runs S3Proxy, an S3-compatible server, in a separate process on loopback. Its buckets are
+/// directories.
 public final class BucketServer implements AutoCloseable {
   public static final String ACCESS_KEY = "builder";
   public static final String SECRET = "a secret of the tests";
 
-  /// The build puts it there; every module's tests run in their module's folder.
+  /// The build puts the JAR here. The path is relative to the module directory in which tests run.
   private static final Path PROGRAM = Path.of("..", "server", "target", "s3proxy.jar");
 
   private static final Pattern LISTENS = Pattern.compile("\\{127\\.0\\.0\\.1:([0-9]+)}");
@@ -30,11 +30,11 @@ public final class BucketServer implements AutoCloseable {
     this.endpoint = endpoint;
   }
 
-  /// Returns when it answers.
+  /// Starts the server and returns once it is listening.
   ///
-  /// @param folder of its own
+  /// @param folder a directory for the server's exclusive use
   public static BucketServer start(Path folder) throws IOException {
-    // From a relative one, S3Proxy lists nothing.
+    // S3Proxy lists nothing if its base directory is a relative path.
     Path buckets = Files.createDirectories(folder.toAbsolutePath().resolve("buckets"));
     Path settings =
         Files.write(

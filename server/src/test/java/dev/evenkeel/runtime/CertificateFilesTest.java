@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Certificates that others would not take are refused with the reason, and new ones are taken up.
+/// Tests that certificates that peers would not accept are rejected with a reason, and that new
+/// ones are reloaded.
 @Tag("extended")
 class CertificateFilesTest {
   @TempDir private static Path folder;
@@ -50,9 +51,9 @@ class CertificateFilesTest {
   @Test
   void aCertificateForOneUseIsRefused() throws Exception {
     requireRefused(
-        authority.issue("node-3", "-ext", "eku=serverAuth"), 3, "is not for TLS clients");
+        authority.issue("node-3", "-ext", "eku=serverAuth"), 3, "is not valid for TLS clients");
     requireRefused(
-        authority.issue("node-4", "-ext", "eku=clientAuth"), 4, "is not for TLS servers");
+        authority.issue("node-4", "-ext", "eku=clientAuth"), 4, "is not valid for TLS servers");
   }
 
   @Test
@@ -72,7 +73,7 @@ class CertificateFilesTest {
     requireRefused(
         new TlsFiles(good.certificate(), other.key(), good.authority()),
         1,
-        "the key is not that of the certificate");
+        "the key does not match the certificate");
   }
 
   @Test
@@ -81,7 +82,7 @@ class CertificateFilesTest {
     requireRefused(
         new TlsFiles(good.certificate(), good.key(), foreign.authority()),
         1,
-        "is not of an authority in --node-ca");
+        "was not issued by a CA in --node-ca");
   }
 
   @Test
@@ -95,7 +96,7 @@ class CertificateFilesTest {
     certificates.look();
     assertThat(certificates.current()).isSameAs(first);
 
-    // Half replaced: the key is still the old one.
+    // Replace only the certificate, so that it no longer matches the key.
     TlsFiles next = Certificates.in(folder.resolve("next")).issue("node-1");
     Files.copy(next.certificate(), files.certificate(), StandardCopyOption.REPLACE_EXISTING);
     certificates.look();
@@ -119,7 +120,7 @@ class CertificateFilesTest {
           .containsExactly(
               "TLS connections between nodes: the certificate of node-1",
               "TLS connections between nodes: the certificate of CN=authority",
-              "TLS connections of clients: the certificate of node-1");
+              "TLS connections from clients: the certificate of node-1");
     }
   }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DiskTest {
-  /// What both kinds of disk do alike.
+  /// The tests that both disk implementations must pass.
   abstract static class Contract {
     abstract Disk disk() throws IOException;
 

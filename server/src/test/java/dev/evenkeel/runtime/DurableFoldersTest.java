@@ -14,11 +14,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a power cut would leave of folders that were just made.
+/// Tests which newly created directories would survive a power loss.
 class DurableFoldersTest {
   @TempDir Path top;
 
-  /// Folders whose names a power cut would not take.
+  /// The directories whose names would survive a power loss.
   private final Set<Path> durable = new HashSet<>();
 
   private Path deepest = Path.of("");
@@ -37,7 +37,7 @@ class DurableFoldersTest {
     }
   }
 
-  /// A start that dies when it is about to sync for the time `syncs` + 1.
+  /// Simulates a process that crashes just before sync number `syncs` + 1.
   private void die(int syncs) {
     int[] left = {syncs};
     assertThatThrownBy(() ->

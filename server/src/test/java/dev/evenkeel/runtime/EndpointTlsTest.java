@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a server shows its clients, and by which name they reach it.
+/// Tests the certificate that a server presents to clients, and the host name that they must use.
 class EndpointTlsTest {
   @TempDir private static Path folder;
   private static Certificates authority;
@@ -66,9 +66,9 @@ class EndpointTlsTest {
     TlsFiles other = authority.issue("other.example.com");
     assertThatThrownBy(() -> EndpointTls.open(one.certificate(), other.key()))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("the key is not that of the certificate");
+        .hasMessageContaining("the key does not match the certificate");
     assertThatThrownBy(() -> EndpointTls.open(one.certificate(), one.certificate()))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("holds no private key");
+        .hasMessageContaining("contains no private key");
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Objects as files.
+/// Tests the file-based object store.
 class FolderObjectsTest extends ObjectStoreContract {
   @TempDir private Path folder;
 
@@ -35,7 +35,7 @@ class FolderObjectsTest extends ObjectStoreContract {
     ObjectStore objects = new FolderObjects(folder.resolve("archive"), 5 << 20);
     objects.put("log/1", new byte[1 << 20]);
     assertThatThrownBy(() -> objects.put("log/2", new byte[2 << 20]))
-        .hasMessage("the folder is full: it may take 5 MB (--archive-max)");
+        .hasMessage("the directory is full: its limit is 5 MB (--archive-max)");
     objects.put("log/3", new byte[1 << 20]);
     assertThat(objects.list("log/", "")).containsExactly("log/1", "log/3");
   }

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Names are looked up without anybody waiting for long.
+/// Tests that host names are resolved without blocking callers for long.
 class HostLookupsTest {
   private static final InetAddress FIRST = InetAddress.ofLiteral("10.0.0.1");
   private static final InetAddress SECOND = InetAddress.ofLiteral("10.0.0.2");
 
-  /// What the name server says; a host that it does not know where it is null.
+  /// The address that the fake DNS server returns; null for an unknown host.
   private volatile @Nullable InetAddress answer = FIRST;
 
-  /// Held while the name server is silent.
+  /// Blocks lookups while the fake DNS server is unresponsive.
   private volatile CountDownLatch silence = new CountDownLatch(0);
 
   private final AtomicInteger asked = new AtomicInteger();
@@ -49,7 +49,8 @@ class HostLookupsTest {
     lookups.close();
   }
 
-  /// A machine that is busy may need longer for the thread than the test has patience.
+  /// Retries until the address is returned, because a lookup can exceed the short timeout on a busy
+  /// machine.
   private void awaitAddress(InetAddress expected) {
     boolean isFound = false;
     while (!isFound) {

@@ -2,7 +2,7 @@ package dev.evenkeel.runtime;
 
 import dev.evenkeel.environment.ObjectStore;
 
-/// Objects in memory.
+/// Tests the in-memory object store.
 class MemoryObjectsTest extends ObjectStoreContract {
   @Override
   ObjectStore create() {

@@ -10,11 +10,11 @@ import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What every store of objects does alike.
+/// The tests that every object store implementation must pass.
 abstract class ObjectStoreContract {
   private ObjectStore objects;
 
-  /// An empty one.
+  /// Creates an empty store.
   abstract ObjectStore create() throws IOException;
 
   @BeforeEach

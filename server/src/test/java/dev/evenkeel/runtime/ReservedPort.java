@@ -6,9 +6,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/// Finds loopback ports on which nothing listens, and keeps them from tests that run in parallel.
+/// Finds unused loopback ports and reserves them against tests that run in parallel.
 ///
-/// A port that is only bound and closed can be assigned to another process at once. This class
+/// A port that is only bound and closed can be assigned to another process immediately. This class
 /// leaves a connection on the port in TIME_WAIT. Until that ends (60 s on Linux), the kernel does
 /// not assign the port automatically, but a server can still bind it by number.
 public final class ReservedPort {

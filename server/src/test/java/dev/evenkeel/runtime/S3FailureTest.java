@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What is said of answers that S3Proxy never gives.
+/// Tests the error messages for responses that S3Proxy never sends.
 class S3FailureTest {
   private HttpServer server;
   private S3Objects objects;
@@ -39,7 +39,7 @@ class S3FailureTest {
     server.stop(0);
   }
 
-  /// @param code none: an answer that is not S3's
+  /// @param code the S3 error code, or empty to send `text` without an error wrapper
   private void answer(int status, String code, String text) {
     String body = code.isEmpty() ? text : "<Error><Code>" + code + "</Code>" + text + "</Error>";
     server.createContext(
@@ -57,13 +57,13 @@ class S3FailureTest {
   @ParameterizedTest
   @CsvSource({
     "403, AccessDenied, the credentials need s3:ListBucket for the bucket",
-    "403, RequestTimeTooSkewed, set this one's",
-    "400, ExpiredToken, get new ones",
+    "403, RequestTimeTooSkewed, correct this machine's clock",
+    "400, ExpiredToken, refresh them",
     "301, PermanentRedirect, set AWS_REGION=eu-west-1",
     "307, TemporaryRedirect, set AWS_REGION=eu-west-1",
     "400, AuthorizationHeaderMalformed, set AWS_REGION=eu-west-1",
-    "503, SlowDown, it answers SlowDown",
-    "404, '', it answers 404 without a reason",
+    "503, SlowDown, the server returned SlowDown",
+    "404, '', the server returned HTTP 404 without an error code",
   })
   void anAnswerIsToldWithWhatHelps(int status, String code, String advice) {
     answer(status, code, "<Message>a secret</Message>");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Objects in a bucket of S3Proxy.
+/// Tests the S3 object store against S3Proxy.
 @Tag("extended")
 class S3ObjectsTest extends ObjectStoreContract {
   private static final String ACCESS_KEY = "aws.accessKeyId";
@@ -123,18 +123,18 @@ class S3ObjectsTest extends ObjectStoreContract {
   void aWrongSecretIsSaidAndNotShown() throws IOException {
     set(SECRET, "another secret");
     assertRefused(
-        objects(newBucket(), "", server.endpoint()), "the secret is not that of the access key");
+        objects(newBucket(), "", server.endpoint()), "the secret does not match the access key");
   }
 
   @Test
   void anUnknownAccessKeyIsSaidAndNotShown() throws IOException {
     set(ACCESS_KEY, "nobody");
-    assertRefused(objects(newBucket(), "", server.endpoint()), "the access key is not known there");
+    assertRefused(objects(newBucket(), "", server.endpoint()), "unknown access key");
   }
 
   @Test
   void aMissingBucketIsSaid() {
-    assertRefused(objects("none", "a", server.endpoint()), "there is no such bucket; create it");
+    assertRefused(objects("none", "a", server.endpoint()), "the bucket does not exist; create it");
   }
 
   @Test
@@ -142,13 +142,13 @@ class S3ObjectsTest extends ObjectStoreContract {
   void missingCredentialsAreSaid() throws IOException {
     set(ACCESS_KEY, null);
     set(SECRET, null);
-    // In the place of the profiles of whoever runs this.
+    // Keep the SDK from reading the developer's own profiles.
     set("aws.configFile", folder.resolve("none").toString());
     set("aws.sharedCredentialsFile", folder.resolve("none").toString());
     S3Objects objects = objects(newBucket(), "", server.endpoint());
     assertThatExceptionOfType(IOException.class)
         .isThrownBy(() -> objects.get("log/1"))
-        .withMessageContaining("there are no credentials; set AWS_ACCESS_KEY_ID");
+        .withMessageContaining("no credentials found; set AWS_ACCESS_KEY_ID");
   }
 
   @Test
@@ -164,7 +164,7 @@ class S3ObjectsTest extends ObjectStoreContract {
   @Test
   void itIsSaidWhereNobodyListens() throws IOException {
     URI nobody = URI.create("http://127.0.0.1:" + ReservedPort.next());
-    assertRefused(objects("any", "", nobody), "at " + nobody + ": nobody listens there");
+    assertRefused(objects("any", "", nobody), "at " + nobody + ": connection refused");
   }
 
   private static void assertRefused(S3Objects objects, String why) {

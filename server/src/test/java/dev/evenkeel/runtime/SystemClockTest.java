@@ -29,7 +29,7 @@ class SystemClockTest {
     assertThat(BootClock.nanos()).as("since the machine's start").isGreaterThanOrEqualTo(awake);
   }
 
-  /// Each thread reads, and finds nothing that another one has read to be later.
+  /// No thread may read a time earlier than one that another thread has already read.
   @Test
   void neverGoesBackForAnyThread() throws InterruptedException, ExecutionException {
     AtomicLong latest = new AtomicLong(clock.monotonicNanos());
@@ -55,8 +55,8 @@ class SystemClockTest {
     }
   }
 
-  /// Each reading lies between two of the JVM's clock, which is the same while the machine is
-  /// awake.
+  /// Brackets each reading with two `System.nanoTime` calls. The clocks run at the same rate unless
+  /// the machine is suspended.
   @Test
   void runsAtTheRateOfTheJvmsClock() {
     long before = System.nanoTime();

@@ -80,7 +80,7 @@ class SystemTasksTest {
     List<String> fired = new ArrayList<>();
     CountDownLatch last = new CountDownLatch(1);
     CompletableFuture<Void> scheduled = new CompletableFuture<>();
-    // Timers have one thread: while it waits, none fires before it is cancelled.
+    // Block the single timer thread, so that no timer can fire before it is cancelled.
     tasks.after(Duration.ZERO, scheduled::join);
     tasks.after(Duration.ofMillis(1), () -> fired.add("cancelled")).cancel();
     tasks.after(Duration.ofMillis(2), () -> fired.add("first"));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// When a thread with a queue of its own is woken by one that takes turns.
+/// Tests when an event loop wakes the thread of a dedicated executor.
 class TurnTest {
   private static final int TASKS = 3;
 
@@ -38,7 +38,7 @@ class TurnTest {
     executor.close();
   }
 
-  /// A thread of its own takes the turn: what it joins is never undone.
+  /// Uses a new thread, because registering a thread as an event loop cannot be undone.
   private static void onNewThread(Runnable turn) {
     CompletableFuture.runAsync(turn, task -> Thread.ofPlatform().start(task)).join();
   }

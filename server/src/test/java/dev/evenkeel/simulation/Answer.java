@@ -6,21 +6,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What a client learns about one request.
+/// The outcome of a request, as the client sees it.
 ///
-/// @param error the error's name; empty for success, and where there is no answer
-/// @param body the JSON
+/// @param error the error name, or empty on success or if there was no response
+/// @param body the JSON response body
 public record Answer(Kind kind, String error, String body) {
   static final Answer NEVER_SENT = new Answer(Kind.NEVER_SENT, "", "");
   static final Answer LOST = new Answer(Kind.LOST, "", "");
 
-  /// How it came.
+  /// The kind of outcome.
   public enum Kind {
     OK,
     ERROR,
-    /// Nobody listened.
+    /// The node was not accepting requests.
     NEVER_SENT,
-    /// The node died with the request.
+    /// The node crashed while handling the request.
     LOST
   }
 
@@ -32,23 +32,24 @@ public record Answer(Kind kind, String error, String body) {
     return error.equals("ConditionalCheckFailedException");
   }
 
-  /// Whether a write may have happened, or may still come to light at a restart.
+  /// Whether the outcome is unknown: a write may have been applied, or may still appear after a
+  /// restart.
   public boolean isUnknown() {
     return kind == Kind.LOST || error.equals("InternalServerError");
   }
 
-  /// The string value of the first attribute of that name; null where there is none.
+  /// Returns the value of the first string attribute with this name, or null if there is none.
   public @Nullable String string(String attribute) {
     List<String> values = strings(attribute);
     return values.isEmpty() ? null : values.getFirst();
   }
 
-  /// The string values of all attributes of that name, in order.
+  /// Returns the values of all string attributes with this name, in order.
   public List<String> strings(String attribute) {
     return all(attribute, "S");
   }
 
-  /// The number of the first attribute of that name; null where there is none.
+  /// Returns the value of the first number attribute with this name, or null if there is none.
   public @Nullable String number(String attribute) {
     List<String> values = all(attribute, "N");
     return values.isEmpty() ? null : values.getFirst();

@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What the values of a [Chart]'s panel stand side by side for.
+/// The horizontal axis of a [Chart] panel.
 ///
-/// @param step between two values
-/// @param length of all of it, from 0
-/// @param labels below it, by where they stand
+/// @param step the distance between two values
+/// @param length the total length, starting from 0
+/// @param labels the tick labels by position
 public record Axis(double step, double length, SortedMap<Double, String> labels) {
-  /// Time that has passed.
+  /// Creates a time axis.
   ///
-  /// @param step between two values
-  /// @param every so often it is written
+  /// @param step the time between two values
+  /// @param every the time between two labels
   public static Axis time(double step, int values, double every, String unit) {
     SortedMap<Double, String> labels = new TreeMap<>();
     for (int i = 0; i * every <= step * values; i++) {
@@ -22,7 +22,7 @@ public record Axis(double step, double length, SortedMap<Double, String> labels)
     return new Axis(step, step * values, labels);
   }
 
-  /// A value for each of these.
+  /// Creates a categorical axis with one value per name.
   public static Axis of(List<String> names) {
     SortedMap<Double, String> labels = new TreeMap<>();
     for (int i = 0; i < names.size(); i++) {

@@ -12,8 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A picture of figures, mostly over time, as SVG: panels one above the other, each with lines of
-/// its own.
+/// An SVG line chart made of vertically stacked panels, usually over time.
 public final class Chart {
   private static final int WIDTH = 860;
   private static final int PANEL = 190;
@@ -22,13 +21,13 @@ public final class Chart {
   private static final int TOP = 44;
   private static final int GAP = 58;
 
-  /// They can be told apart by those who do not see all colours, on white and on black.
+  /// A colorblind-safe palette that works on both light and dark backgrounds.
   private static final List<String> COLOURS = List.of("#0077bb", "#ee7733", "#009988", "#cc3311");
 
   private final String title;
   private final List<Panel> panels = new ArrayList<>();
 
-  /// What happens at a time, and is marked there.
+  /// Event labels by position on the horizontal axis.
   private final Map<Double, String> marks = new TreeMap<>();
 
   @SuppressWarnings("ArrayRecordComponent")
@@ -44,7 +43,7 @@ public final class Chart {
     this.title = title;
   }
 
-  /// Begins a panel below the others.
+  /// Starts a new panel below the existing ones.
   public Chart panel(String name, Axis axis) {
     panels.add(new Panel(name, axis, new ArrayList<>()));
     return this;
@@ -56,9 +55,9 @@ public final class Chart {
     return this;
   }
 
-  /// In all panels.
+  /// Marks an event in all panels.
   ///
-  /// @param where on their axes
+  /// @param where the position on the horizontal axis
   public Chart mark(double where, String what) {
     marks.put(where, what);
     return this;
@@ -133,7 +132,7 @@ public final class Chart {
     });
   }
 
-  /// The next higher round number.
+  /// Rounds up to a convenient axis limit.
   private static double round(double value) {
     double power = Math.pow(10, Math.floor(Math.log10(Math.max(value, 1e-9))));
     for (double step : new double[] {1, 2, 4, 5, 8, 10}) {

@@ -2,22 +2,22 @@ package dev.evenkeel.simulation;
 
 import java.util.random.RandomGenerator;
 
-/// What a power loss does to each sector that was written and not synced, as weights.
+/// The relative weights of the possible fates of an unsynced sector in a power loss.
 ///
-/// @param kept it reached the disk
-/// @param dropped it did not: what was there before is there still
-/// @param torn some of its bytes did
-/// @param garbage it holds arbitrary bytes
-/// @param names whether names that were changed and not synced may survive; they do so as a prefix
-///   of the changes, as a journal of the file system keeps them
+/// @param kept the sector reached the disk
+/// @param dropped the sector kept its previous contents
+/// @param torn only some of its bytes reached the disk
+/// @param garbage the sector contains arbitrary bytes
+/// @param names whether unsynced directory changes may survive; if so, a prefix of them survives,
+///     as in a journaling file system
 public record CrashLoss(int kept, int dropped, int torn, int garbage, boolean names) {
-  /// Everything that was not synced is gone.
+  /// All unsynced data is lost.
   public static final CrashLoss EVERYTHING = new CrashLoss(0, 1, 0, 0, false);
 
-  /// The page cache was written out in time: nothing is lost but what the process had in memory.
+  /// The page cache was flushed in time, so only the process's memory is lost.
   public static final CrashLoss NOTHING = new CrashLoss(1, 0, 0, 0, true);
 
-  /// Each sector fares differently.
+  /// Each sector's fate is chosen at random.
   public static final CrashLoss ARBITRARY = new CrashLoss(4, 4, 1, 1, true);
 
   enum Fate {
@@ -38,7 +38,7 @@ public record CrashLoss(int kept, int dropped, int torn, int garbage, boolean na
     return ticket < kept + dropped + torn ? Fate.TORN : Fate.GARBAGE;
   }
 
-  /// How many of so many unsynced changes survive.
+  /// Returns how many of the given number of unsynced changes survive.
   public int survivors(int changes, RandomGenerator random) {
     if (!names) {
       return 0;

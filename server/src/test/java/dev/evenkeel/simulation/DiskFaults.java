@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/// What goes wrong with a [SimulatedDisk] while its node runs. Nothing does unless asked for.
+/// The faults injected into a [SimulatedDisk] while its node runs. There are none by default.
 public final class DiskFaults {
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -19,7 +19,7 @@ public final class DiskFaults {
   private int refusedForSpace;
   private boolean off;
 
-  /// What can fail.
+  /// The kinds of operation that can fail.
   public enum Operation {
     READ,
     WRITE,
@@ -33,43 +33,44 @@ public final class DiskFaults {
     this.random = random;
   }
 
-  /// The next one fails with "Input/output error".
+  /// Makes the next operation of this kind fail with "Input/output error".
   public void failNext(Operation operation) {
     next.merge(operation, 1, Integer::sum);
   }
 
-  /// Each one fails with that chance, from now on.
+  /// Sets the probability that an operation of this kind fails.
   public void chance(Operation operation, double chance) {
     chances.put(operation, chance);
   }
 
-  /// From now on all files together may have that many bytes.
+  /// Limits the total size of all files.
   public void capacityBytes(long bytes) {
     capacityBytes = bytes;
   }
 
-  /// The machine loses power at that operation from now on, counted from 1: the operation is not
-  /// carried out, it and all later ones throw [PowerLoss] until [SimulatedDisk#crash].
+  /// Schedules a power loss at the given operation, where 1 is the next one. That operation is not
+  /// performed. It and all later ones throw [PowerLoss] until [SimulatedDisk#crash] is called.
   public void powerLossAtOperation(long number) {
     powerLossAt = operations + number;
   }
 
-  /// Operations so far, of all kinds; a sync's completion is none.
+  /// Returns the number of operations of all kinds so far. The completion of a sync does not count
+  /// as one.
   public long operations() {
     return operations;
   }
 
-  /// How many of that kind failed so far.
+  /// Returns the number of failed operations of this kind.
   public int failed(Operation operation) {
     return failed.getOrDefault(operation, 0);
   }
 
-  /// How many operations failed so far, for want of space or otherwise.
+  /// Returns the total number of failed operations, including those that ran out of space.
   int failures() {
     return failed.values().stream().mapToInt(Integer::intValue).sum() + refusedForSpace;
   }
 
-  /// Whether files may grow by that much; counted where not.
+  /// Whether the files may grow by the given amount. Counts a failure if not.
   boolean hasRoom(long growth, long used) {
     if (growth <= capacityBytes - used) {
       return true;
@@ -85,12 +86,12 @@ public final class DiskFaults {
     return Math.max(0, capacityBytes - used);
   }
 
-  /// What was due to fail next will not.
+  /// Cancels the failures scheduled with [#failNext].
   public void forgive() {
     next.clear();
   }
 
-  /// The device behaves from now on; its size stays.
+  /// Stops injecting faults. The capacity limit stays in place.
   public void heal() {
     chances.clear();
     next.clear();
@@ -107,7 +108,7 @@ public final class DiskFaults {
     powerLossAt = NEVER;
   }
 
-  /// Counts an operation that cannot fail by itself.
+  /// Counts an operation that can fail only through a power loss.
   void count() {
     operations++;
     if (off || operations >= powerLossAt) {
@@ -123,7 +124,7 @@ public final class DiskFaults {
     }
   }
 
-  /// Whether this one fails; decided once.
+  /// Decides whether the current operation fails. Call once per operation.
   boolean fails(Operation operation) {
     int due = next.getOrDefault(operation, 0);
     if (due > 0) {

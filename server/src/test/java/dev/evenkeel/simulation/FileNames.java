@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Which name leads to which file: as the process sees it, and as the disk has it.
+/// Maps file names to files, both as the process sees them and as they are durable on disk.
 final class FileNames {
   private final TreeMap<String, SectorFile> current = new TreeMap<>();
   private final TreeMap<String, SectorFile> durable = new TreeMap<>();
 
-  /// Changes that no [#sync] has covered, in order.
+  /// The changes not yet covered by a [#sync], in order.
   private final List<Change> unsynced = new ArrayList<>();
 
-  /// @param file what `to` leads to afterwards; null: `from` was deleted
+  /// @param file the file that `to` refers to afterwards, or null if `to` was deleted
   private record Change(@Nullable String from, String to, @Nullable SectorFile file) {
     boolean isIn(String folder) {
       return folder.equals(folderOf(to)) || (from != null && folder.equals(folderOf(from)));
@@ -93,7 +93,7 @@ final class FileNames {
     current.putAll(durable);
   }
 
-  /// Every file that a name leads to, or would after a crash.
+  /// Returns every file that has a name now or would have one after a crash.
   Set<SectorFile> files() {
     Set<SectorFile> files = new LinkedHashSet<>(current.values());
     files.addAll(durable.values());
@@ -104,7 +104,7 @@ final class FileNames {
     return current.values().stream().mapToLong(SectorFile::size).sum();
   }
 
-  /// What a crash that loses everything unsynced would leave.
+  /// Returns a copy as it would be after a crash that loses all unsynced data.
   FileNames durableCopy() {
     FileNames copy = new FileNames();
     durable.forEach((name, file) -> copy.durable.put(name, file.durableCopy()));

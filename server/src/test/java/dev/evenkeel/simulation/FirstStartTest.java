@@ -17,23 +17,23 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The first start of a node, which dies at each operation of its disk: the next one begins again,
-/// and from the moment on in which the first could have promised something, none begins anew.
+/// Crashes a node at each disk operation of its first start. The next start must initialize the
+/// node again, but never once the first start could have made a Paxos promise.
 @Tag("seeded")
 class FirstStartTest {
   private static final long SECOND = 1_000_000_000;
   private static final StorageOptions STORAGE = new StorageOptions(Duration.ofSeconds(1), 3);
 
-  /// What each death leaves of what was not synced: nothing, all, some.
+  /// The crash modes, which keep none, all or some of the unsynced data.
   private static final List<CrashLoss> LOSSES =
       List.of(CrashLoss.EVERYTHING, CrashLoss.NOTHING, CrashLoss.ARBITRARY);
 
-  /// A machine that was never started.
+  /// A machine that has never been started.
   private static final class Machine {
     private final Simulator simulator;
     private final SimulatedNode<Long> node;
 
-    /// Whether the node only counts what its log holds.
+    /// Whether the node only counts its log records instead of opening the database.
     private boolean counts;
 
     Machine(long seed, CrashLoss loss) {
@@ -57,7 +57,7 @@ class FirstStartTest {
       return -1L;
     }
 
-    /// Starts the node; whether it got so far that it serves. A node that died is down.
+    /// Starts the node and returns whether it began to serve. A node that crashed is left down.
     boolean starts() {
       int lives = node.lives() + 1;
       boolean[] down = new boolean[1];
@@ -85,7 +85,8 @@ class FirstStartTest {
       }
     }
 
-    /// Dies at that operation; whether it did.
+    /// Starts the node with a power loss scheduled at the given operation. Returns whether it
+    /// crashed.
     boolean diesAt(long operation) {
       node.disk().faults().powerLossAtOperation(operation);
       boolean dies = !starts();
@@ -95,7 +96,8 @@ class FirstStartTest {
       return dies;
     }
 
-    /// False when the first start needs fewer operations.
+    /// Checks recovery from a crash at the given operation. Returns false if the first start has
+    /// fewer operations.
     boolean survivesDeathAt(long operation) throws IOException {
       if (!diesAt(operation)) {
         return false;

@@ -2,8 +2,8 @@ package dev.evenkeel.simulation;
 
 import java.util.random.RandomGenerator;
 
-/// One life of a simulated node's process: from its start to its crash. When it is over, nothing of
-/// it runs any more: its events are dropped, its threads stay parked and are garbage.
+/// One incarnation of a simulated node's process, from start to crash. Once it has ended, its
+/// events are dropped, and its threads stay parked until they are garbage collected.
 final class Life {
   private final Simulator simulator;
   private final String name;
@@ -11,14 +11,14 @@ final class Life {
   private boolean over;
   private long pausedUntilNanos;
 
-  /// @param afterEvent run after each event of this life
+  /// @param afterEvent runs after each event of this incarnation
   Life(Simulator simulator, String name, Runnable afterEvent) {
     this.simulator = simulator;
     this.name = name;
     this.afterEvent = afterEvent;
   }
 
-  /// Of the node and the life: `node-1/7`.
+  /// Returns the node name and incarnation number, such as `node-1/7`.
   String name() {
     return name;
   }
@@ -35,12 +35,12 @@ final class Life {
     return simulator.after(delayNanos, this, kind, task);
   }
 
-  /// Nothing of it happens for so long.
+  /// Suspends all events of this incarnation for the given time.
   void pause(long nanos) {
     pausedUntilNanos = Math.max(pausedUntilNanos, simulator.nowNanos() + nanos);
   }
 
-  /// Until when it stands still; past if it does not.
+  /// Returns when the pause ends, which is in the past if the process is not paused.
   long pausedUntilNanos() {
     return pausedUntilNanos;
   }

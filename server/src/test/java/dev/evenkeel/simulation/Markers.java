@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Marks that writes carry, and which of them the disks hold.
+/// Creates unique markers for writes to carry, and tracks which of them are durable on the disks.
 public final class Markers {
   private static final String PREFIX = "~w";
   private static final int DIGITS = 10;
@@ -20,12 +20,12 @@ public final class Markers {
   private long next;
   private int syncs;
 
-  /// @param copies on so many disks a marker counts as durable
+  /// @param copies the number of disks that must hold a marker for it to be durable
   public Markers(int copies) {
     this.copies = copies;
   }
 
-  /// A string that no write carried before.
+  /// Returns a new unique marker.
   public String create() {
     return text(next++);
   }
@@ -35,13 +35,13 @@ public final class Markers {
     return PREFIX + "0".repeat(DIGITS - digits.length()) + digits;
   }
 
-  /// Whether bytes with that marker were synced at any time, on as many disks as it takes.
+  /// Whether the marker has ever been synced to the required number of disks.
   public boolean isDurable(String marker) {
     return Long.bitCount(holders.getOrDefault(number(marker), 0L)) >= copies;
   }
 
-  /// Markers first synced with at least `least` and at most `most` other such syncs since, in
-  /// order.
+  /// Returns, in order, the markers that were first synced between `min` and `max` syncs ago. Only
+  /// syncs that made a new marker durable are counted.
   public List<String> syncedAgo(int least, int most) {
     return durableSince.entrySet().stream()
         .filter(entry -> syncs - entry.getValue() >= least && syncs - entry.getValue() <= most)

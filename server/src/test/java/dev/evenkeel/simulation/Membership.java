@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What a process of a growing region knows of the other nodes. It stands in for the roster file
-/// and the peer discovery of a real process.
+/// A simulated process's view of the cluster's membership. It replaces the roster file and peer
+/// discovery of a real process.
 
 final class Membership {
   private final int number;
@@ -32,21 +32,21 @@ final class Membership {
     return zone;
   }
 
-  /// The node list with which the process starts.
+  /// Returns the node list that the process starts with.
   Zones open() {
     Zones zones = Zones.of(told, zone);
     zones.learn(saved);
     return zones;
   }
 
-  /// The disk was replaced.
+  /// Clears the saved node list, as when the disk is replaced.
   void forget() {
     saved = Roster.NONE;
   }
 
-  /// Keeps a connection to every known node, and passes the node list on when it changes.
+  /// Keeps a connection to every known node, and broadcasts the node list when it changes.
   ///
-  /// @param seeds the processes of `--join`
+  /// @param seeds the nodes given by `--join`
   void connect(Zones zones, NetworkMessenger<NodeMessage> messenger, Collection<ZonedNode> seeds) {
     Set<Integer> wanted = new TreeSet<>(Set.of(number));
     seeds.stream()

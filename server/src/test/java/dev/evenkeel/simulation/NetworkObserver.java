@@ -2,9 +2,9 @@ package dev.evenkeel.simulation;
 
 import java.nio.ByteBuffer;
 
-/// Sees every frame as it arrives, or fails to.
+/// Observes every frame that the simulated network delivers or tampers with.
 public interface NetworkObserver {
-  /// What became of a frame.
+  /// What happened to a frame.
   enum Fate {
     DELIVERED,
     LOST,
@@ -13,6 +13,6 @@ public interface NetworkObserver {
     CORRUPTED
   }
 
-  /// @param frame to be looked at only
+  /// @param frame must not be modified
   void frame(int from, int to, Fate fate, ByteBuffer frame);
 }

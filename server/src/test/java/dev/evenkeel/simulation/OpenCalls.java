@@ -2,8 +2,7 @@ package dev.evenkeel.simulation;
 
 import java.util.function.Consumer;
 
-/// Counts the calls whose answer has not come back to the client: where a node has answered, the
-/// answer is still on its way.
+/// Counts the calls whose response has not yet reached the client, including responses in transit.
 final class OpenCalls {
   private int count;
 
@@ -11,9 +10,9 @@ final class OpenCalls {
     return count;
   }
 
-  /// A call begins.
+  /// Registers a call.
   ///
-  /// @return takes its answer
+  /// @return the callback for its response
   Consumer<Answer> begin(Consumer<Answer> reply) {
     count++;
     return answer -> {

@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Replicas that are opened on a node in trouble.
+/// Tests opening a replica on a node whose store is failing.
 @Tag("seeded")
 class OpeningTest {
   private static final long SECOND = 1_000_000_000;

@@ -8,7 +8,7 @@ import dev.evenkeel.rpc.MessageOutput;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 
-/// Messages between nodes as they are in the memory of who received them: see
+/// A codec that lets a test alter node-to-node messages after they are decoded. See
 /// [ZonedRegion#whenReceived].
 final class ReceivedMessages implements MessageCodec<NodeMessage> {
   private final UnaryOperator<NodeMessage> change;

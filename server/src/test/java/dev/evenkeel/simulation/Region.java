@@ -19,11 +19,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// A region of one node under simulation: the whole database behind its operations, clients that
-/// call them, and what is allowed to go wrong.
+/// A simulated single-node region: the whole database, client access to its operations, and hooks
+/// for injecting faults.
 ///
-/// A node that goes down is started again after a while. One that refuses to start must have had a
-/// reason.
+/// A node that goes down is restarted after a short delay. A failure to start must be explained by
+/// an injected fault.
 public final class Region implements Site {
   private static final long MILLI = 1_000_000;
   private static final long ROUND_TRIP_NANOS_MAX = 400_000;
@@ -45,7 +45,7 @@ public final class Region implements Site {
   private Damage damage = Damage.NONE;
   private boolean over;
 
-  /// A request that waits for its answer.
+  /// A request that is waiting for its response.
   private final class Request {
     private final String operation;
     private final Consumer<Answer> reply;
@@ -72,8 +72,8 @@ public final class Region implements Site {
     }
   }
 
-  /// @param telemetry counts what happened, over many runs
-  /// @param partitions of each table and index
+  /// @param telemetry accumulates event counts across runs
+  /// @param partitions the number of partitions of each table and index
   public Region(Simulator simulator, LogOptions log, Telemetry telemetry, int partitions) {
     this.simulator = simulator;
     this.random = simulator.stream("region");
@@ -139,12 +139,12 @@ public final class Region implements Site {
         () -> database.dispatcher().dispatch(operation, body.getBytes(UTF_8), request::respond));
   }
 
-  /// Whether the node takes requests.
+  /// Whether the node accepts requests.
   public boolean serves() {
     return node.service() != null && !closing;
   }
 
-  /// Calls whose answer has not come back.
+  /// Returns the number of calls whose response has not yet reached the client.
   public int inFlight() {
     return calls.count();
   }
@@ -172,17 +172,17 @@ public final class Region implements Site {
         });
   }
 
-  /// No fault strikes from that virtual time on; what one has done to last for a while does.
+  /// Stops injecting new faults at the given virtual time. Faults in progress run their course.
   public void strikesUntil(long nanos) {
     strikesUntilNanos = nanos;
   }
 
-  /// Whether faults are over.
+  /// Whether fault injection has ended.
   public boolean isHealing() {
     return healing;
   }
 
-  /// From now on nothing goes wrong any more, and the node comes up if it is down.
+  /// Ends all faults. The node restarts if it is down.
   public void heal() {
     healing = true;
     node.disk().faults().heal();
@@ -196,12 +196,13 @@ public final class Region implements Site {
     beforeStart.add(action);
   }
 
-  /// Run whenever the node begins to serve.
+  /// Registers an action to run whenever the node begins to serve.
   public void whenOpened(Runnable action) {
     whenOpened.add(action);
   }
 
-  /// What a node that died had not made durable will never happen once it serves again.
+  /// Runs the action whenever the node serves again, because a write that was not durable at the
+  /// crash can no longer take effect.
   @Override
   public void whenSettled(Runnable action) {
     whenOpened(action);
@@ -212,8 +213,8 @@ public final class Region implements Site {
     restartInOrder();
   }
 
-  /// Takes no request any more, waits for those in flight, closes the database in order, and starts
-  /// it again.
+  /// Restarts the node gracefully: stops accepting requests, waits for those in flight and closes
+  /// the database.
   public void restartInOrder() {
     Database database = node.service();
     if (database == null || closing) {
@@ -244,22 +245,22 @@ public final class Region implements Site {
     simulator.after(0, "exit", node::kill);
   }
 
-  /// Damage to the log at rest.
+  /// The location of corruption injected into the log at rest.
   public enum Damage {
     NONE,
-    /// In front of the last batch: the next start has to refuse.
+    /// Before the last batch. The next start must fail.
     OLD,
-    /// In the last batch, which may look as if it was never finished.
+    /// In the last batch, where it may look like an incomplete write.
     LAST
   }
 
-  /// Says that the log was damaged. The run ends when the node has shown what it makes of it.
+  /// Records that the log was corrupted. The run ends once the node has either started or failed to
+  /// start.
   public void damaged(Damage where) {
     damage = where;
   }
 
-  /// Whether there is nothing more to be learned, since the log was damaged and the node has either
-  /// refused it or begun to serve.
+  /// Whether the run is over because the node has either started on a corrupted log or rejected it.
   public boolean isOver() {
     return over;
   }

@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
-/// What a sector of a disk holds. Immutable; two that were written separately are two, even with
-/// the same bytes.
+/// The immutable contents of a disk sector. Compared by identity, so separately written sectors
+/// differ even if their bytes are equal.
 final class Sector {
   static final int BYTES = 512;
 
-  /// What a sector holds that was never written.
+  /// The contents of a sector that has never been written.
   static final Sector ZEROS = new Sector(new byte[BYTES]);
 
   private final byte[] bytes;
@@ -38,14 +38,14 @@ final class Sector {
     System.arraycopy(bytes, 0, into, at, BYTES);
   }
 
-  /// This sector after `length` bytes of `from` were written to it at `offset`.
+  /// Returns a copy with `length` bytes from `from` written at `offset`.
   Sector with(int offset, int length, ByteBuffer from) {
     byte[] changed = bytes.clone();
     from.get(changed, offset, length);
     return this == ZEROS && Arrays.equals(changed, bytes) ? this : new Sector(changed);
   }
 
-  /// Some of the bytes of the one, the rest of the other: the front or the back reached the disk.
+  /// Returns a torn sector, in which only a prefix or a suffix of the write reached the disk.
   static Sector torn(Sector old, Sector written, RandomGenerator random) {
     byte[] bytes = old.bytes.clone();
     int cut = random.nextInt(BYTES + 1);
@@ -62,7 +62,7 @@ final class Sector {
     return new Sector(changed);
   }
 
-  /// Only the first `length` bytes, then zeros.
+  /// Returns a copy that keeps the first `length` bytes and zeroes the rest.
   Sector cut(int length) {
     return new Sector(Arrays.copyOf(Arrays.copyOf(bytes, length), BYTES));
   }

@@ -5,21 +5,21 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.random.RandomGenerator;
 
-/// The bytes of one file, twice: as the page cache has them and as the disk has them. The images
-/// share the sectors that are synced: a sector is unsynced exactly if they hold different ones.
+/// The contents of one file in two images: the page cache and the disk. The images share their
+/// synced sectors, so a sector is unsynced exactly when they hold different instances.
 public final class SectorFile {
   private Sector[] cache = Sector.zeros(16);
   private Sector[] durable = cache.clone();
   private long size;
   private long durableSize;
 
-  /// Sectors that differ.
+  /// The sectors that differ between the images.
   private final BitSet unsynced = new BitSet();
 
-  /// Those of them that a failed sync marked clean: no later sync will write them.
+  /// The unsynced sectors that a failed sync marked clean. No later sync will write them.
   private final BitSet lost = new BitSet();
 
-  /// What a sync in progress is about to make durable.
+  /// The sectors that a sync in progress will make durable.
   public static final class Sync {
     private final int[] numbers;
     private final Sector[] sectors;
@@ -31,7 +31,7 @@ public final class SectorFile {
       this.size = size;
     }
 
-    /// The bytes, a run of adjacent sectors at a time.
+    /// Passes each run of adjacent sectors to the callback.
     void runs(DurableRuns runs) {
       for (int from = 0; from < numbers.length; ) {
         int to = from + 1;
@@ -48,7 +48,7 @@ public final class SectorFile {
     }
   }
 
-  /// Bytes in a row that have just become durable.
+  /// Receives contiguous bytes that have just become durable.
   interface DurableRuns {
     void run(byte[] bytes);
   }
@@ -105,7 +105,8 @@ public final class SectorFile {
     durableSize = Math.max(durableSize, sync.size);
   }
 
-  /// What file systems do: some of the sectors reached the disk, and all are taken for clean.
+  /// Simulates a failed sync as on real file systems: some sectors reach the disk, and all are
+  /// marked clean.
   void syncFailed(Sync sync, RandomGenerator random) {
     for (int i = 0; i < sync.numbers.length; i++) {
       int number = sync.numbers[i];
@@ -148,8 +149,8 @@ public final class SectorFile {
     };
   }
 
-  /// The process died: the page cache stays, but pages that a failed sync left clean may have been
-  /// dropped from it.
+  /// Simulates a process crash. The page cache survives, but pages that a failed sync marked clean
+  /// may be evicted.
   void evictLost(RandomGenerator random) {
     for (int number = lost.nextSetBit(0); number >= 0; number = lost.nextSetBit(number + 1)) {
       if (random.nextBoolean()) {
@@ -160,7 +161,7 @@ public final class SectorFile {
     }
   }
 
-  /// What the disk holds: the file as it is after a crash that loses everything unsynced.
+  /// Returns a copy of the file as it would be after a crash that loses all unsynced data.
   SectorFile durableCopy() {
     SectorFile copy = new SectorFile();
     copy.durable = durable.clone();
@@ -171,7 +172,7 @@ public final class SectorFile {
     return copy;
   }
 
-  /// Changes one bit of both images.
+  /// Flips one bit in both images.
   void flip(long position, int bit) {
     int number = (int) (position / Sector.BYTES);
     int offset = (int) (position % Sector.BYTES);

@@ -2,20 +2,21 @@ package dev.evenkeel.simulation;
 
 import java.util.function.Consumer;
 
-/// A region as its clients see it, however many nodes it has.
+/// A simulated region of any size, as its clients see it.
 public interface Service {
   Simulator simulator();
 
   Markers markers();
 
-  /// Counts an occurrence that a campaign has to have seen.
+  /// Records an event that a campaign is required to cover.
   void hit(String event);
 
-  /// Calls an operation as a client does.
+  /// Calls an API operation as a client.
   ///
   /// @param reply called exactly once
   void call(String operation, String body, Consumer<Answer> reply);
 
-  /// Run at each moment after which no operation of unknown outcome will happen any more.
+  /// Registers an action to run whenever operations with an unknown outcome can no longer take
+  /// effect.
   void whenSettled(Runnable action);
 }

@@ -3,12 +3,12 @@ package dev.evenkeel.simulation;
 import dev.evenkeel.environment.Clock;
 import java.util.random.RandomGenerator;
 
-/// A machine's clocks: the monotonic one starts anywhere and runs a little fast or slow, the wall
-/// clock can be set to anything.
+/// A machine's clocks. The monotonic clock has an arbitrary origin and drifts slightly, and the
+/// wall clock can jump to any time.
 public final class SimulatedClock implements Clock {
   private static final long WALL_MICROS_AT_START = 1_767_225_600_000_000L;
 
-  /// Parts per million, either way: the bound that safety rests on is 5 %.
+  /// The maximum drift in either direction, in parts per million. Safety assumes a bound of 5%.
   private static final int DRIFT_PPM_MAX = 50_000;
 
   private final Simulator simulator;
@@ -16,7 +16,7 @@ public final class SimulatedClock implements Clock {
   private final long driftPpm;
   private long wallOffsetMicros;
 
-  /// For how long it stood still so far, the present time included.
+  /// The total time for which the clocks have been frozen, including the current freeze.
   private long lostNanos;
 
   private long goesOnAtNanos;
@@ -42,7 +42,7 @@ public final class SimulatedClock implements Clock {
     wallOffsetMicros += micros;
   }
 
-  /// Both clocks stand still for so long, and go on from where they stood.
+  /// Freezes both clocks for the given time. They then resume from where they stopped.
   void standStill(long nanos) {
     lostNanos += nanos;
     goesOnAtNanos = simulator.nowNanos() + nanos;

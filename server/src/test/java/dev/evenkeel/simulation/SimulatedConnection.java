@@ -8,9 +8,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/// One end of a connection. It behaves as TCP does: in order and whole; what cannot go through
-/// waits and is tried again, and after a while the connection is given up. Only this end learns of
-/// that; the other learns when it sends, or never.
+/// One end of a TCP-like connection. Frames arrive complete and in order. Undeliverable frames are
+/// retransmitted until the connection times out. Only this end sees the timeout; the other end
+/// finds out only if it sends something.
 final class SimulatedConnection implements Network.Connection {
   private static final long QUEUE_BYTES_MAX = 16L << 20;
   private static final long RETRY_NANOS_MIN = 100_000_000;
@@ -27,24 +27,24 @@ final class SimulatedConnection implements Network.Connection {
   private @Nullable SimulatedConnection other;
   private Network.@Nullable ConnectionListener listener;
 
-  /// Bytes sent and not arrived.
+  /// The bytes that were sent but have not yet arrived.
   private long queuedBytes;
 
   private long sent;
 
-  /// When the last frame that was sent arrives; the next comes no earlier.
+  /// The arrival time of the last frame sent. Later frames cannot arrive before it.
   private long arrivesAtNanos;
 
-  /// Nothing is sent or told any more.
+  /// Whether this end has stopped sending and notifying its listener.
   private boolean closed;
 
-  /// This side has closed it; what waits is still sent.
+  /// Whether this end was closed locally. Queued frames are still sent.
   private boolean closing;
 
   private long stuckSinceNanos;
   private long retryNanos;
 
-  /// @param last whether it is the end instead of a frame
+  /// @param last whether this marks the end of the stream instead of carrying a frame
   private record Parcel(ByteBuffer frame, boolean last) {
     private static final Parcel END = new Parcel(ByteBuffer.allocate(0), true);
 
@@ -62,7 +62,7 @@ final class SimulatedConnection implements Network.Connection {
     this.wire = network.wire(from, to);
   }
 
-  /// @param opensAtNanos when this end learns that it is open: nothing arrives here before
+  /// @param opensAtNanos when this end sees the connection open; no frame arrives before then
   void join(
       SimulatedConnection otherEnd, Network.ConnectionListener ownListener, long opensAtNanos) {
     other = otherEnd;
@@ -98,7 +98,7 @@ final class SimulatedConnection implements Network.Connection {
     return wire.packets();
   }
 
-  /// Nothing is proved here.
+  /// Accepts any peer, because simulated connections are not authenticated.
   @Override
   public boolean mayBe(int node) {
     return true;
@@ -136,7 +136,7 @@ final class SimulatedConnection implements Network.Connection {
     tellClosed(null);
   }
 
-  /// Sends what waits, or waits on.
+  /// Sends the queued frames, or schedules a retry.
   private void pump() {
     SimulatedConnection target = other();
     if (isDead()) {
@@ -213,7 +213,7 @@ final class SimulatedConnection implements Network.Connection {
     return copy.put(frame.duplicate()).flip();
   }
 
-  /// @param bytes no longer queued there when it arrives
+  /// @param bytes the amount to subtract from the sender's queue on arrival
   private void arrive(Parcel parcel, long atNanos, int bytes) {
     life.after(
         atNanos - simulator.nowNanos(),
@@ -238,7 +238,7 @@ final class SimulatedConnection implements Network.Connection {
     }
   }
 
-  /// The connection is broken, as this end sees it.
+  /// Breaks the connection at this end.
   void reset(String reason) {
     if (!isDead()) {
       closed = true;
@@ -247,7 +247,8 @@ final class SimulatedConnection implements Network.Connection {
     }
   }
 
-  /// Never at once: whoever closes or sends must not be called back meanwhile.
+  /// Notifies the listener asynchronously, so that a caller of `close` or `send` is never
+  /// re-entered.
   private void tellClosed(@Nullable IOException reason) {
     Network.ConnectionListener last = listener;
     listener = null;

@@ -11,14 +11,14 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A disk that forgets what was not synced, in sectors of 512 bytes.
+/// A disk that loses unsynced data, in 512-byte sectors.
 ///
-/// Only a sync that has completed moves bytes to what survives, only [#syncFolder] does so with
-/// names. A failed sync leaves its sectors clean in the page cache and does not write them again,
-/// as ext4, XFS and btrfs do. [#crash] is a power loss, [#kill] the death of the process alone.
-/// Both end all open files: using one afterwards is a bug of the test.
+/// Bytes become durable only when a sync completes, and names only through [#syncFolder]. As on
+/// ext4, XFS and btrfs, a failed sync marks its sectors clean in the page cache and never writes
+/// them again. [#crash] simulates a power loss and [#kill] a process crash. Both invalidate all
+/// open files, and using one afterwards is a bug in the test.
 ///
-/// One thread at a time.
+/// Not thread-safe.
 public final class SimulatedDisk implements Disk {
   private final RandomGenerator random;
   private final Completion completion;
@@ -26,13 +26,13 @@ public final class SimulatedDisk implements Disk {
   private final List<SectorFile.DurableRuns> observers = new ArrayList<>();
   private FileNames names = new FileNames();
 
-  /// Lives of the process so far.
+  /// The incarnation of the process, incremented on every crash, kill or wipe.
   private int life;
 
-  /// Decides when a sync ends.
+  /// Decides when a sync completes.
   @FunctionalInterface
   public interface Completion {
-    /// @param end to be run once, now or later
+    /// @param end completes the sync; must be run exactly once, now or later
     void complete(Runnable end);
   }
 
@@ -42,7 +42,7 @@ public final class SimulatedDisk implements Disk {
     this.faults = new DiskFaults(random);
   }
 
-  /// A disk whose syncs end before they return.
+  /// Creates a disk whose syncs complete before they return.
   public static SimulatedDisk inline(long seed) {
     return new SimulatedDisk(new SplittableRandom(seed), Runnable::run);
   }
@@ -51,12 +51,12 @@ public final class SimulatedDisk implements Disk {
     return faults;
   }
 
-  /// Has `observer` told of all bytes that become durable.
+  /// Registers an observer of all bytes that become durable.
   void observe(SectorFile.DurableRuns observer) {
     observers.add(observer);
   }
 
-  /// The machine loses power and comes back: what was not synced fares as `loss` says.
+  /// Simulates a power loss. `loss` determines what happens to unsynced data.
   public void crash(CrashLoss loss) {
     life++;
     faults.poweredUp();
@@ -64,27 +64,27 @@ public final class SimulatedDisk implements Disk {
     names.crash(loss, random);
   }
 
-  /// The process dies and the machine lives: what was written is still there, synced or not.
+  /// Simulates a process crash. Written data survives in the page cache, whether synced or not.
   public void kill() {
     life++;
     faults.poweredUp();
     names.files().forEach(file -> file.evictLost(random));
   }
 
-  /// Everything on it is lost for good, as on a new disk.
+  /// Erases everything, as if the disk had been replaced.
   void wipe() {
     life++;
     names = new FileNames();
   }
 
-  /// The disk as [CrashLoss#EVERYTHING] would leave it; this one stays as it is.
+  /// Returns a copy of the disk as [CrashLoss#EVERYTHING] would leave it.
   public SimulatedDisk durableCopy() {
     SimulatedDisk copy = inline(0);
     copy.names = names.durableCopy();
     return copy;
   }
 
-  /// Flips a bit at rest, behind everybody's back.
+  /// Silently flips a stored bit.
   ///
   /// @param bit 0 to 7
   public void flip(String name, long position, int bit) throws FileNotFoundException {
@@ -95,12 +95,13 @@ public final class SimulatedDisk implements Disk {
     file.flip(position, bit);
   }
 
-  /// From now on files can grow by that many bytes together.
+  /// Limits the capacity so that only the given number of bytes remain free.
   public void fillUpTo(long room) {
     faults.capacityBytes(names.bytes() + room);
   }
 
-  /// All of a file as the process reads it; no operation, never fails.
+  /// Returns a file's contents as the process would read them. Does not count as an operation and
+  /// is not subject to faults.
   public byte[] contents(String name) throws FileNotFoundException {
     SectorFile file = names.get(name);
     byte[] bytes = new byte[(int) file.size()];
@@ -108,13 +109,13 @@ public final class SimulatedDisk implements Disk {
     return bytes;
   }
 
-  /// Names of all files.
+  /// Returns the names of all files.
   public List<String> files() {
     return names.all();
   }
 
-  /// Durable on return, as in the real environment: nothing is known of folders here but the names
-  /// of the files in them.
+  /// Durable on return, as in the real environment. Directories exist here only as prefixes of file
+  /// names.
   @Override
   public void createFolder(String folder) {
     faults.count();
@@ -186,8 +187,8 @@ public final class SimulatedDisk implements Disk {
       return file.size();
     }
 
-    /// On the heap: where memory beside it runs short the JVM collects garbage and has the caller
-    /// sleep, on a clock that is not the simulation's.
+    /// Allocates on the heap. When direct memory runs low, the JVM collects garbage and puts the
+    /// caller to sleep on the real clock.
     @Override
     public ByteBuffer buffer(int bytes) {
       return ByteBuffer.allocate(bytes);
@@ -200,7 +201,7 @@ public final class SimulatedDisk implements Disk {
       return file.read(position, into);
     }
 
-    /// A write that fails may have written some of its bytes.
+    /// A failed write may have written some of its bytes.
     @Override
     public void write(long position, ByteBuffer from) throws IOException {
       requireOpen();

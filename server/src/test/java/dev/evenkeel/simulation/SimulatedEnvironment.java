@@ -8,7 +8,7 @@ import dev.evenkeel.environment.Network;
 import dev.evenkeel.environment.Tasks;
 import java.util.function.LongSupplier;
 
-/// What one life of a simulated node sees of the world.
+/// The environment of one incarnation of a simulated node.
 record SimulatedEnvironment(
     Clock clock, Tasks tasks, Disk disk, Entropy entropy, Network network, LongSupplier queueDelay)
     implements Environment {

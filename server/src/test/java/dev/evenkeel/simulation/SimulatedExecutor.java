@@ -5,8 +5,8 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
-/// Runs its tasks one at a time and in the order given, each as an event; an idle one may run the
-/// task at once where the environment says so, by lot.
+/// Runs tasks one at a time in submission order, each as a simulator event. Where the environment
+/// allows inline execution, an idle executor randomly runs a task immediately.
 final class SimulatedExecutor implements Executor {
   private static final long DELAY_NANOS = 20_000;
   private static final long HICCUP_NANOS = 5_000_000;
@@ -61,7 +61,7 @@ final class SimulatedExecutor implements Executor {
     }
   }
 
-  /// Until a thread gets to run what is due: mostly short, now and then long.
+  /// Returns a random scheduling delay, which is usually short and occasionally long.
   static long delay(RandomGenerator random) {
     return random.nextLong(random.nextInt(HICCUP_ONE_IN) == 0 ? HICCUP_NANOS : DELAY_NANOS);
   }

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 /// The network between simulated nodes. A node's address is its number.
 ///
 /// ```java
-/// network.wire(1, 2).cut(true);                     // 2 hears nothing of 1, 1 still hears 2
-/// network.isolate(3);                               // both ways, from all others
-/// network.cutZone("a", true);                       // a zone from the others
+/// network.wire(1, 2).cut(true);                     // blocks 1 to 2, but not 2 to 1
+/// network.isolate(3);                               // both directions, from all other nodes
+/// network.cutZone("a", true);                       // isolates a zone
 /// network.everyWire(w -> w.unreliable(.05, .05, .1));
-/// network.slow(2, 50_000_000);                      // up to so long for whatever comes or goes
+/// network.slow(2, 50_000_000);                      // up to 50 ms extra in both directions
 /// network.heal();
 /// ```
 public final class SimulatedNetwork {
@@ -29,7 +29,7 @@ public final class SimulatedNetwork {
 
   private final Simulator simulator;
 
-  /// By number.
+  /// The hosts by node number.
   private final Map<Integer, Host> hosts = new TreeMap<>();
 
   private final Map<String, Wire> wires = new LinkedHashMap<>();
@@ -38,7 +38,7 @@ public final class SimulatedNetwork {
   private Predicate<ByteBuffer> duplicable = frame -> true;
   private NetworkObserver observer = (from, to, fate, frame) -> {};
 
-  /// A machine.
+  /// The network state of one machine.
   private static final class Host {
     private String zone = NO_ZONE;
     private boolean powered;
@@ -51,13 +51,13 @@ public final class SimulatedNetwork {
     this.simulator = simulator;
   }
 
-  /// Sees all frames.
+  /// Sets the observer of all frames.
   public void observe(NetworkObserver newObserver) {
     observer = newObserver;
   }
 
-  /// Which frames a wire may deliver twice; else all. A request that comes twice is carried out
-  /// twice: that it does not is what its sender has a connection for.
+  /// Restricts which frames may be duplicated; by default, any may. A duplicated request would be
+  /// executed twice, and senders rely on the connection to prevent that.
   public void duplicable(Predicate<ByteBuffer> newDuplicable) {
     duplicable = newDuplicable;
   }
@@ -66,7 +66,7 @@ public final class SimulatedNetwork {
     return duplicable.test(frame);
   }
 
-  /// The way from one node to another.
+  /// Returns the one-way link from one node to another.
   public Wire wire(int from, int to) {
     String name = from + ">" + to;
     @Nullable Wire known = wires.get(name);
@@ -79,18 +79,18 @@ public final class SimulatedNetwork {
     return wire;
   }
 
-  /// For every wire there is or will be, until [#heal].
+  /// Applies a setting to all current and future wires, until [#heal].
   public void everyWire(Consumer<Wire> setting) {
     onNewWire.add(setting);
     wires.values().forEach(setting);
   }
 
-  /// Puts a node into a zone.
+  /// Assigns a node to a zone.
   public void place(int node, String zone) {
     host(node).zone = zone;
   }
 
-  /// Cuts a node from all others, both ways.
+  /// Cuts a node off from all others, in both directions.
   public void isolate(int node) {
     for (int other : hosts.keySet()) {
       if (other != node) {
@@ -100,7 +100,7 @@ public final class SimulatedNetwork {
     }
   }
 
-  /// Cuts the zone's nodes from those of other zones, both ways, or joins them again.
+  /// Cuts a zone off from the other zones in both directions, or reconnects it.
   public void cutZone(String zone, boolean cut) {
     for (Map.Entry<Integer, Host> inside : hosts.entrySet()) {
       for (Map.Entry<Integer, Host> outside : hosts.entrySet()) {
@@ -114,12 +114,12 @@ public final class SimulatedNetwork {
     }
   }
 
-  /// Whatever comes to the node or leaves it takes up to so much longer.
+  /// Adds a random delay of up to `nanosMax` to all traffic to and from the node.
   public void slow(int node, long nanosMax) {
     host(node).slowNanosMax = nanosMax;
   }
 
-  /// Breaks every connection between the two. What was under way is lost.
+  /// Breaks every connection between two nodes. Frames in transit are lost.
   public void breakConnections(int one, int two) {
     for (SimulatedConnection end : List.copyOf(connections)) {
       if ((end.from() == one && end.to() == two) || (end.from() == two && end.to() == one)) {
@@ -135,7 +135,7 @@ public final class SimulatedNetwork {
     hosts.values().forEach(host -> host.slowNanosMax = 0);
   }
 
-  /// The network as a new life of that node sees it; the machine is on.
+  /// Powers on a node's machine and returns the network interface for its new incarnation.
   Network attach(int node, Life life) {
     Host host = host(node);
     host.powered = true;
@@ -144,7 +144,7 @@ public final class SimulatedNetwork {
     return new Port(node, life);
   }
 
-  /// The process died: its system resets its connections.
+  /// Simulates a process crash, after which the operating system resets its connections.
   void died(int node) {
     Host host = host(node);
     @Nullable Life life = host.life;
@@ -160,7 +160,7 @@ public final class SimulatedNetwork {
     }
   }
 
-  /// The machine lost power: nobody is told.
+  /// Simulates a power loss. Peers are not notified.
   void off(int node) {
     Host host = host(node);
     @Nullable Life life = host.life;
@@ -195,7 +195,7 @@ public final class SimulatedNetwork {
     return hosts.computeIfAbsent(node, number -> new Host());
   }
 
-  /// What one life of a node has in its hands.
+  /// The network interface of one incarnation of a node.
   private final class Port implements Network {
     private final int node;
     private final Life life;

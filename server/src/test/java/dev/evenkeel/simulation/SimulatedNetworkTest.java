@@ -28,7 +28,7 @@ class SimulatedNetworkTest {
   private final Ear caller = new Ear();
   private final Ear callee = new Ear();
 
-  /// One end of a connection: keeps what comes.
+  /// One end of a connection, which records everything it receives.
   private final class Ear implements ConnectionListener {
     private final List<Integer> frames = new ArrayList<>();
     private final List<Long> times = new ArrayList<>();

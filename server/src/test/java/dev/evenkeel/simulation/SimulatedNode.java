@@ -8,9 +8,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A machine that can lose power, with a program on it that is started anew on what the disk kept.
+/// A simulated machine that can lose power. Its program is restarted on whatever data survived on
+/// the disk.
 ///
-/// @param <S> what the program serves once it is open
+/// @param <S> the service that the program provides once it has started
 public final class SimulatedNode<S> {
   private static final long SYNC_NANOS = 1_000_000;
   private static final long SLOW_SYNC_NANOS = 400_000_000;
@@ -37,23 +38,23 @@ public final class SimulatedNode<S> {
   private Consumer<IOException> whenRefused = refused -> {};
   private CrashLoss loss = CrashLoss.ARBITRARY;
 
-  /// What runs on the machine.
+  /// The program that runs on the machine.
   @FunctionalInterface
   public interface Program<S> {
-    /// Blocks until the node serves.
+    /// Blocks until the node is ready to serve.
     ///
-    /// @throws IOException when it refuses to start
+    /// @throws IOException if it fails to start
     S open(Environment environment, ItemStore store) throws IOException;
   }
 
-  /// A node that is alone.
+  /// Creates a standalone node.
   public SimulatedNode(Simulator simulator, String name, Program<S> program) {
     this(simulator, new SimulatedNetwork(simulator), 0, name, program);
   }
 
-  /// A node among others.
+  /// Creates a node on a shared network.
   ///
-  /// @param number its address
+  /// @param number the node's network address
   public SimulatedNode(
       Simulator simulator, SimulatedNetwork network, int number, String name, Program<S> program) {
     this.simulator = simulator;
@@ -74,68 +75,68 @@ public final class SimulatedNode<S> {
     return store;
   }
 
-  /// The service of the present life; null while it is down or still opening.
+  /// Returns the current incarnation's service, or null while the node is down or still starting.
   public @Nullable S service() {
     return service;
   }
 
-  /// Why the present life refused to start, or null.
+  /// Returns the error with which the current incarnation failed to start, or null.
   public @Nullable IOException refusal() {
     return refusal;
   }
 
-  /// Whether a process runs: opening, serving, or refused and idle.
+  /// Whether a process is running: starting, serving, or idle after a failed start.
   public boolean isUp() {
     return life != null;
   }
 
-  /// Lives so far.
+  /// Returns the number of times the node has been started.
   public int lives() {
     return lives;
   }
 
-  /// Whether syncs take long.
+  /// Turns slow syncs on or off.
   public void slow(boolean now) {
     slow = now;
   }
 
-  /// Whether reads that memory cannot answer wait, in the present life, until this is called again.
+  /// Blocks or unblocks the current incarnation's reads that must go to disk.
   public void hangReads(boolean now) {
     if (tasks != null) {
       tasks.hang(now);
     }
   }
 
-  /// Timers that have fired in the present life.
+  /// Returns the number of timers that have fired in the current incarnation.
   public long timers() {
     return tasks == null ? 0 : tasks.timers();
   }
 
-  /// What the next power losses do.
+  /// Sets what future power losses do to unsynced data.
   public void loss(CrashLoss next) {
     loss = next;
   }
 
-  /// Moves the wall clock of the present life.
+  /// Moves the current incarnation's wall clock.
   public void jumpClock(long micros) {
     if (clock != null) {
       clock.jump(micros);
     }
   }
 
-  /// What its wall clock shows; nothing while it is down.
+  /// Returns the node's wall-clock time, or empty if it has never been started.
   public OptionalLong wallMicros() {
     return clock == null ? OptionalLong.empty() : OptionalLong.of(clock.wallMicros());
   }
 
-  /// The present life stands still for so long, or longer if it does already: nothing of it runs,
-  /// and what comes meanwhile waits. Its clocks go on.
+  /// Pauses the process for at least the given time. Incoming events wait, and its clocks keep
+  /// running.
   public void pause(long nanos) {
     present().pause(nanos);
     simulator.trace(name, "pauses", nanos);
   }
 
-  /// The same as when the host of a virtual machine holds it: its clocks stand still too.
+  /// Pauses the process and freezes its clocks, as when a hypervisor suspends a virtual machine.
   public void suspend(long nanos) {
     pause(nanos);
     if (clock != null) {
@@ -151,17 +152,17 @@ public final class SimulatedNode<S> {
     whenRefused = action;
   }
 
-  /// @param action run after a crash or a kill
+  /// @param action runs after a crash or a kill
   void whenDown(Runnable action) {
     whenDown = action;
   }
 
-  /// Runs a task of the present life after that delay.
+  /// Runs a task in the current incarnation after the given delay.
   void run(long delayNanos, String kind, Runnable task) {
     present().after(delayNanos, kind, task);
   }
 
-  /// Starts straight-line code in the present life.
+  /// Starts a virtual thread in the current incarnation.
   public void fork(String kind, Runnable body) {
     if (tasks == null) {
       throw new IllegalStateException(name + " is down");
@@ -169,7 +170,7 @@ public final class SimulatedNode<S> {
     tasks.fork(kind, body);
   }
 
-  /// Whether disk or store failed in this life, or were full.
+  /// Whether the disk or the store has failed or been full during this incarnation.
   boolean hadTrouble() {
     return troubles() > troublesAtStart;
   }
@@ -185,7 +186,7 @@ public final class SimulatedNode<S> {
     return life;
   }
 
-  /// Starts the program in a new life.
+  /// Starts a new incarnation of the program.
   public void start() {
     if (life != null) {
       throw new IllegalStateException(name + " is up");
@@ -221,12 +222,12 @@ public final class SimulatedNode<S> {
     }
   }
 
-  /// Sets the queueing delay that the machine reports. Nothing becomes slower by it.
+  /// Sets the queueing delay that the machine reports. This does not slow anything down.
   public void queueDelayNanos(long nanos) {
     queueDelayNanos = nanos;
   }
 
-  /// The machine loses power.
+  /// Simulates a power loss.
   public void crash() {
     end();
     network.off(number);
@@ -236,7 +237,7 @@ public final class SimulatedNode<S> {
     whenDown.run();
   }
 
-  /// The process dies; the page cache outlives it.
+  /// Simulates a process crash. The page cache survives.
   public void kill() {
     end();
     network.died(number);
@@ -246,7 +247,7 @@ public final class SimulatedNode<S> {
     whenDown.run();
   }
 
-  /// While the machine is off: its disk is exchanged for an empty one.
+  /// Replaces the disk with an empty one. The node must be down.
   void wipe() {
     if (life != null) {
       throw new IllegalStateException(name + " is up");

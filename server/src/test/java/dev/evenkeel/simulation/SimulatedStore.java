@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The ordered store of a simulated node: it goes back towards its last flush at a crash, sends
-/// some look-ups to the disk, and takes no writes while its disk is full or it has other trouble.
+/// The ordered store of a simulated node. A crash rolls it back as far as its last flush. It can
+/// also simulate cache misses, read errors and rejected writes.
 public final class SimulatedStore implements ItemStore {
   private MemoryItemStore store = MemoryItemStore.forSimulation();
   private final RandomGenerator random;
@@ -25,27 +25,27 @@ public final class SimulatedStore implements ItemStore {
     this.random = random;
   }
 
-  /// Share of look-ups that memory cannot answer.
+  /// Sets the probability that a lookup must go to disk.
   public void cold(double chance) {
     coldChance = chance;
   }
 
-  /// Share of reads from the disk that fail.
+  /// Sets the probability that a disk read fails.
   public void readFailures(double chance) {
     readFailureChance = chance;
   }
 
-  /// Whether writes and flushes fail for want of space.
+  /// Sets whether all writes and flushes fail because the disk is full.
   public void full(boolean now) {
     refuses(now ? 1 : 0);
   }
 
-  /// Share of writes and flushes that fail for want of space.
+  /// Sets the probability that a write or flush fails because the disk is full.
   public void refuses(double chance) {
     refusalChance = chance;
   }
 
-  /// What becomes of writes; after [MemoryItemStore.Writes#STOPPED] only a new life changes it.
+  /// Sets how writes are handled. [MemoryItemStore.Writes#STOPPED] lasts until the next restart.
   public void writes(MemoryItemStore.Writes next) {
     if (next == MemoryItemStore.Writes.STOPPED) {
       failures++;
@@ -60,17 +60,18 @@ public final class SimulatedStore implements ItemStore {
     refusalChance = 0;
   }
 
-  /// How many calls failed so far.
+  /// Returns the number of failed calls so far.
   int failures() {
     return failures;
   }
 
-  /// Everything in it is lost for good.
+  /// Erases all data.
   void wipe() {
     store = MemoryItemStore.forSimulation();
   }
 
-  /// A store on disk writes full memory out on its own, so it may be ahead of its last flush.
+  /// Loses some or all unflushed batches. A real store flushes automatically when its memory fills,
+  /// so it can be ahead of the last explicit flush.
   void crash() {
     store.crash(random.nextBoolean() ? 0 : random.nextInt(store.unflushedBatches() + 1));
   }

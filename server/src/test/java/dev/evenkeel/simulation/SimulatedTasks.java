@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Executors, threads and timers as events of one life of a node.
+/// Implements executors, threads and timers as simulator events of one incarnation of a node.
 final class SimulatedTasks implements Tasks {
   private static final long READ_NANOS_MAX = 300_000;
   private static final long TIMER_LATE_NANOS_MAX = 2_000_000;
@@ -19,7 +19,7 @@ final class SimulatedTasks implements Tasks {
 
   private long timers;
 
-  /// Reads that wait since the disk hangs; null while it does not.
+  /// The reads blocked by a hung disk, or null if the disk is not hung.
   private @Nullable List<Runnable> hanging;
 
   SimulatedTasks(Life life) {
@@ -50,12 +50,12 @@ final class SimulatedTasks implements Tasks {
     }
   }
 
-  /// Timers that have fired.
+  /// Returns the number of timers that have fired.
   long timers() {
     return timers;
   }
 
-  /// Whether reads wait until this is called again.
+  /// Blocks or unblocks disk reads.
   void hang(boolean now) {
     List<Runnable> waiting = hanging;
     hanging = now ? new ArrayList<>() : null;
@@ -75,7 +75,7 @@ final class SimulatedTasks implements Tasks {
     try {
       body.run();
     } catch (PowerLoss _) {
-      // The machine is off: the life ends with this event.
+      // The machine lost power, so the incarnation ends with this event.
     } catch (Throwable bug) {
       life.simulator().fail(bug);
     }
@@ -86,7 +86,7 @@ final class SimulatedTasks implements Tasks {
     park(time.toNanos() + random.nextLong(TIMER_LATE_NANOS_MAX));
   }
 
-  /// Parks the virtual thread that calls for exactly that long.
+  /// Parks the calling virtual thread for exactly the given time.
   void park(long nanos) {
     Thread thread = Thread.currentThread();
     if (!thread.isVirtual()) {

@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Virtual time and its events, in the one thread that calls [#step]. Everything that happens
-/// follows from the seed.
+/// A discrete-event simulator with virtual time. All events run in the thread that calls [#step],
+/// and the seed determines the whole run.
 public final class Simulator {
   private static final int TAIL_EVENTS = 40;
 
@@ -29,7 +29,7 @@ public final class Simulator {
   private long hash = 0xcbf29ce484222325L;
   private @Nullable Throwable failure;
 
-  /// Something that will happen.
+  /// A scheduled event.
   public static final class Event {
     private long at;
     private long sequence;
@@ -50,7 +50,7 @@ public final class Simulator {
     }
   }
 
-  /// What was traced, as it is told if the run fails.
+  /// A trace entry, printed if the run fails.
   private record Traced(long nanos, String who, String what, long detail) {
     @Override
     public String toString() {
@@ -58,7 +58,7 @@ public final class Simulator {
     }
   }
 
-  /// @param seed is added to [TestSeed], so that `make simulate` varies every scenario
+  /// @param seed added to [TestSeed], so that `make simulate` varies every scenario
   public Simulator(long seed) {
     this.seed = TestSeed.VALUE + seed;
   }
@@ -67,7 +67,7 @@ public final class Simulator {
     return seed;
   }
 
-  /// Virtual nanoseconds since the simulation began.
+  /// Returns the virtual nanoseconds since the simulation began.
   public long nowNanos() {
     return nowNanos;
   }
@@ -76,36 +76,36 @@ public final class Simulator {
     return steps;
   }
 
-  /// Changes with everything that was traced, in order.
+  /// Returns an order-sensitive hash of the whole trace.
   public long traceHash() {
     return hash;
   }
 
-  /// A stream of chance that depends on the seed and the name only.
+  /// Returns a random stream that depends only on the seed and the name.
   public RandomGenerator stream(String name) {
     return new SplittableRandom(mix(mix(0x9e3779b97f4a7c15L, seed), text(name)));
   }
 
-  /// Has the task run after that delay, unless the life ends before.
+  /// Schedules a task after a delay. It is dropped if its incarnation ends first.
   ///
-  /// @param life whose code it is; null: the world's own
+  /// @param life the incarnation that owns the task, or null for a task outside any node
   Event after(long delayNanos, @Nullable Life life, String kind, Runnable task) {
     Event event = new Event(nowNanos + delayNanos, sequence++, life, kind, task);
     events.add(event);
     return event;
   }
 
-  /// Something the world does, after that delay.
+  /// Schedules a task that belongs to no node.
   public void after(long delayNanos, String kind, Runnable task) {
     after(delayNanos, null, kind, task);
   }
 
-  /// Adds a check that is made after each event.
+  /// Adds a check that runs after each event.
   public void afterEachStep(Runnable check) {
     afterEachStep.add(check);
   }
 
-  /// Makes an occurrence part of the trace.
+  /// Adds an entry to the trace.
   public void trace(String who, String what, long detail) {
     hash = mix(mix(mix(mix(hash, nowNanos), text(who)), text(what)), detail);
     if (tail.size() == TAIL_EVENTS) {
@@ -114,12 +114,12 @@ public final class Simulator {
     tail.add(new Traced(nowNanos, who, what, detail));
   }
 
-  /// What was traced last.
+  /// Returns the most recent trace entries.
   public String tail() {
     return tail.stream().map(Traced::toString).collect(Collectors.joining("\n"));
   }
 
-  /// Ends the run: it has found a bug.
+  /// Fails the run with the given cause.
   public void fail(Throwable cause) {
     if (failure == null) {
       failure = cause;
@@ -128,7 +128,7 @@ public final class Simulator {
 
   /// Runs events until the condition holds.
   ///
-  /// @throws AssertionError when something failed, or it does not come to hold in that time
+  /// @throws AssertionError if an event fails or the condition does not hold within the time limit
   public void runUntil(BooleanSupplier condition, long limitNanos) {
     long deadline = nowNanos + limitNanos;
     while (!condition.getAsBoolean()) {
@@ -138,7 +138,7 @@ public final class Simulator {
     }
   }
 
-  /// Runs the next event; false when there is none.
+  /// Runs the next event. Returns false if there is none.
   public boolean step() {
     Event event = events.poll();
     if (event == null) {
@@ -150,7 +150,7 @@ public final class Simulator {
       return true;
     }
     if (event.life != null && event.life.pausedUntilNanos() > nowNanos) {
-      // Put off, behind whatever of that life was due before it.
+      // Defer the event until the pause ends, after the incarnation's earlier events.
       event.at = event.life.pausedUntilNanos();
       event.sequence = sequence++;
       events.add(event);
@@ -173,7 +173,7 @@ public final class Simulator {
     try {
       task.run();
     } catch (PowerLoss _) {
-      // The machine is off: its life ends with this event.
+      // The machine lost power, so its incarnation ends with this event.
     } catch (Throwable bug) {
       fail(bug);
     }

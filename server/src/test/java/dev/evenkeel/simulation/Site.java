@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// A region as a fault sees it: something strikes one node or another, until the region heals.
+/// The interface through which faults are injected into a region's nodes until the region heals.
 public interface Site extends Service {
-  /// The node that is struck this time.
+  /// Chooses the node for the next fault.
   SimulatedNode<Database> victim(RandomGenerator random);
 
-  /// Every node.
+  /// Returns all nodes.
   List<SimulatedNode<Database>> machines();
 
-  /// Stops that node as an operator does, and starts it again.
+  /// Restarts a node gracefully, as an operator would.
   void restartInOrder(SimulatedNode<Database> node);
 
-  /// Has the action strike again and again, at random times, until the region heals.
+  /// Runs the action repeatedly at random times until the region heals.
   ///
-  /// @param meanNanos between two strikes
+  /// @param meanNanos the mean interval between runs
   void strike(String name, long meanNanos, Runnable action);
 
-  /// Run before each start of a node, while it may be made to fail.
+  /// Registers an action to run before each node start, as long as faults are being injected.
   void beforeStart(Consumer<SimulatedNode<Database>> action);
 }

@@ -4,11 +4,12 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.Executor;
 
-/// Virtual threads that an executor of ours carries: each stretch from one parking to the next is a
+/// Creates virtual threads that run on a custom executor. Each stretch between two parks is one
 /// task of that executor.
 ///
-/// The constructor is not public: the tests' JVM opens `java.lang` to us. A thread that waits for a
-/// monitor would be resumed by the JVM itself; that is one reason why monitors are banned.
+/// The required constructor is not public, so the test JVM opens `java.lang` for reflection. A
+/// thread that waits for a monitor would be resumed by the JVM instead, which is one reason why
+/// monitors are banned.
 final class VirtualThreads {
   private static final Constructor<?> BUILDER = builder();
 

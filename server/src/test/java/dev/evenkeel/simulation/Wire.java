@@ -3,8 +3,8 @@ package dev.evenkeel.simulation;
 import dev.evenkeel.environment.Network.PacketCounts;
 import java.util.random.RandomGenerator;
 
-/// The way from one node to another, in that direction: how long frames take, and what happens to
-/// them. Everything can be set at any time and holds for frames sent from then on.
+/// A one-way link between two nodes, with configurable latency and faults. Settings can be changed
+/// at any time and apply to frames sent afterwards.
 public final class Wire {
   private static final long DELAY_NANOS_MIN = 50_000;
   private static final long DELAY_NANOS_MAX = 300_000;
@@ -31,7 +31,7 @@ public final class Wire {
   private double corruptChance;
   private double breakChance;
 
-  /// Until when the bandwidth is used up by frames sent before.
+  /// The time until which earlier frames occupy the link's bandwidth.
   private long freeAtNanos;
 
   Wire(Simulator simulator, String name) {
@@ -39,13 +39,13 @@ public final class Wire {
     this.random = simulator.stream("wire/" + name);
   }
 
-  /// Frames take between `min` and `max`.
+  /// Sets the range of the latency.
   public void delay(long minNanos, long maxNanos) {
     delayMin = minNanos;
     delayMax = maxNanos;
   }
 
-  /// One frame in so many takes up to that much longer; 0: none.
+  /// Delays one in `oneIn` frames by up to `nanosMax` extra. A `oneIn` of 0 turns this off.
   public void hiccups(int oneIn, long nanosMax) {
     hiccupOneIn = oneIn;
     hiccupMax = nanosMax;
@@ -55,38 +55,39 @@ public final class Wire {
     bytesPerSecond = newBytesPerSecond;
   }
 
-  /// Whether nothing goes through. Frames wait, as in TCP, until it does again or the connection
-  /// breaks for waiting too long.
+  /// Cuts or restores the link. As in TCP, frames wait until it is restored or the connection times
+  /// out.
   public void cut(boolean now) {
     cut = now;
   }
 
-  /// Shares of frames that vanish, come twice, or come out of order, each for itself. A connection
-  /// does none of that; protocols that do not depend on connections are tested so. The first frame
-  /// of a connection is spared, so that it comes about.
+  /// Sets the independent probabilities that a frame is dropped, duplicated or reordered. Real
+  /// connections do none of this, so it is for testing protocols that do not rely on them. A
+  /// connection's first frame is exempt, so that it can be established.
   public void unreliable(double loss, double duplicates, double reordered) {
     lossChance = loss;
     duplicateChance = duplicates;
     reorderChance = reordered;
   }
 
-  /// The share of packets that are lost, below 1. As in TCP, the frame is retransmitted after a
-  /// timeout that doubles each time, and later frames wait behind it.
+  /// Sets the packet loss probability, which must be below 1. As in TCP, the frame is retransmitted
+  /// after a timeout that doubles each time, and later frames wait behind it.
   public void packetLoss(double chance) {
     packetLossChance = chance;
   }
 
-  /// The share of frames in which a bit changes.
+  /// Sets the probability that a bit in a frame is flipped.
   public void corruption(double chance) {
     corruptChance = chance;
   }
 
-  /// The share of frames at which the connection breaks; some that were sent before are lost too.
+  /// Sets the probability that sending a frame breaks the connection. Some earlier frames are then
+  /// lost too.
   public void breaks(double chance) {
     breakChance = chance;
   }
 
-  /// As at the beginning.
+  /// Restores the default settings.
   public void heal() {
     delay(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
     hiccups(HICCUP_ONE_IN, HICCUP_NANOS_MAX);
@@ -106,7 +107,7 @@ public final class Wire {
     return cut;
   }
 
-  /// Until the last byte has arrived.
+  /// Returns the time until the last byte of a frame arrives.
   long delay(int bytes) {
     long delay = delayMin + random.nextLong(delayMax - delayMin + 1);
     if (hiccupOneIn > 0 && random.nextInt(hiccupOneIn) == 0) {

@@ -27,8 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// One node of a region of several: its machine, its process, and the requests that clients have
-/// with it.
+/// One node of a simulated cluster: its machine, its process and its in-flight client requests.
 public final class ZonedNode {
   private static final long MILLI = 1_000_000;
   private static final long ROUND_TRIP_NANOS_MAX = 400_000;
@@ -41,7 +40,7 @@ public final class ZonedNode {
   private boolean closing;
   private UnaryOperator<NodeMessage> received = UnaryOperator.identity();
 
-  /// Whether the present life is told to stop.
+  /// Whether the current incarnation is shutting down gracefully.
   private boolean stopping;
 
   private boolean stopped;
@@ -49,10 +48,10 @@ public final class ZonedNode {
   /// Null unless the region is [ZonedRegion#growing].
   private @Nullable Membership membership;
 
-  /// Until when there is no power.
+  /// The time until which the machine has no power.
   private long offUntilNanos;
 
-  /// A request that waits for its answer.
+  /// A request that is waiting for its response.
   private final class Request {
     private final String operation;
     private final Consumer<Answer> reply;
@@ -95,27 +94,27 @@ public final class ZonedNode {
     return number;
   }
 
-  /// Empty for a router.
+  /// Returns the node's zone, or an empty string for a router.
   public String zone() {
     return membership == null ? region.zones().zones().getOrDefault(number, "") : membership.zone();
   }
 
-  /// @param told the zones of the nodes that this process is configured with, by number
+  /// @param told the zone of each node that this process is configured with, by node number
   void learnsNodes(Map<Integer, String> told, String zone) {
     membership = new Membership(number, zone, told);
   }
 
-  /// Disk, store, clock and power.
+  /// Returns the machine, which provides the disk, store, clock and power.
   public SimulatedNode<Database> machine() {
     return machine;
   }
 
-  /// What the present life has of the region's groups; null until its log is read.
+  /// Returns the current incarnation's storage node, or null until it has recovered its log.
   public @Nullable StorageNode storage() {
     return storage;
   }
 
-  /// Whether the node takes requests.
+  /// Whether the node accepts requests.
   public boolean serves() {
     return machine.service() != null && !closing;
   }
@@ -177,12 +176,13 @@ public final class ZonedNode {
     }
   }
 
-  /// As [ZonedRegion#whenReceived], of this node alone, and until it is called again.
+  /// Like [ZonedRegion#whenReceived], but for this node only. Stays in effect until it is called
+  /// again.
   public void whenReceived(UnaryOperator<NodeMessage> change) {
     received = change;
   }
 
-  /// One that has no replicas asks the others.
+  /// Whether this node hosts the partition map. A router queries the other nodes instead.
   private boolean keepsMap() {
     return !zone().isEmpty();
   }
@@ -203,7 +203,7 @@ public final class ZonedNode {
 
   /// Requests a fresh health verdict, as `GET /status` does.
   ///
-  /// @param reply not called if the process ends first
+  /// @param reply not called if the process exits first
   public void verdict(Consumer<HealthVerdict> reply) {
     Database database = machine.service();
     if (database == null) {
@@ -213,8 +213,8 @@ public final class ZonedNode {
     }
   }
 
-  /// Hands leadership over, takes no request any more, waits for those in flight, closes the
-  /// database in order, and starts it again.
+  /// Restarts the node gracefully: transfers leadership, stops accepting requests, waits for those
+  /// in flight and closes the database.
   public void restartInOrder() {
     Database database = machine.service();
     if (database == null || stopping) {
@@ -229,7 +229,7 @@ public final class ZonedNode {
     try {
       database.handOver();
     } catch (InterruptedException _) {
-      // The life ends here.
+      // The incarnation has ended.
       return;
     }
     region
@@ -264,7 +264,7 @@ public final class ZonedNode {
     region.simulator().after(0, "exit", machine::kill);
   }
 
-  /// The machine loses power and is off for at least so long.
+  /// Cuts the machine's power for at least the given time.
   public void losePower(CrashLoss loss, long offNanos) {
     long now = region.simulator().nowNanos();
     offUntilNanos = Math.max(offUntilNanos, now + offNanos);
@@ -274,13 +274,13 @@ public final class ZonedNode {
     }
   }
 
-  /// The machine loses power and gets an empty disk.
+  /// Cuts the machine's power and restarts it with an empty disk.
   public void loseDisk() {
     stop();
     resume(true);
   }
 
-  /// The machine loses power and stays off until [#resume].
+  /// Cuts the machine's power until [#resume] is called.
   public void stop() {
     stopped = true;
     if (machine.isUp()) {

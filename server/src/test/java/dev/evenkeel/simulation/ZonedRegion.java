@@ -30,25 +30,25 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A region of several nodes under simulation, in three zones, each node with a machine, a disk and
-/// a clock of its own; clients call any node.
+/// A simulated cluster in three zones. Each node has its own machine, disk and clock, and clients
+/// can call any node.
 ///
-/// The protocol's times are a tenth of those in production, so that elections, leases and healing
-/// happen often.
+/// Protocol timeouts are a tenth of their production values, so that elections, lease expiry and
+/// healing happen often.
 public final class ZonedRegion implements Site {
-  /// So small that segments fill, and are used again, in a short run.
+  /// Log options with small segments, so that they fill up and are reused within a short run.
   public static final LogOptions LOG =
       new LogOptions(
           "log", 1 << 20, 512 << 10, 256 << 10, 1 << 20, 1 << 20, 2, Duration.ofMillis(100));
 
   static final String NAME = "local";
 
-  /// An acknowledged write is on a majority of three disks.
+  /// An acknowledged write must be on at least two of three disks.
   private static final int COPIES = 2;
 
   private static final int ZONES = 3;
 
-  /// The kind of a frame that is no request, in its second byte.
+  /// The frame type of a one-way message, stored in the frame's second byte.
   private static final byte ONE_WAY = 3;
 
   private static final long MILLI = 1_000_000;
@@ -72,7 +72,7 @@ public final class ZonedRegion implements Site {
                   1 << 20))
           .archived(new ArchiveBacklog(1_000, false));
 
-  /// Snapshots come often.
+  /// Archive options that take frequent snapshots.
   private static final ArchiveOptions ARCHIVED =
       new ArchiveOptions(
           false,
@@ -84,7 +84,7 @@ public final class ZonedRegion implements Site {
               Duration.ofSeconds(10)),
           8 << 10);
 
-  /// How long a node's support lasts.
+  /// Returns the lease duration.
   public static long leaseNanos() {
     return STORAGE.protocol().lease().toNanos();
   }
@@ -111,15 +111,15 @@ public final class ZonedRegion implements Site {
   private boolean healing;
   private long strikesUntilNanos = Long.MAX_VALUE;
 
-  /// A region by itself, with a small log.
+  /// Creates a standalone cluster with a small log.
   ///
-  /// @param count of nodes
+  /// @param count the number of nodes
   public ZonedRegion(Simulator simulator, int count) {
     this(simulator, count, LOG, new Telemetry());
   }
 
-  /// @param count of nodes
-  /// @param telemetry counts what happened, over many runs
+  /// @param count the number of nodes
+  /// @param telemetry accumulates event counts across runs
   public ZonedRegion(Simulator simulator, int count, LogOptions log, Telemetry telemetry) {
     this.simulator = simulator;
     this.random = simulator.stream("region");
@@ -138,8 +138,8 @@ public final class ZonedRegion implements Site {
     byNumber.keySet().forEach(number -> nodes.put(number, new ZonedNode(this, network, number)));
   }
 
-  /// A region that nodes can join and leave. As in production, each process learns the list of
-  /// nodes from the others, so [#zones] holds only the founders.
+  /// Creates a cluster that nodes can join and leave. As in production, each process learns the
+  /// node list from its peers, so [#zones] contains only the initial nodes.
   public static ZonedRegion growing(Simulator simulator, int founders, LogOptions log) {
     ZonedRegion region = new ZonedRegion(simulator, founders, log, new Telemetry());
     region.nodes.values().forEach(node -> node.learnsNodes(region.zones.zones(), node.zone()));
@@ -159,13 +159,13 @@ public final class ZonedRegion implements Site {
     return node;
   }
 
-  /// Stops a process for good.
+  /// Stops a process permanently.
   public void remove(ZonedNode node) {
     node.stop();
     nodes.remove(node.number());
   }
 
-  /// Adds a node that keeps no replicas, before the region starts.
+  /// Adds a router, which hosts no replicas. Call before the cluster starts.
   public ZonedNode addRouter() {
     int number = nodes.lastKey() + 1;
     network.place(number, "a");
@@ -209,7 +209,7 @@ public final class ZonedRegion implements Site {
     return storage;
   }
 
-  /// From the next start of a node on, its times are those.
+  /// Sets the storage options. They take effect when a node next starts.
   public void storage(StorageOptions options) {
     storage = options;
   }
@@ -218,7 +218,8 @@ public final class ZonedRegion implements Site {
     return partitions;
   }
 
-  /// The replica of a node that keeps the item with that stored key; null where none does now.
+  /// Returns the node's replica that holds the item with the given stored key, or null if there is
+  /// none.
   public static @Nullable StorageReplica keeper(StorageNode node, byte[] key) {
     for (StorageReplica replica : node.replicas()) {
       if (replica.state().keepsItems()
@@ -230,12 +231,12 @@ public final class ZonedRegion implements Site {
     return null;
   }
 
-  /// From now on new tables and indexes have so many.
+  /// Sets the number of partitions of new tables and indexes.
   public void partitions(int count) {
     partitions = count;
   }
 
-  /// Outlives every node.
+  /// Returns the archive, which survives the loss of any node.
   public ObjectStore archive() {
     return archive;
   }
@@ -244,7 +245,7 @@ public final class ZonedRegion implements Site {
     return archived;
   }
 
-  /// From the next start of a node on, all is archived there.
+  /// Archives all tables to the given store. Takes effect when a node next starts.
   public void archiveAll(ObjectStore there) {
     archive = there;
     archived = ARCHIVED.ofAll();
@@ -254,7 +255,7 @@ public final class ZonedRegion implements Site {
     return capacity;
   }
 
-  /// From the next start of a node on, tables are held to their throughput, or are not.
+  /// Sets whether throughput limits are enforced. Takes effect when a node next starts.
   public void capacity(CapacityMode mode) {
     capacity = mode;
   }
@@ -263,7 +264,7 @@ public final class ZonedRegion implements Site {
     return partitionBytesMax;
   }
 
-  /// From the next start of a node on, a partition that grows larger is split.
+  /// Sets the size above which a partition is split. Takes effect when a node next starts.
   public void partitionBytesMax(long bytes) {
     partitionBytesMax = bytes;
   }
@@ -276,8 +277,8 @@ public final class ZonedRegion implements Site {
     return Collections.unmodifiableCollection(nodes.values());
   }
 
-  /// Puts another message in the place of each that a node receives, until the region heals: what
-  /// the checks of disks and networks do not see.
+  /// Transforms every message that a node receives, until the region heals. This simulates
+  /// corruption that disk and network checksums cannot detect.
   public void whenReceived(UnaryOperator<NodeMessage> change) {
     received = change;
   }
@@ -286,7 +287,7 @@ public final class ZonedRegion implements Site {
     return received.apply(message);
   }
 
-  /// The node whose replica answers for the group now, or null.
+  /// Returns the node that currently serves the group as its leader, or null.
   public @Nullable ZonedNode leader(long group) {
     for (ZonedNode node : nodes.values()) {
       StorageNode storage = node.storage();
@@ -298,7 +299,7 @@ public final class ZonedRegion implements Site {
     return null;
   }
 
-  /// One of the nodes, by chance.
+  /// Returns a random node.
   public ZonedNode any(RandomGenerator chance) {
     return List.copyOf(nodes.values()).get(chance.nextInt(nodes.size()));
   }
@@ -312,34 +313,34 @@ public final class ZonedRegion implements Site {
     simulator.after(random.nextLong(DOWN_NANOS_MAX), "start", node::start);
   }
 
-  /// Of any node, mostly of one that takes requests.
+  /// Calls an operation on a random node, preferring one that accepts requests.
   @Override
   public void call(String operation, String body, Consumer<Answer> reply) {
     ZonedNode node = any(random);
     call(node.serves() ? node : any(random), operation, body, reply);
   }
 
-  /// Calls an operation of that node.
+  /// Calls an operation on the given node.
   public void call(ZonedNode node, String operation, String body, Consumer<Answer> reply) {
     node.call(operation, body, calls.begin(reply));
   }
 
-  /// Another node may still carry out what the one that was asked did not live to see, so nothing
-  /// is settled before the end.
+  /// Does nothing. Another node may still apply a request whose original node crashed, so no
+  /// outcome is final before the run ends.
   @Override
   public void whenSettled(Runnable action) {}
 
-  /// Whether all nodes take requests.
+  /// Whether all nodes accept requests.
   public boolean serves() {
     return nodes.values().stream().allMatch(ZonedNode::serves);
   }
 
-  /// Calls whose answer has not come back.
+  /// Returns the number of calls whose response has not yet reached the client.
   public int inFlight() {
     return calls.count();
   }
 
-  /// Lives of all nodes together.
+  /// Returns the total number of node starts.
   public int lives() {
     return nodes.values().stream().mapToInt(node -> node.machine().lives()).sum();
   }
@@ -385,7 +386,7 @@ public final class ZonedRegion implements Site {
         });
   }
 
-  /// No fault strikes from that virtual time on; what one has done to last for a while does.
+  /// Stops injecting new faults at the given virtual time. Faults in progress run their course.
   public void strikesUntil(long nanos) {
     strikesUntilNanos = nanos;
   }
@@ -394,7 +395,7 @@ public final class ZonedRegion implements Site {
     return !healing && simulator.nowNanos() < strikesUntilNanos;
   }
 
-  /// From now on nothing goes wrong any more, and nodes that are down come up.
+  /// Ends all faults. Nodes that are down restart.
   public void heal() {
     healing = true;
     received = UnaryOperator.identity();

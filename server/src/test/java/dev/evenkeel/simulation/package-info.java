@@ -1,17 +1,17 @@
-/// The simulation: a whole node, or a cluster, in one thread under virtual time, from one seed.
+/// Deterministic simulation of a node or a cluster, in one thread, under virtual time, from a
+/// single seed.
 ///
-/// [SimulatedDisk] can be used without the rest, by any test that wants a disk which forgets what
-/// was not synced:
+/// Any test that needs a disk that loses unsynced writes can use [SimulatedDisk] on its own:
 ///
 /// ```java
 /// SimulatedDisk disk = SimulatedDisk.inline(seed);      // sync completes before it returns
-/// disk.faults().failNext(DiskFaults.Operation.SYNC);    // then: "Input/output error", pages lost
-/// disk.crash(CrashLoss.EVERYTHING);                     // power loss; open the files anew
+/// disk.faults().failNext(DiskFaults.Operation.SYNC);    // "Input/output error", pages are lost
+/// disk.crash(CrashLoss.EVERYTHING);                     // power loss; reopen the files
 /// ```
 ///
-/// [SimulatedNetwork] joins nodes: connections that behave as TCP does, with delay, bandwidth, cuts
-/// in one direction, whole zones cut off, slow nodes, broken connections; and, for protocols that
-/// are to bear it, frames that vanish, come twice or out of order.
+/// [SimulatedNetwork] connects nodes with TCP-like connections. It models latency, bandwidth,
+/// one-way cuts, isolated zones, slow nodes and broken connections. For protocols that must
+/// tolerate it, it can also drop, duplicate and reorder frames.
 @NullMarked
 package dev.evenkeel.simulation;
 

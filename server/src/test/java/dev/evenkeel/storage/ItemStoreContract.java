@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What every [ItemStore] promises.
+/// The behavior that every [ItemStore] must have.
 abstract class ItemStoreContract {
   private StoreUnderTest subject;
 

@@ -97,7 +97,7 @@ class MemoryItemStoreTest extends ItemStoreContract {
     }
   }
 
-  /// Crashes to the state of the last flush, or a random number of batches later.
+  /// A simulated store whose crash reverts to the last flush plus a random number of later batches.
   private record Simulated(MemoryItemStore store, Random random) implements StoreUnderTest {
     @Override
     public byte[] stall() throws IOException {

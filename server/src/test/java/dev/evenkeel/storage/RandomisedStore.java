@@ -13,12 +13,12 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 
-/// Random operations on a store and on a sorted map, compared at each step.
+/// Applies random operations to a store and to a sorted map, and compares them at each step.
 ///
-/// Every batch also writes its number under [#COUNTER]: after a crash that number says which prefix
-/// of the batches is there, and the store must equal the map as it was then.
+/// Every batch also writes its number under [#COUNTER]. After a crash, that number identifies the
+/// surviving prefix of batches, and the store must equal the map at that point.
 final class RandomisedStore {
-  /// Above all other keys of the test.
+  /// Sorts after all other keys in the test.
   private static final byte[] COUNTER = {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff};
 
   private static final byte[] END = {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0};
@@ -30,7 +30,7 @@ final class RandomisedStore {
   private final Random random;
   private final List<OpenCursor> cursors = new ArrayList<>();
 
-  /// The map after each batch since the last flush, the flushed one first.
+  /// The map at the last flush, followed by the map after each later batch.
   private final List<NavigableMap<byte[], byte[]>> history = new ArrayList<>();
 
   private int flushed;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RocksItemStoreTest extends ItemStoreContract {
   @TempDir Path parent;
 
-  /// Small, so that the random operations reach files and compactions.
+  /// Uses small memtables so that the random operations trigger flushes and compactions.
   private RocksSettings settings() {
     return RocksSettings.of(parent.resolve("store")).withMemtableBytes(256 << 10);
   }
@@ -90,7 +90,7 @@ class RocksItemStoreTest extends ItemStoreContract {
     }
   }
 
-  /// How many items it comes upon.
+  /// Counts the cursor's items and checks whether it was cut short.
   private static int walked(Cursor cursor, boolean isCutShort) throws IOException {
     int items = 0;
     try (cursor) {
@@ -127,7 +127,8 @@ class RocksItemStoreTest extends ItemStoreContract {
     }
   }
 
-  /// Where its files would be there are folders: a flush fails, as on a disk that does.
+  /// Simulates a disk failure by creating directories under the names of future SST files, which
+  /// makes the flush fail.
   @Test
   void storeWhoseFlushFailedTakesNoWriteBeforeItIsOpenedAnew() throws IOException {
     RocksSettings settings = RocksSettings.of(parent.resolve("other"));
@@ -209,7 +210,7 @@ class RocksItemStoreTest extends ItemStoreContract {
     }
   }
 
-  /// Closing drops what was not flushed, as a crash does.
+  /// An on-disk store that simulates a crash by closing, which drops unflushed writes.
   private static final class OnDisk implements StoreUnderTest {
     private final RocksSettings settings;
     private RocksItemStore store;
@@ -224,7 +225,7 @@ class RocksItemStoreTest extends ItemStoreContract {
       return store;
     }
 
-    /// Writes faster than the disk takes it.
+    /// Writes faster than the store can flush, until a write is rejected.
     @Override
     public byte[] stall() throws IOException {
       try (Batch batch = store.batch()) {

@@ -3,9 +3,9 @@ package dev.evenkeel.storage;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// Stores on disk for tests.
+/// Opens on-disk stores for tests.
 public final class StoreInFolder {
-  /// Of all stores that the tests' process opens here; it ends with that.
+  /// Shared by all stores opened through this class, and released when the test process exits.
   private static final StoreMemory MEMORY = StoreMemory.of(64 << 20);
 
   private StoreInFolder() {}

@@ -2,16 +2,16 @@ package dev.evenkeel.storage;
 
 import java.io.IOException;
 
-/// A store and the way in which it crashes.
+/// A store under test, with hooks to stall and crash it.
 interface StoreUnderTest extends AutoCloseable {
   ItemStore store();
 
-  /// Brings the store into a state in which a write would have to wait.
+  /// Puts the store into a write stall.
   ///
-  /// @return the key of a write that it refused for that
+  /// @return the key of a write that was rejected because of the stall
   byte[] stall() throws IOException;
 
-  /// Loses what a crash may lose, and opens the store again.
+  /// Simulates a crash and reopens the store.
   void crash() throws IOException;
 
   @Override

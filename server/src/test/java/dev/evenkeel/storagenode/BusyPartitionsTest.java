@@ -12,7 +12,7 @@ class BusyPartitionsTest {
   private final BusyPartitions busy = new BusyPartitions();
   private final Map<Long, Long> wanted = new HashMap<>();
 
-  /// Two minutes in which each group is used so much a second.
+  /// Simulates two minutes with the given per-second load for each group.
   private SortedMap<Long, Long> use(Map<Long, Long> perSecond) {
     SortedMap<Long, Long> last = new TreeMap<>();
     for (int look = 0; look < 40; look++) {

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Messages for a replica that has not begun wait until it has: what the log held is durable then,
-/// and what is accepted after that is not yet.
+/// Tests that messages for a replica are queued until it has started. At startup the existing log
+/// counts as durable, which must not extend to newly accepted entries.
 class EarlyMessagesTest {
   private static final int GROUPS = 500;
   private static final NodeMessage.Protocol CANDIDATE_SPEAKS =
@@ -50,7 +50,7 @@ class EarlyMessagesTest {
   private final Queue<NodeMessage> sent = new ConcurrentLinkedQueue<>();
   private RealEnvironment environment;
 
-  /// Knows one other node.
+  /// A messenger that is connected to one peer.
   private final class OneOther implements Messenger<NodeMessage> {
     private final long self;
     private final Runnable atStart;
@@ -154,7 +154,7 @@ class EarlyMessagesTest {
     second.close();
   }
 
-  /// A candidate speaks to each group while it is being made here.
+  /// A candidate sends Prepare messages to each group while its replica is being opened.
   @Test
   void aNewReplicaBeginsBeforeItIsSpokenTo() throws Exception {
     AtomicLong current = new AtomicLong();

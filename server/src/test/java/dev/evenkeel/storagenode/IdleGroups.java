@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/// Measures what idle groups cost: `IdleGroups <directory> [groups]` opens three storage nodes in
-/// this process with that many groups, waits until each has a leader, and prints processor time at
-/// rest, heap a replica, and how long a second start takes.
+/// Measures the cost of idle groups. `IdleGroups <directory> [groups]` opens three storage nodes in
+/// this process with that many groups and waits until each has a leader. It prints the idle CPU
+/// usage, the heap per replica and the restart time.
 final class IdleGroups {
   private static final int NODES = 3;
 
-  /// Until code that ran at the start is compiled and what it left is collected.
+  /// Time for JIT compilation and garbage collection to settle after startup.
   private static final Duration SETTLING = Duration.ofSeconds(30);
 
   private static final Duration REST = Duration.ofSeconds(20);
@@ -53,7 +53,7 @@ final class IdleGroups {
     }
   }
 
-  /// Seconds until every group has a leader that serves.
+  /// Waits until every group has a serving leader and returns the elapsed seconds.
   private double awaitLeaders() throws InterruptedException {
     long start = System.nanoTime();
     for (long group = 1; group <= groups; group++) {

@@ -16,11 +16,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/// Measures how soon a log replica takes the place of a failed member: `LogReplicaJoin <directory>
-/// [megabytes of log]` opens four storage nodes in this process, writes so much to a group on three
-/// of them, none of which may leave the log, ends one that does not lead, and prints when the
-/// fourth is a member, when a write with its vote is acknowledged, and when it is a storage
-/// replica.
+/// Measures how quickly a log replica replaces a failed member.
+///
+/// `LogReplicaJoin <directory> [megabytes of log]` opens four storage nodes in this process and
+/// writes that much data to a group on three of them, with log truncation disabled. It then stops a
+/// follower and prints how long the fourth node takes to become a member, to acknowledge a write
+/// and to become a storage replica.
 final class LogReplicaJoin {
   private static final int ITEM_BYTES = 10_000;
   private static final int IN_FLIGHT_MAX = 256;
@@ -86,7 +87,7 @@ final class LogReplicaJoin {
           if (outcome instanceof WriteOutcome.Applied) {
             done.run();
           } else {
-            // Too much is in flight.
+            // Too many writes are in flight, so retry.
             CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS)
                 .execute(() -> put(leader, key, value, done));
           }
@@ -104,7 +105,7 @@ final class LogReplicaJoin {
     }
     report("a member after detection", start + DETECTION.toNanos());
     System.out.println("log of the joiner: " + nodes.node(4).log().liveSegments() + " segments");
-    // The only other member that is alive ends too: what is acknowledged now has the joiner's vote.
+    // Stop the other follower too, so that any acknowledged write must include the joiner's vote.
     int other = victim == 3 ? (leader == nodes.node(1).replica(GROUP) ? 2 : 1) : 1;
     nodes.close(leader == nodes.node(other).replica(GROUP) ? 3 : other);
     write(1);

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Who may start in a directory, and under which identity.
+/// Tests which node may start in a data directory, and with which identity.
 class NodeFileTest {
   private final RealEnvironment environment =
       RealEnvironment.inMemory(
@@ -65,7 +65,7 @@ class NodeFileTest {
   void anotherNodesDirectoryIsRefused() throws IOException {
     open(2);
     String before = text();
-    assertThatThrownBy(() -> open(3)).hasMessageContaining("belongs to node 2 and not to node 3");
+    assertThatThrownBy(() -> open(3)).hasMessageContaining("belongs to node 2, not to node 3");
     assertThat(text()).isEqualTo(before);
   }
 
@@ -74,7 +74,7 @@ class NodeFileTest {
     open(2);
     String before = text();
     assertThatThrownBy(() -> NodeFile.open(environment, "moon", 2, false))
-        .hasMessageContaining("belongs to region local and not to moon");
+        .hasMessageContaining("belongs to region local, not to moon");
     assertThat(text()).isEqualTo(before);
   }
 
@@ -100,7 +100,7 @@ class NodeFileTest {
   void noIdentityIsDrawnForAFileThatSaysNothing() throws IOException {
     open(2);
     write("");
-    assertThatThrownBy(() -> open(2)).hasMessageContaining("no number identity");
+    assertThatThrownBy(() -> open(2)).hasMessageContaining("no valid number for identity");
   }
 
   @Test

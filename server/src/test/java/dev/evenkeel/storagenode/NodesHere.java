@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Storage nodes with real disks in this process, for measurements.
+/// In-process storage nodes with real disks, for benchmarks.
 final class NodesHere {
   private final Path directory;
   private final Map<Integer, String> zones = new HashMap<>();
@@ -32,7 +32,7 @@ final class NodesHere {
   private final List<StorageNode> nodes = new ArrayList<>();
   private final Set<StorageNode> ended = new HashSet<>();
 
-  /// @param zones of each node
+  /// @param zones the zone of each node
   NodesHere(Path directory, List<String> zones, StorageOptions options) {
     this.directory = directory;
     this.options = options;
@@ -70,7 +70,7 @@ final class NodesHere {
     }
   }
 
-  /// Creates a group on the first nodes.
+  /// Creates a group on the first `members` nodes.
   void create(long group, int members) {
     List<StorageNode> first = nodes.subList(0, members);
     NodeMessage.Open open =
@@ -88,7 +88,7 @@ final class NodesHere {
     }
   }
 
-  /// The replica that serves for the group now, or null.
+  /// Returns the group's serving leader, or null if there is none.
   @Nullable StorageReplica leader(long group) {
     return nodes.stream()
         .map(node -> node.replica(group))
@@ -101,7 +101,7 @@ final class NodesHere {
     return nodes.get(number - 1);
   }
 
-  /// Ends a node for good.
+  /// Stops a node permanently.
   void close(int number) throws IOException {
     StorageNode node = node(number);
     node.close();

@@ -13,7 +13,7 @@ class PacketLossTest {
   private long sent;
   private long now;
 
-  /// @param lost packets per second, for each peer
+  /// @param lost the packets lost per second, for each peer
   private boolean isLossyAfter(int seconds, int sentPerSecond, int... lost) {
     for (int second = 0; second < seconds; second++) {
       now += SECOND;

@@ -20,7 +20,7 @@ class StalledStoreTest {
       partition.store().writes(Writes.STALLED);
       CompletableFuture<WriteOutcome> first = put(partition, "first");
       CompletableFuture<WriteOutcome> second = put(partition, "second");
-      // The group goes on with whatever needs no write of its store.
+      // The group still serves requests that need no store write.
       partition.unsettled();
       assertThat(partition.read("k")).isEqualTo(OnePartition.item("k", "before"));
       assertThat(first).isNotDone();

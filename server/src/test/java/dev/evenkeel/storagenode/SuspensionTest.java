@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 class SuspensionTest {
   private static final Duration LOSS_MAX = Duration.ofMillis(100);
 
-  /// Its wall clock began long before its monotonic one.
+  /// A fake clock whose wall time and monotonic time advance independently.
   private static final class TwoClocks implements Clock {
     private long nanos = -5;
     private long micros = 1_767_225_600_000_000L;
 
-    /// How long it takes to read one.
+    /// The time that each clock reading takes.
     private long readingNanos;
 
     void pass(Duration monotonic, Duration wall) {
@@ -59,7 +59,8 @@ class SuspensionTest {
     assertThat(suspension.isSeen()).isFalse();
   }
 
-  /// The thread waited between the two readings; the next look finds what there was.
+  /// A check is skipped if the thread is delayed between the two readings. The next check detects
+  /// the suspension.
   @Test
   void aReadingThatTookLongSaysNothing() {
     clock.readingNanos = Duration.ofMillis(200).toNanos();

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Each replica of a group in a zone of its own.
+/// Tests that the replicas of a group are placed in different zones.
 class ZonePlacementTest {
   private static final ZonePlacement PLACEMENT =
       new ZonePlacement(new Zones(Map.of(1, "a", 2, "b", 3, "c", 4, "a", 5, "b")));
@@ -54,7 +54,8 @@ class ZonePlacementTest {
     assertThat(PLACEMENT.move(GROUP, members(1, 2, 4), node(1), nodes(2, 4, 5))).isEmpty();
   }
 
-  /// Nodes 1 and 4 are in zone a, 2 and 5 in b, 3 in c.
+  /// Returns a placement in which the given nodes are draining. Nodes 1 and 4 are in zone a, 2 and
+  /// 5 in zone b, and 3 in zone c.
   private static ZonePlacement leaving(int... numbers) {
     Roster roster = Roster.NONE;
     for (int node = 1; node <= 5; node++) {

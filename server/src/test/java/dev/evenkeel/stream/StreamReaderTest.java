@@ -30,11 +30,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What time does to a stream: iterators that grow old, records that go.
+/// Tests the time-dependent behavior of streams: iterator expiry and record retention.
 final class StreamReaderTest {
   private static final long GROUP = OnePartition.TABLE.id();
 
-  /// Its stream is that of the table.
+  /// A partition schema with the table's stream enabled.
   private static final PartitionSchema FOLLOWED =
       new PartitionSchema(
           1,
@@ -47,7 +47,7 @@ final class StreamReaderTest {
   private final StreamRetention retention;
   private final TableStream stream;
 
-  /// How far the clock of the reader is ahead of the partition's.
+  /// How far the reader's clock is ahead of the partition's.
   private Duration later = Duration.ZERO;
 
   private final Clock clock =
@@ -63,7 +63,7 @@ final class StreamReaderTest {
         }
       };
 
-  /// The only replica, in this process.
+  /// Routes all requests to the single local replica.
   private final Replicas replicas = new OnlyReplica(() -> partition().replica());
 
   StreamReaderTest() throws IOException {
@@ -169,7 +169,7 @@ final class StreamReaderTest {
     assertThat(retention.done(partition.replica(), FOLLOWED)).isEqualTo(last);
   }
 
-  /// What the clocks of two other nodes show.
+  /// Sets the wall-clock time reported by two other nodes.
   private void hear(long wallMicros) {
     partition.hear(2, wallMicros);
     partition.hear(3, wallMicros);

@@ -7,7 +7,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/// Collects the warnings that the classes of one package log until it is closed.
+/// Captures the warnings logged by one package's classes until it is closed.
 public final class CapturedWarnings extends Handler implements AutoCloseable {
   private final Logger logger;
   private final List<String> messages = new CopyOnWriteArrayList<>();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Long files are read as short ones are.
+/// Tests that encoding detection works the same for large files as for small ones.
 class SavedFileTest {
   private static final String ASCII = "x".repeat(300_000);
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How long this node has seen a transaction that is not finished.
+/// Tests how long a node considers an unfinished transaction to have been pending.
 class AgesTest {
   private static final Duration LIMIT = Duration.ofSeconds(2);
   private static final TransactionId ONE = new TransactionId(1, 1);

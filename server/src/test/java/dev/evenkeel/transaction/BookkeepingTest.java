@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What is written down after the callers have their answers.
+/// Tests the cleanup that runs after callers have received their responses.
 class BookkeepingTest {
   @RegisterExtension final Groups groups = new Groups();
 

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// All actions or none, one effect per token, reads of one moment: `docs/transactions.md`.
+/// Tests atomicity, token idempotency and snapshot reads. See `docs/internals/transactions.md`.
 class CoordinatorTest {
   private static final long A = Groups.A.id();
   private static final long B = Groups.B.id();
@@ -33,7 +33,7 @@ class CoordinatorTest {
     assertThat(groups.unsettled()).isEmpty();
   }
 
-  /// The transaction of another coordinator, which holds a lock on `a`.
+  /// Starts another coordinator's transaction that holds a lock on `a`.
   private Transaction locked() {
     Transaction other = groups.transaction("other");
     groups.ledger.begin(Groups.begun(other));
@@ -49,7 +49,7 @@ class CoordinatorTest {
     assertThat(result).isInstanceOf(WriteResult.Unavailable.class);
   }
 
-  // One group.
+  // Single-group transactions.
 
   @Test
   void oneGroupWithoutATokenIsOneRequest() {
@@ -97,7 +97,7 @@ class CoordinatorTest {
     assertThat(groups.state(KEY)).isEqualTo(State.CANCELED);
   }
 
-  // Several groups.
+  // Multi-group transactions.
 
   @Test
   void severalGroupsAreBegunPreparedCommittedFinished() {
@@ -265,7 +265,7 @@ class CoordinatorTest {
     assertThat(groups.values()).isEqualTo("newnew");
   }
 
-  /// Another coordinator died when it had prepared.
+  /// Simulates a coordinator that crashed after the prepare phase.
   private void beginElsewhere() {
     groups.fail(
         request -> request instanceof Request.Finish || isCommit(request),

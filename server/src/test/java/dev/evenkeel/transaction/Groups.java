@@ -59,8 +59,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Two tables and the ledger, on one node; every request of a transaction passes through here, is
-/// noted, and may be made to fail. Where the code waits for a time, that time has passed at once.
+/// Test fixture with two tables and the ledger on one node. It intercepts every transaction request
+/// to record it and optionally inject a fault. Pauses advance the clock instead of sleeping.
 final class Groups implements Replicas, AfterEachCallback {
   static final TableSchema A = OnePartition.TABLE;
   static final TableSchema B = table(A.id() + 1);
@@ -101,13 +101,13 @@ final class Groups implements Replicas, AfterEachCallback {
   final Coordinator coordinator =
       new Coordinator(environment, partitions, ledger, settlement, books, probes);
 
-  /// What becomes of a request that is made to fail.
+  /// A fault injected into a request.
   enum Fate {
-    /// It is carried out, and nobody hears of it.
+    /// The request is executed, but its response is lost.
     ANSWER_LOST,
-    /// It is not carried out, which nobody knows.
+    /// The request is not executed, and the caller times out.
     REQUEST_LOST,
-    /// It is not carried out, and the answer says so.
+    /// The request is not executed, and the response reports that.
     UNAVAILABLE
   }
 
@@ -117,7 +117,7 @@ final class Groups implements Replicas, AfterEachCallback {
 
   private record Awaited(Predicate<Request> which, CompletableFuture<Request> answered) {}
 
-  /// The node's environment, but for its time.
+  /// The node's environment with a controllable clock.
   private final class Hurried implements Environment, Clock {
     private final Tasks tasks = new HurriedTasks();
 
@@ -238,14 +238,14 @@ final class Groups implements Replicas, AfterEachCallback {
     passedNanos.addAndGet(time.toNanos());
   }
 
-  /// Sets the wall clock, forwards or backwards.
+  /// Moves the wall clock forward or backward.
   void jump(Duration by) {
     jumpedMicros.addAndGet(TimeUnit.NANOSECONDS.toMicros(by.toNanos()));
   }
 
-  // Requests on their way.
+  // Request interception.
 
-  /// Every request so far, in the order in which they were sent.
+  /// Returns all requests so far, in the order they were sent.
   List<Request> asked() {
     return asked;
   }
@@ -254,7 +254,7 @@ final class Groups implements Replicas, AfterEachCallback {
     failing.add(new Failing(which, fate));
   }
 
-  /// Does that once, before the next such request is sent.
+  /// Runs the action once, just before the next matching request is sent.
   void before(Predicate<Request> which, Runnable action) {
     befores.add(new Before(which, action));
   }
@@ -263,24 +263,24 @@ final class Groups implements Replicas, AfterEachCallback {
     failing.clear();
   }
 
-  /// From now on such requests wait on their way for [#release].
+  /// Holds back matching requests until [#release] is called.
   void hold(Predicate<Request> which) {
     holding = which;
   }
 
-  /// Lets go on what is held, in the order in which it was sent.
+  /// Executes the held requests in the order they were sent.
   void release() {
     for (Runnable each = held.poll(); each != null; each = held.poll()) {
       each.run();
     }
   }
 
-  /// Says that there is no table of that group any more.
+  /// Simulates the deletion of the group's table.
   void drop(long group) {
     exists = other -> other != group;
   }
 
-  /// Completes with the next such request that is answered.
+  /// Returns a future that completes with the next matching request to get a response.
   CompletableFuture<Request> answered(Predicate<Request> which) {
     CompletableFuture<Request> answered = new CompletableFuture<>();
     awaited.add(new Awaited(which, answered));
@@ -292,7 +292,7 @@ final class Groups implements Replicas, AfterEachCallback {
     return null;
   }
 
-  /// So it is, though requests are sent as if to another process.
+  /// Reports local leadership, even though requests are sent as if to another process.
   @Override
   public boolean isLedHere(long group) {
     return replica(group).serves();
@@ -356,7 +356,8 @@ final class Groups implements Replicas, AfterEachCallback {
     carryOut(
         request,
         answer -> {
-          // Not who begins to wait when the asker has heard.
+          // Copy the list first, to exclude waiters that register after the caller has the
+          // response.
           List<Awaited> waiting = List.copyOf(awaited);
           done.accept(
               answers
@@ -382,7 +383,7 @@ final class Groups implements Replicas, AfterEachCallback {
         .ask(request, until, outcome -> done.accept(new NodeMessage.Answer(outcome)));
   }
 
-  // Loops.
+  // Background loops.
 
   void startRecovery() {
     TransactionRecovery recovery =
@@ -402,7 +403,7 @@ final class Groups implements Replicas, AfterEachCallback {
     loops.add(books::close);
   }
 
-  /// A service on this node; the test starts it.
+  /// Creates a service on this node. The test must start it.
   TransactionService service(Telemetry telemetry) {
     TransactionService service =
         TransactionService.of(
@@ -416,17 +417,17 @@ final class Groups implements Replicas, AfterEachCallback {
     return service;
   }
 
-  /// The loops that were started, whether or not they have ended.
+  /// Returns the names of all loops that were started, including those that have ended.
   Set<String> loops() {
     return Set.copyOf(threads.keySet());
   }
 
-  /// Waits until all loops have ended, as those do that were closed.
+  /// Waits until all loops have ended. They must have been closed first.
   void awaitLoops() {
     threads.values().forEach(thread -> thread.orTimeout(10, TimeUnit.SECONDS).join());
   }
 
-  // What is there.
+  // State inspection.
 
   private StorageReplica replica(long group) {
     StorageReplica replica = replicas.get(group);
@@ -436,7 +437,7 @@ final class Groups implements Replicas, AfterEachCallback {
     return replica;
   }
 
-  /// What the item's attribute `v` says; empty where there is no item.
+  /// Returns the item's attribute `v`, or an empty string if the item does not exist.
   String value(TableSchema table, String key) {
     byte[] stored = StoredKeys.item(table.id(), new AttributeValue.S(key), null);
     CompletableFuture<ReadOutcome> outcome = new CompletableFuture<>();
@@ -448,12 +449,12 @@ final class Groups implements Replicas, AfterEachCallback {
         : "";
   }
 
-  /// What the two items say that the tests' transactions write, `a` and `b`.
+  /// Returns the concatenated values of `a` and `b`, the two items that the tests write.
   String values() {
     return value(A, "a") + value(B, "b");
   }
 
-  /// Locks and marks in all groups.
+  /// Returns the locks and commit markers of all groups.
   List<Unsettled> unsettled() {
     List<Unsettled> all = new ArrayList<>();
     for (TableSchema table : List.of(A, B)) {
@@ -464,7 +465,7 @@ final class Groups implements Replicas, AfterEachCallback {
     return all;
   }
 
-  /// What the ledger says under a key; null for nothing.
+  /// Returns the ledger entry with the given key, or null.
   @Nullable LedgerEntry entry(String key) {
     if (ledger.read(key) instanceof Ledger.Found.Entry(var entry)) {
       return entry;
@@ -477,7 +478,7 @@ final class Groups implements Replicas, AfterEachCallback {
     return entry == null ? null : entry.state();
   }
 
-  /// What the ledger says of a transaction that it must know.
+  /// Returns the ledger state of a transaction, which must have an entry.
   State state(Transaction transaction) {
     State state = state(transaction.ledgerKey());
     if (state == null) {
@@ -506,22 +507,22 @@ final class Groups implements Replicas, AfterEachCallback {
     return new TransactionAction(write, false);
   }
 
-  /// Writes `a` in the first group and `b` in the second.
+  /// Returns actions that write `a` in the first group and `b` in the second.
   static List<TransactionAction> both(String value) {
     return List.of(put(A, "a", value), put(B, "b", value));
   }
 
-  /// Writes `a` in the first group.
+  /// Returns an action that writes `a` in the first group.
   static List<TransactionAction> one(String value) {
     return List.of(put(A, "a", value));
   }
 
-  /// Locks `a` and `b`, in order to write `new` to both.
+  /// Prepares a transaction that writes `new` to `a` and `b`, locking both.
   void prepare(Transaction transaction) {
     both("new").forEach(action -> prepare(transaction, action));
   }
 
-  /// Writes `new` to `a`, as the entry of one group says, and leaves its mark.
+  /// Runs a single-group transaction that writes `new` to `a` and leaves a commit marker.
   WriteOutcome transact(LedgerEntry alone) {
     return partitions.change(new Request.Transact(A.id(), alone.mark(), one("new")));
   }
@@ -540,12 +541,12 @@ final class Groups implements Replicas, AfterEachCallback {
         new TransactionId(environment.clock().wallMillis(), token.hashCode()), "token/" + token);
   }
 
-  /// The entry of a transaction of both tables that begins.
+  /// Returns the initial ledger entry of a transaction on both tables.
   static LedgerEntry begun(Transaction transaction) {
     return entry(transaction, new LedgerEntry.Scope(List.of(A.id(), B.id()), false, 0));
   }
 
-  /// The entry of one that is a single entry of the first table's group.
+  /// Returns the initial ledger entry of a single-group transaction on the first table.
   static LedgerEntry alone(Transaction transaction) {
     return entry(transaction, new LedgerEntry.Scope(List.of(A.id()), true, 0));
   }

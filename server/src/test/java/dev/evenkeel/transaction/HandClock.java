@@ -4,7 +4,7 @@ import dev.evenkeel.environment.Clock;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/// A clock that is moved by hand.
+/// A clock that tests advance manually.
 final class HandClock implements Clock {
   private long nanos = 7_000_000_000L;
   private long wallMicros = 1_700_000_000_000_000L;
@@ -14,7 +14,7 @@ final class HandClock implements Clock {
     jump(time);
   }
 
-  /// The wall clock only.
+  /// Moves only the wall clock.
   void jump(Duration by) {
     wallMicros += TimeUnit.NANOSECONDS.toMicros(by.toNanos());
   }

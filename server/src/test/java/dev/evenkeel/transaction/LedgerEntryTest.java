@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// What the ledger says of one transaction.
+/// Tests the encoding and state changes of a ledger entry.
 class LedgerEntryTest {
   private static final Transaction ONE = new Transaction(new TransactionId(1_000, -1), "token/a");
   private static final LedgerEntry BEGUN =

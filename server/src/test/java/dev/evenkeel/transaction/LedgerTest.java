@@ -12,8 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// *begun* → *committed* → *done*, or *begun* → *canceled*, each step on the entry's transaction
-/// and state.
+/// Tests the transitions *begun* → *committed* → *done* and *begun* → *canceled*. Each is
+/// conditional on the entry's transaction and state.
 class LedgerTest {
   private static final long COMMIT_MICROS = 1_700_000_000_000_000L;
 
@@ -140,7 +140,7 @@ class LedgerTest {
     assertThat(left(before + 30_000)).containsExactlyInAnyOrder(one, other, ended);
   }
 
-  /// By pages of one entry.
+  /// Scans for entries that need cleanup, one entry per page.
   private List<Transaction> left(long beforeMillis) {
     List<Transaction> all = new ArrayList<>();
     Ledger.Leavings page = ledger.leavings(null, beforeMillis, 1);

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Who asks several partitions asks them at once, and gets each one's answer in its place; who must
-/// not wait any more learns that he does not know.
+/// Verifies that requests to several partitions run in parallel and return their outcomes in order,
+/// and that an interrupted caller gets an unknown outcome.
 @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PartitionCallsTest {
   private static final long A = Groups.A.id();
   private static final long B = Groups.B.id();
-  private static final String STOPS = "the node stops";
+  private static final String STOPS = "the node is shutting down";
 
   @RegisterExtension final Groups groups = new Groups();
   private final PartitionCalls partitions = groups.partitions;
@@ -32,7 +32,7 @@ class PartitionCallsTest {
         group, null, List.of(Groups.put(group == A ? Groups.A : Groups.B, key, value)));
   }
 
-  /// A check in the first group, that fails there; a put in the second.
+  /// Returns a failing condition check for the first group and a put for the second.
   private static Request.Transact checkOrPut(long group) {
     return group == A
         ? new Request.Transact(
@@ -53,7 +53,7 @@ class PartitionCallsTest {
     return item != null && item.get("v") instanceof AttributeValue.S(var value) ? value : "";
   }
 
-  /// The first group does not answer before the second has.
+  /// Delays the first group's response until the second group has responded.
   private void turnAnswersRound() {
     groups.hold(request -> request.group() == A);
     var _ = groups.answered(request -> request.group() == B).thenRun(groups::release);
@@ -155,7 +155,7 @@ class PartitionCallsTest {
     assertThat(partitions.read(Groups.A, new AttributeValue.S("a"))).isInstanceOf(Unreadable.class);
   }
 
-  // A node that is told to stop.
+  // Shutdown.
 
   private void stop() {
     groups.hold(_ -> true);

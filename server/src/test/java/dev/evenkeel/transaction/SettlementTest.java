@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What whoever comes after a coordinator makes of its transaction.
+/// Tests how a transaction is resolved after its coordinator has abandoned it.
 class SettlementTest {
   private static final long A = Groups.A.id();
   private static final long B = Groups.B.id();
@@ -21,7 +21,7 @@ class SettlementTest {
   private final Transaction one = groups.transaction("one");
   private final LedgerEntry begun = Groups.begun(one);
 
-  /// Begun, and prepared in both groups.
+  /// Begins the transaction and prepares it in both groups.
   private void prepare() {
     groups.ledger.begin(begun);
     groups.prepare(one);
@@ -113,7 +113,7 @@ class SettlementTest {
     assertThat(groups.entry(one.ledgerKey())).isEqualTo(other);
   }
 
-  // One group.
+  // Single-group transactions.
 
   @Test
   void aMarkTellsThatItHasHappened() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// When a node may say that something was long ago.
+/// Tests when a node may trust its wall clock to expire old entries.
 class SteadyTimeTest {
   private static final Duration AGE = Duration.ofMinutes(10);
 

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Row by row what recovery finds, and what it does: the table in `docs/transactions.md`.
+/// Covers each row of the recovery table in `docs/internals/transactions.md`.
 class TransactionRecoveryTest {
   private static final long A = Groups.A.id();
   private static final long B = Groups.B.id();
@@ -22,7 +22,7 @@ class TransactionRecoveryTest {
   private final Transaction dead = groups.transaction("dead");
   private final LedgerEntry begun = Groups.begun(dead);
 
-  /// Runs the loop until both groups have been told how the transaction ends.
+  /// Runs recovery until both groups have received the transaction's outcome.
   private void recover() {
     CompletableFuture<Request> inA = groups.answered(request -> Groups.isFinishOf(request, A));
     CompletableFuture<Request> inB = groups.answered(request -> Groups.isFinishOf(request, B));
@@ -108,7 +108,7 @@ class TransactionRecoveryTest {
     inA.join();
   }
 
-  // One group.
+  // Single-group transactions.
 
   @Test
   void aMarkOfWhichTheLedgerDoesNotKnowMakesItDoneAndGoes() {
@@ -147,7 +147,7 @@ class TransactionRecoveryTest {
     assertThat(groups.transact(alone)).isInstanceOf(WriteOutcome.OtherEpoch.class);
   }
 
-  // The ledger.
+  // Ledger scans.
 
   @Test
   void anEntryThatIsCommittedIsFinishedEverywhere() {

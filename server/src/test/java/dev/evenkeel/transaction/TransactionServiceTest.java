@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The parts of a node's transactions work together, from the start until they are closed.
+/// Tests the coordinator, cleanup and recovery together, from start to close.
 class TransactionServiceTest {
   private static final long A = Groups.A.id();
   private static final long B = Groups.B.id();
@@ -26,7 +26,7 @@ class TransactionServiceTest {
         .isInstanceOf(WriteResult.Committed.class);
   }
 
-  /// The transaction of a coordinator that died when it had prepared.
+  /// Creates a transaction whose coordinator crashed after the prepare phase.
   private Transaction left() {
     Transaction dead = groups.transaction("dead");
     groups.ledger.begin(Groups.begun(dead));

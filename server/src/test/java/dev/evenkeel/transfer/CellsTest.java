@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What cells are taken for, and how text stays text.
+/// Tests type inference for CSV cells and the escaping of strings.
 class CellsTest {
   @ParameterizedTest
   @CsvSource({
@@ -19,7 +19,7 @@ class CellsTest {
     "'1,5',TEXT",
     "1.234.567,TEXT",
     "01/02/2024,TEXT",
-    "TRUE,TRUTH",
+    "TRUE,BOOLEAN",
     "[draft] title,TEXT",
     "[1],JSON",
     "123456789012345678901234567890123456789,TEXT",

@@ -23,17 +23,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A table of texts with the key `p`, behind HTTP, that refuses what it is told to.
+/// A fake table served over HTTP, with the string key `p` and configurable failures.
 final class FakeTable implements AutoCloseable {
   private static final int PAGE = 10;
 
   final Map<String, AttributeValue> items = new ConcurrentSkipListMap<>();
   final AtomicInteger requests = new AtomicInteger();
 
-  /// Requests that are answered before all others fail.
+  /// The number of requests that succeed before all further ones fail.
   volatile int answered = Integer.MAX_VALUE;
 
-  /// How many items of each batch are given back, while it is larger.
+  /// The number of items returned as unprocessed from each batch that is larger than this.
   volatile int unprocessed;
 
   private final HttpServer server;
@@ -92,7 +92,7 @@ final class FakeTable implements AutoCloseable {
     return Answers.text(Answers.members(Answers.members(item).get("p")).get("S"));
   }
 
-  /// Each segment has the keys that end in one of its digits.
+  /// Serves a Scan. Keys are numeric, and are assigned to segments modulo the segment count.
   private AttributeValue scan(Map<String, AttributeValue> request) {
     long segment = Answers.number(request.get("Segment"));
     long segments = Answers.number(request.get("TotalSegments"));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What was copied before an interruption is not copied again, and nothing is lost.
+/// Tests that interrupted imports and exports resume without losing items or starting over.
 class InterruptionTest {
   private static final int ITEMS = 2_000;
   private static final ReadingOptions PLAIN =
@@ -133,7 +133,7 @@ class InterruptionTest {
     table.requests.set(0);
     table.answered = Integer.MAX_VALUE;
     export(form, Duration.ofSeconds(20)).run(file, wentOnBehind::set);
-    // Pages of which the others heard when one failed may be missing.
+    // Pages that were in flight in other segments when one failed may not have been saved.
     assertThat(wentOnBehind.get()).isBetween(900L, 1_000L);
     assertThat(table.requests.get()).isLessThan(110);
     FakeTable before = table;
@@ -151,7 +151,7 @@ class InterruptionTest {
     return new Export(table.client(), FakeTable.shape(), form, patience, new Tally());
   }
 
-  /// Hears nothing.
+  /// A listener that ignores all events.
   private static final class Silence implements Import.Listener {
     @Override
     public void begins(String note) {}

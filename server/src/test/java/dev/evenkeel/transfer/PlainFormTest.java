@@ -21,9 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Items in plain JSON and in DynamoDB's come back as they were.
+/// Tests that items survive a round trip through plain JSON and DynamoDB JSON.
 class PlainFormTest {
-  /// Names that the plain form could take for types, and others.
+  /// Attribute names, including some that could be mistaken for type descriptors.
   private static final List<String> NAMES = List.of("S", "SS", "M", "L", "NULL", "city", "é \"x\"");
 
   private static AttributeValue.M read(String json) throws TextFault {
@@ -113,7 +113,7 @@ class PlainFormTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{'a':1,'a':2}|\"a\" is there twice (line 1, column",
+        "{'a':1,'a':2}|duplicate member \"a\" (line 1, column",
         "{'a':1} x|Unrecognized token 'x'",
         "{a:1}|was expecting double-quote to start property name (line 1, column 2)",
         "{'a':123456789012345678901234567890123456789}|more than 38 significant digits",

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// What a log says of damage: a torn tail is dropped, anything else is reported.
+/// Tests recovery from damage: a torn tail is dropped, and any other damage is reported.
 class LogDamageTest {
   private static final String SEGMENT = "log/segment-0000000000000001.log";
   private static final int LAST_BATCH = 3 * SegmentFormat.BLOCK_BYTES;
@@ -55,15 +55,15 @@ class LogDamageTest {
     }
   }
 
-  /// The second half of a torn batch stays on the disk; then the first half of another one, of the
-  /// same shape and in the same place, gets there.
+  /// The second half of a torn batch remains on disk. Then only the first half of another batch
+  /// with the same layout is written at the same offset.
   @Test
   void halvesOfTwoTornBatchesNeverMakeOne() throws IOException {
     SimulatedDisk disk = SimulatedDisk.inline(14);
     appendTwoBlocks(disk, (byte) 1);
     appendTwoBlocks(disk, (byte) 2);
     int second =
-        LAST_BATCH + SegmentFormat.BLOCK_BYTES; // after the seal that the second life wrote
+        LAST_BATCH + SegmentFormat.BLOCK_BYTES; // after the seal written by the second run
     zero(disk, second, second + SegmentFormat.BLOCK_BYTES);
     byte[] torn = appendTwoBlocks(disk, (byte) 3);
     try (Disk.File file = disk.open(SEGMENT)) {
@@ -117,7 +117,7 @@ class LogDamageTest {
     assertThatThrownBy(life::reopen)
         .isInstanceOf(CorruptLogException.class)
         .hasMessageContaining(segment + " at offset 4096")
-        .hasMessageContaining("batch 2 after it is whole")
+        .hasMessageContaining("batch 2 after it is intact")
         .hasMessageContaining("restore")
         .message()
         .doesNotContain("\n");
@@ -168,7 +168,7 @@ class LogDamageTest {
         .disk()
         .rename(life.world().files("segment-").getFirst(), "log/segment-0000000000000007.log");
     assertThatThrownBy(() -> life.reopen(Expected.NOTHING))
-        .hasMessageContaining("segment 1 by its header");
+        .hasMessageContaining("segment 1 according to its header");
   }
 
   @Test
@@ -213,8 +213,8 @@ class LogDamageTest {
     assertThat(life.world().files("spare-")).doesNotContain("log/spare-0000000000000003.log");
   }
 
-  /// Three batches of two records in one segment; slots 1 to 6 of group 1. The process is gone, and
-  /// the batches follow each other from the second block on.
+  /// Writes slots 1 to 6 of group 1 as three batches of two records, then kills the process. The
+  /// batches occupy consecutive blocks after the segment header.
   private LogLife threeBatches(long seed) throws IOException {
     LogLife life = LogLife.begin(seed);
     for (int batch = 0; batch < 3; batch++) {
@@ -250,8 +250,8 @@ class LogDamageTest {
     life.world().disk().flip(segment, position, bit);
   }
 
-  /// Opens the log, has it write a batch of four records that takes two blocks, and lets it die.
-  /// Answers the segment as it was just before that batch.
+  /// Opens the log, writes a two-block batch of four records, and kills the process. Returns the
+  /// segment's contents from just before that batch.
   private static byte[] appendTwoBlocks(SimulatedDisk disk, byte content) throws IOException {
     LogWorld world = new LogWorld(disk);
     Log log = Log.open(world, LogLife.SMALL, (group, kind, ballot, slot, payload) -> {});
@@ -268,7 +268,7 @@ class LogDamageTest {
     return before;
   }
 
-  /// The slots that a log on that disk replays.
+  /// Opens the log on the disk and returns the replayed slots.
   private static List<Long> slots(SimulatedDisk disk) throws IOException {
     List<Long> slots = new ArrayList<>();
     LogWorld world = new LogWorld(disk);
@@ -283,7 +283,7 @@ class LogDamageTest {
     }
   }
 
-  /// Whether both hold the same up to there.
+  /// Whether the segment is identical on both disks up to offset `end`.
   private static boolean isSame(SimulatedDisk one, SimulatedDisk other, int end)
       throws IOException {
     return Arrays.equals(one.contents(SEGMENT), 0, end, other.contents(SEGMENT), 0, end);

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// The bytes of the format, against a golden file. Who changes it changes `package-info`, the
-/// golden file and the version together.
+/// Checks the on-disk format against a golden file. When you change the format, update
+/// `package-info`, the golden file and the version together.
 public class LogFormatTest {
   private static final SegmentFormat.Identity SEGMENT =
       new SegmentFormat.Identity(0x1a2bL, 0x0123456789abcdefL, 64 << 20);

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/// A log in a [LogWorld], from one open to the next crash, and its model.
+/// One run of a log in a [LogWorld], from opening it until the next crash, together with its model.
 final class LogLife {
-  /// Small, so that segments end often.
+  /// Small sizes, so that segments roll over often.
   static final LogOptions SMALL =
       new LogOptions(
           "log", 64 << 10, 32 << 10, 16 << 10, 48 << 10, 16 << 10, 2, Duration.ofSeconds(1));
@@ -46,7 +46,7 @@ final class LogLife {
     return life;
   }
 
-  /// Opens the log again, after whatever happened to it.
+  /// Discards the current run's pending tasks and reopens the log.
   LogLife reopen() throws IOException {
     return reopen(Expected.RANGE);
   }
@@ -56,7 +56,7 @@ final class LogLife {
     return new LogLife(world, model, options, telemetry, expected);
   }
 
-  /// Closes the log; whether it got to its end.
+  /// Closes the log and returns whether the shutdown completed.
   boolean end() {
     CompletableFuture<Void> ended = log.end();
     world.settle();
@@ -83,7 +83,7 @@ final class LogLife {
     return doors.computeIfAbsent(group, number -> log.group(number, model.group(number)));
   }
 
-  /// All that can be read of a group from that slot on, some at a time.
+  /// Reads all of a group's records from `slot` onward, in pages of `bytesMax`.
   List<LogRecord> readFrom(long group, long slot, int bytesMax) throws IOException {
     List<LogRecord> all = new ArrayList<>();
     long next = slot;

@@ -11,11 +11,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/// What the groups of a log know of it: what they appended, what was acknowledged, what they
-/// released. Compares each replay and what is read back with that, and goes on from what was
-/// replayed.
+/// A model of what each group has appended, had acknowledged and released. Checks every replay and
+/// read against the model, and continues from the replayed state.
 ///
-/// A record's ballot is its place among the group's appends, from 1 on.
+/// The ballot field of a record holds its append number within the group, starting at 1.
 final class LogModel implements LogReplay {
   private final Map<Long, Group> groups = new TreeMap<>();
 
@@ -25,27 +24,27 @@ final class LogModel implements LogReplay {
   static final class Group implements LogListener {
     final long number;
 
-    /// What was appended, in that order.
+    /// The appended records, in order.
     private final List<Appended> appends = new ArrayList<>();
 
     /// Appends up to this one were acknowledged.
     long durable;
 
-    /// Slot up to which all may be forgotten, and append up to which.
+    /// The highest released slot, and the last append that has been superseded by carrying forward.
     long released;
 
     long carried;
     int failures;
 
-    /// How many appends there were when the log was opened.
+    /// The number of appends when the log was opened.
     private long recovered;
 
-    /// What is done when so many appends are durable.
+    /// The task to run once `whenDurableAt` appends are durable.
     private Runnable whenDurable = () -> {};
 
     private long whenDurableAt = Long.MAX_VALUE;
 
-    /// What the replay that goes on has shown.
+    /// The first and last append seen by the current replay.
     long firstReplayed;
 
     long lastReplayed;
@@ -77,7 +76,7 @@ final class LogModel implements LogReplay {
       }
     }
 
-    /// Runs it when all appends until now are durable.
+    /// Runs the task once all appends so far are durable.
     void afterwards(Runnable task) {
       whenDurable = task;
       whenDurableAt = appended();
@@ -88,7 +87,7 @@ final class LogModel implements LogReplay {
       failures++;
     }
 
-    /// Slot → newest append, of what is not released.
+    /// Returns the latest append number of each unreleased slot.
     Map<Long, Long> newest(long upToAppend) {
       Map<Long, Long> newest = new TreeMap<>();
       for (long append = 1; append <= upToAppend; append++) {
@@ -99,7 +98,7 @@ final class LogModel implements LogReplay {
       return newest;
     }
 
-    /// What was read from the first slot that is not released: at the least what is known as
+    /// Checks records read from the first unreleased slot. They must include everything known to be
     /// durable.
     void requireRead(List<LogRecord> records) {
       TreeMap<Long, Long> read = new TreeMap<>();
@@ -134,13 +133,13 @@ final class LogModel implements LogReplay {
     return List.copyOf(groups.values());
   }
 
-  /// Appends what the random numbers say to the next slot.
+  /// Appends a random payload at the next slot.
   AppendOutcome append(LogGroup door, int payloadBytes, SplittableRandom random) {
     long slot = group(door.number()).highestSlot() + 1;
     return append(door, (byte) (slot % 3), slot, payload(payloadBytes, random));
   }
 
-  /// Writes a slot again that is not released.
+  /// Overwrites a random unreleased slot.
   void appendAgain(LogGroup door, int payloadBytes, SplittableRandom random) {
     Group group = group(door.number());
     if (group.highestSlot() > group.released) {
@@ -154,7 +153,7 @@ final class LogModel implements LogReplay {
     append(door, (byte) -1, slot, payload(payloadBytes, random));
   }
 
-  /// Appends all again that is not released, then lets go of the segments before that one.
+  /// Re-appends all unreleased records, then releases the segments before `segment`.
   void carry(LogGroup door, long segment) {
     Group group = group(door.number());
     long before = group.appended();
@@ -174,7 +173,8 @@ final class LogModel implements LogReplay {
 
   private AppendOutcome append(LogGroup door, byte kind, long slot, byte[] payload) {
     Group group = group(door.number());
-    // Noted first: the power may be lost within, and then the record may be there or not.
+    // Record the append first: power may fail during the call, and the record may or may not
+    // survive.
     group.appends.add(new Appended(kind, slot, payload));
     AppendOutcome outcome = door.append(kind, group.appended(), slot, payload);
     if (outcome != AppendOutcome.ACCEPTED) {
@@ -212,8 +212,8 @@ final class LogModel implements LogReplay {
     group.requireSame(ballot, kind, slot, bytes);
   }
 
-  /// Nothing that was acknowledged and not released is missing. What was not acknowledged and was
-  /// not replayed is no more.
+  /// Checks that every acknowledged, unreleased record was replayed. Removes appends that were
+  /// neither acknowledged nor replayed from the model.
   void endReplay() {
     for (Group group : groups()) {
       LongStream.rangeClosed(group.carried + 1, group.durable)

@@ -10,17 +10,18 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// Names of files, where one life of the process dies and the power fails in the next.
+/// Tests the durability of file names when the process is killed and power fails during the next
+/// run.
 class LogNamesTest {
   private static final int OPERATIONS = 30;
 
-  /// So that a former segment can take the place of any other.
+  /// Uses a single segment size, so that any spare can replace any segment.
   private static final LogOptions SEGMENTS_OF_ONE_SIZE =
       new LogOptions(
           "log", 32 << 10, 32 << 10, 16 << 10, 48 << 10, 16 << 10, 2, Duration.ofSeconds(1));
 
-  /// A renamed file whose folder was not synced bears its new name in the page cache only: whoever
-  /// finds it there and uses it again would find it under the old name after a power loss.
+  /// Until its directory is synced, a renamed file has its new name only in the page cache. If the
+  /// log reused the file, it would reappear under the old name after a power loss.
   @Test
   void namesThatADeadProcessLeftUnsyncedAreMadeDurableBeforeUse() throws IOException {
     for (int first = 1; first <= OPERATIONS; first++) {
@@ -38,7 +39,7 @@ class LogNamesTest {
     }
   }
 
-  /// A log whose last batch is not sealed, with an empty segment behind it.
+  /// Returns a log whose last batch is not sealed and is followed by an empty segment.
   private static LogLife unsealed(long seed) throws IOException {
     LogLife life = LogLife.begin(seed, SEGMENTS_OF_ONE_SIZE);
     life.model().append(life.door(1), 40, new SplittableRandom(seed));
@@ -53,7 +54,7 @@ class LogNamesTest {
       life.reopen();
       life.world().settle();
     } catch (PowerLoss _) {
-      // The process got this far.
+      // Expected: the process stops at the injected fault.
     }
     life.world().forget();
   }

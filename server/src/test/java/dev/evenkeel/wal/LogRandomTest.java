@@ -18,24 +18,24 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Random lives of a log, with every kind of death, against [LogModel].
+/// Runs a log through random operations and every kind of crash, and checks it against [LogModel].
 class LogRandomTest {
   private static final int GROUPS = 5;
   private static final int LIVES = 12;
   private static final int STEPS = 400;
 
-  /// So few that a life ends while the log is being opened.
+  /// Few enough steps that a run may end while the log is still being opened.
   private static final int STEPS_FEW = 12;
 
   private static final List<CrashLoss> LOSSES =
       List.of(CrashLoss.EVERYTHING, CrashLoss.NOTHING, CrashLoss.ARBITRARY);
 
-  /// Kept, since a logger that nobody holds forgets its level.
+  /// A strong reference, because a logger that is garbage collected loses its level.
   private static final Logger LOGGER = Logger.getLogger("dev.evenkeel.wal");
 
   private final Telemetry telemetry = new Telemetry();
 
-  /// What must have happened: records read back, groups whose records were carried forward.
+  /// Coverage counters: records read back, and groups whose records were carried forward.
   private long recordsRead;
 
   private long carried;
@@ -116,7 +116,7 @@ class LogRandomTest {
       open();
     }
 
-    /// From the first life on that came so far the log must be whole.
+    /// Opens the log. After the first successful open, it must always be complete.
     private LogLife open() throws IOException {
       LogLife life = new LogLife(world, model, LogLife.SMALL, telemetry, expected);
       expected = Expected.RANGE;
@@ -166,7 +166,7 @@ class LogRandomTest {
       life.release(group.number, group.slotOf(group.durable));
     }
 
-    /// May meet a failure that the disk was told to have.
+    /// Reads a group's records, tolerating injected I/O errors.
     private void read(LogLife life) throws IOException {
       LogModel.Group group = model.group(random.nextInt(GROUPS));
       try {
@@ -181,7 +181,8 @@ class LogRandomTest {
       }
     }
 
-    /// Asks who pins old segments, or has them carry forward when that has been answered.
+    /// Requests the groups that pin old segments or, once the result is available, carries their
+    /// records forward.
     private void carry(LogLife life) {
       if (pins == null) {
         pins = life.log().pins(2);

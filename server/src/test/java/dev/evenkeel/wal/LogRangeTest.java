@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// A log from which files were taken away.
+/// Tests that deleted log files are detected at startup.
 class LogRangeTest {
   private static final int SEGMENTS = 4;
 
   private final SplittableRandom random = new SplittableRandom(7);
 
-  /// A log that was closed, whose oldest segments are released and gone.
+  /// Returns a closed log whose oldest segments have been released and freed.
   private LogLife closed(long seed) throws IOException {
     LogLife life = LogLife.begin(seed);
     fill(life);
@@ -86,7 +86,7 @@ class LogRangeTest {
     assertThatThrownBy(life::reopen)
         .isInstanceOf(IOException.class)
         .isNotInstanceOf(CorruptLogException.class)
-        .hasMessageContaining("nothing of it is left in the folder log")
+        .hasMessageContaining("no log files were found in the directory log")
         .message()
         .doesNotContain("\n");
     assertThat(life.world().files("")).as("nothing was begun").isEmpty();
@@ -96,7 +96,7 @@ class LogRangeTest {
   void aLogThatWasBegunAndHoldsNothingYetIsOpenedAgain() throws IOException {
     LogWorld world = new LogWorld(4);
     Log.open(world, LogLife.SMALL, (group, kind, ballot, slot, payload) -> {});
-    // Before its first segment is there.
+    // Crash before the first segment has been created.
     world.forget();
     world.disk().crash(CrashLoss.EVERYTHING);
     new LogLife(world, new LogModel(), LogLife.SMALL, new Telemetry(), Expected.RANGE);
@@ -139,7 +139,7 @@ class LogRangeTest {
     assertThatThrownBy(() -> life.reopen(Expected.SEGMENT)).hasMessageContaining("missing");
   }
 
-  /// A version that knows no ranges lets segments go and leaves the range as it was.
+  /// A release without range files frees segments but leaves the range file unchanged.
   @Test
   void aRangeThatIsNotKeptIsNotBelieved() throws IOException {
     LogLife life = closed(7);

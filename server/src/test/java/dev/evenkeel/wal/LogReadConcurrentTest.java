@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Reads while another thread appends and segments are freed and used again.
+/// Tests reads while another thread appends and segments are freed and reused.
 class LogReadConcurrentTest {
   private static final int RECORDS = 30_000;
   private static final int IN_FLIGHT = 8;
@@ -75,7 +75,8 @@ class LogReadConcurrentTest {
       this.group = log.group(1, this);
     }
 
-    /// Appends the first record here; all others on the log's thread.
+    /// Appends the next record. The test thread appends the first one, and the log's thread all
+    /// others.
     void append() {
       long slot = group.appended() + 1;
       byte[] payload = ByteBuffer.allocate(PAYLOAD_BYTES).putLong(slot).array();

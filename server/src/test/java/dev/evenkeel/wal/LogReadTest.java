@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/// What is read back from a log, and who keeps how much of it.
+/// Tests reading records back, and which groups pin old segments.
 class LogReadTest {
   private final SplittableRandom random = new SplittableRandom(5);
 
@@ -199,7 +199,7 @@ class LogReadTest {
     }
   }
 
-  /// Appends to group 1 until so many more segments are live.
+  /// Appends to group 1 until the log has grown by `segments` live segments.
   private void fill(LogLife life, int segments) {
     int wanted = life.log().liveSegments() + segments;
     while (life.log().liveSegments() < wanted) {

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/// What a log does while it lives.
+/// Tests appends, segment management, failures and shutdown of a running log.
 class LogTest {
   private static final int SMALL_PAYLOAD = 100;
 
@@ -100,7 +100,7 @@ class LogTest {
     assertThat(group.lastReplayed).isEqualTo(group.appended());
   }
 
-  /// Another log on the device waits for one piece at most.
+  /// Another log on the same device then waits for at most one chunk to sync.
   @Test
   void largeSegmentIsMadePieceByPiece() throws IOException {
     LogOptions options =
@@ -210,8 +210,9 @@ class LogTest {
     assertThat(life.model().group(1).lastReplayed).isEqualTo(found);
   }
 
-  /// An open finds a record whose sync failed, and copies it to a former segment; it is killed
-  /// meanwhile. When the record has gone from the page cache, the next open copies as well.
+  /// Recovery finds a record whose sync failed and is killed while copying it to a spare. The
+  /// record then disappears from the page cache, and the next recovery's copy must not bring it
+  /// back.
   @Test
   void copyThatWasInterruptedBringsNothingBack() throws IOException {
     LogLife life = LogLife.begin(12);
@@ -237,9 +238,9 @@ class LogTest {
     assertThat(life.model().group(1).lastReplayed).isEqualTo(durable);
   }
 
-  /// Changes the last byte that is written there.
+  /// Flips a bit in the segment's last non-zero byte.
   ///
-  /// @return what the file holds then
+  /// @return the file's contents afterwards
   private static byte[] damageLastBatch(SimulatedDisk disk, String segment) throws IOException {
     byte[] bytes = disk.contents(segment);
     int last = bytes.length - 1;
@@ -272,7 +273,7 @@ class LogTest {
         new LogOptions(
             "log", 256 << 10, 256 << 10, 16 << 10, 64 << 10, 0, 2, Duration.ofSeconds(1));
     LogLife life = LogLife.begin(13, roomy);
-    // Room for the active segment only: the second one is there already, the third cannot be made.
+    // Limit the disk to the two existing segments, so that a third cannot be created.
     life.world().disk().faults().capacityBytes(512 << 10);
     AppendOutcome outcome = AppendOutcome.ACCEPTED;
     while (outcome == AppendOutcome.ACCEPTED) {
@@ -341,7 +342,7 @@ class LogTest {
     assertThat(last).isEqualTo(first);
   }
 
-  /// The process goes on, and may open it again at once.
+  /// The process keeps running and may reopen the log immediately.
   @Test
   void logThatHasEndedTouchesNoFile() throws IOException {
     for (int seed = 0; seed < 100; seed++) {
@@ -390,7 +391,7 @@ class LogTest {
     return outcome;
   }
 
-  /// Appends to group 1 until so many more segments are live.
+  /// Appends to group 1 until the log has grown by `segments` live segments.
   private void fill(LogLife life, int segments) {
     int wanted = life.log().liveSegments() + segments;
     while (life.log().liveSegments() < wanted) {

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Measures the log on this machine: so many groups, each of which appends its next records as soon
-/// as its last ones are durable. A program, not a test.
+/// A benchmark of log throughput. Each group appends its next records as soon as its previous ones
+/// are durable. Run it as a program; it is not a test.
 ///
 /// Arguments: directory (or `memory`), groups, records in flight per group, payload bytes, seconds.
 final class LogThroughput {

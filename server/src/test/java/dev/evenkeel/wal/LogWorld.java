@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 
-/// The environment of one log in a test: one thread, which runs what is ready in an order drawn
-/// from the seed. Time goes on only in [#passTime].
+/// A single-threaded test environment for one log. Runs ready tasks in an order determined by the
+/// seed. Time advances only in [#passTime].
 final class LogWorld implements Environment, Tasks, Clock {
   private final SplittableRandom random;
   private final SimulatedDisk disk;
@@ -31,13 +31,13 @@ final class LogWorld implements Environment, Tasks, Clock {
     executors.add(syncs);
   }
 
-  /// A world around a disk that is there already and whose syncs end at once.
+  /// Creates an environment for an existing disk whose syncs complete immediately.
   LogWorld(SimulatedDisk disk) {
     random = new SplittableRandom(0);
     this.disk = disk;
   }
 
-  /// Runs one task that is ready; false when there is none.
+  /// Runs one ready task. Returns false if there is none.
   boolean step() {
     List<ArrayDeque<Runnable>> ready =
         executors.stream().filter(queue -> !queue.isEmpty()).toList();
@@ -48,7 +48,7 @@ final class LogWorld implements Environment, Tasks, Clock {
     return true;
   }
 
-  /// Runs everything that is ready, and what follows from it.
+  /// Runs tasks until none is ready.
   void settle() {
     boolean more = true;
     while (more) {
@@ -56,7 +56,7 @@ final class LogWorld implements Environment, Tasks, Clock {
     }
   }
 
-  /// Rings the alarms of that time, then settles.
+  /// Advances time, fires the timers that are due, and runs all resulting tasks.
   void passTime(Duration time) {
     nanos += time.toNanos();
     List<Alarm> due = alarms.stream().filter(alarm -> alarm.at <= nanos).toList();
@@ -65,7 +65,7 @@ final class LogWorld implements Environment, Tasks, Clock {
     settle();
   }
 
-  /// The process is no more: nothing that it meant to do happens.
+  /// Discards all pending tasks and timers, as if the process had died.
   void forget() {
     executors.forEach(ArrayDeque::clear);
     alarms.clear();
@@ -140,7 +140,7 @@ final class LogWorld implements Environment, Tasks, Clock {
     return () -> alarms.remove(alarm);
   }
 
-  /// The files of the log that have that prefix, in order.
+  /// Returns the log's files whose names start with `prefix`, in order.
   List<String> files(String prefix) {
     return disk.files().stream().filter(name -> name.startsWith("log/" + prefix)).toList();
   }

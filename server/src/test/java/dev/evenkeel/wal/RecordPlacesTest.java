@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/// Where records lie, against a sorted map.
+/// Tests the slot-to-location index against a sorted map.
 class RecordPlacesTest {
   private static final int BYTES_A_RECORD_MAX = 24;
 
@@ -54,7 +54,7 @@ class RecordPlacesTest {
     }
   }
 
-  /// The run is how the map begins, as far as the first segment goes.
+  /// Asserts that the run equals the map's leading entries that share a segment.
   private static void assertSame(
       RecordPlaces.Run run, NavigableMap<Long, Long> expected, int seed) {
     int i = 0;

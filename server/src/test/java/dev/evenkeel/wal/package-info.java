@@ -1,5 +1,5 @@
-/// Tests of the write-ahead log. [LogWorld] runs a log in one thread, on a disk that loses what was
-/// not synced; [LogModel] knows what must be there after recovery.
+/// Tests of the write-ahead log. [LogWorld] runs a log on one thread, with a disk that loses
+/// unsynced data. [LogModel] tracks which records must survive recovery.
 @NullMarked
 package dev.evenkeel.wal;
 

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Runs the model checker: a process of its own for each run, in a directory of its own.
+/// Runs the model checker, using a separate process and working directory for each run.
 final class Checker {
-  /// By specification.
+  /// The invariants to check, by specification.
   private static final Map<String, List<String>> INVARIANTS =
       Map.of(
           "GroupLog",
@@ -51,7 +51,7 @@ final class Checker {
   private final Path home;
   private final Path target;
 
-  /// @param home the directory of the specifications
+  /// @param home the directory that contains the specifications
   Checker(Path home) {
     this.home = home.toAbsolutePath();
     this.target = this.home.resolve("target");
@@ -75,7 +75,7 @@ final class Checker {
     return Outcome.read(run, Files.readString(output), processor);
   }
 
-  /// The processor time of a process is known only while it lives.
+  /// Polls the process's CPU time, which is available only while it is alive.
   private static Duration waitFor(Process process) throws InterruptedException {
     Duration processor = Duration.ZERO;
     try {
@@ -93,7 +93,7 @@ final class Checker {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:+UseSerialGC", "-Xmx2g", "-Djava.io.tmpdir=" + place));
     if (run.search().isRandom() || run.isMutant()) {
-      command.add("-XX:TieredStopAtLevel=1"); // too short to pay for the better compiler
+      command.add("-XX:TieredStopAtLevel=1"); // too short to benefit from the C2 compiler
     }
     command.addAll(
         List.of(
@@ -108,7 +108,7 @@ final class Checker {
     return command;
   }
 
-  /// Constants go into a module, since a configuration file knows no sequences.
+  /// Defines the constants in a module, because a configuration file cannot express sequences.
   private static String module(Run run) {
     StringBuilder text = new StringBuilder("---- MODULE MC ----\n");
     text.append("EXTENDS ").append(run.specification()).append('\n');
@@ -133,7 +133,7 @@ final class Checker {
     text.append("INVARIANTS\n");
     List<String> invariants = INVARIANTS.get(run.specification());
     if (invariants == null) {
-      throw new IllegalArgumentException("no specification " + run.specification());
+      throw new IllegalArgumentException("unknown specification " + run.specification());
     }
     return text.append(String.join("\n", invariants)).append('\n').toString();
   }

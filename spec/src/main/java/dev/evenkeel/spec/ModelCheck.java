@@ -12,8 +12,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Checks the specification and its mutants, prints a table, and fails if the specification is
-/// wrong or a mutant survives.
+/// Checks the specifications and their mutants and prints a table of results. Fails if a
+/// specification violates an invariant or a mutant survives.
 final class ModelCheck {
   private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
   private final List<Outcome> checks = new ArrayList<>();
@@ -21,7 +21,7 @@ final class ModelCheck {
 
   private ModelCheck() {}
 
-  /// @param arguments the directory of the specification, then `--long` and `--jobs N`
+  /// @param arguments the specification directory, optionally followed by `--long` and `--jobs N`
   public static void main(String[] arguments) throws Exception {
     List<String> flags = List.of(arguments);
     int jobs = flags.indexOf("--jobs");

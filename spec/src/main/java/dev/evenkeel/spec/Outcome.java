@@ -5,13 +5,13 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What came of a run.
+/// The result of a model checker run.
 ///
-/// @param generated states that were looked at
-/// @param distinct different ones; 0 in a random search, which does not count them
-/// @param depth longest shortest path to a state, or the steps to the violation
-/// @param violated the invariant that failed; empty when none did
-/// @param error what else went wrong, empty when nothing did
+/// @param generated the number of states generated
+/// @param distinct the number of distinct states; 0 for a random search, which does not count them
+/// @param depth the depth of the state graph, or the number of steps to the violation
+/// @param violated the violated invariant, or empty
+/// @param error any other error, or empty
 record Outcome(
     Run run,
     long generated,
@@ -32,7 +32,7 @@ record Outcome(
   private static final Pattern STEP = Pattern.compile("(?m)^State (\\d+):");
   private static final Pattern ERROR = Pattern.compile("(?m)^(Error: .*|\\*\\*\\*.*)$");
 
-  /// Reads what the model checker printed.
+  /// Parses the model checker's output.
   static Outcome read(Run run, String output, Duration processor) {
     Matcher violation = VIOLATED.matcher(output);
     String violated = violation.find() ? violation.group(1) : "";

@@ -4,10 +4,10 @@ import java.util.Map;
 
 /// One run of the model checker.
 ///
-/// @param scenario its name
-/// @param specification the name of its module
-/// @param constants of the specification, without the mutant
-/// @param mutant the planted bug; empty for the specification as it is
+/// @param scenario the scenario name
+/// @param specification the name of the TLA+ module
+/// @param constants the specification's constants, excluding the mutant
+/// @param mutant the injected bug; empty for the unmodified specification
 record Run(
     String scenario,
     String specification,
@@ -22,7 +22,8 @@ record Run(
     return isMutant() ? mutant : scenario;
   }
 
-  /// Whether this run, if it is clean, shows that the other's scenario is.
+  /// Whether a clean result from this run shows that the other run's scenario passes without a
+  /// mutant.
   boolean covers(Run other) {
     return constants.equals(other.constants) && search.covers(other.search);
   }

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What `runs.txt` asks for.
+/// The runs listed in `runs.txt`.
 ///
-/// @param checks runs of the specification as it is
-/// @param mutants runs of the specification with one planted bug each
+/// @param checks runs of the unmodified specifications
+/// @param mutants runs with one injected bug each
 record Runs(List<Run> checks, List<Run> mutants) {
-  /// @param profile `ci` or `long`; the long one does what the other does, too
+  /// @param profile `ci` or `long`; `long` includes all `ci` runs
   static Runs read(Path file, String profile) throws IOException {
     Map<String, Scenario> scenarios = new TreeMap<>();
     List<Run> checks = new ArrayList<>();
@@ -43,12 +43,12 @@ record Runs(List<Run> checks, List<Run> mutants) {
     return words.get(1).equals("ci") || words.get(1).equals(profile);
   }
 
-  /// @param words the name of the scenario, then how it is searched
+  /// @param words the scenario name, followed by the search
   private static Run run(Map<String, Scenario> scenarios, List<String> words, String mutant) {
     String name = words.getFirst();
     Scenario scenario = scenarios.get(name);
     if (scenario == null) {
-      throw new IllegalArgumentException("no scenario " + name);
+      throw new IllegalArgumentException("unknown scenario " + name);
     }
     Search search = Search.parse(words.subList(1, words.size()));
     return new Run(name, scenario.specification, scenario.constants, mutant, search);

@@ -2,16 +2,16 @@ package dev.evenkeel.spec;
 
 import java.util.List;
 
-/// How states are looked for.
+/// The strategy for exploring the state space.
 ///
-/// @param traces random walks; 0 for all states, breadth first
-/// @param depth steps of a walk at most, or to a state; 0 for all states that there are
-/// @param seed walks begin from it, so a run can be repeated
+/// @param traces the number of random walks; 0 for a breadth-first search
+/// @param depth the maximum length of a walk or depth of the search; 0 for unlimited
+/// @param seed the seed for random walks, which makes a run reproducible
 record Search(long traces, int depth, long seed) {
   private static final Search EXHAUSTIVE = new Search(0, 0, 0);
   private static final long USUAL_SEED = 7;
 
-  /// Reads `exhaustive`, `through DEPTH` or `random TRACES DEPTH [SEED]`.
+  /// Parses `exhaustive`, `through DEPTH` or `random TRACES DEPTH [SEED]`.
   static Search parse(List<String> words) {
     return switch (words.getFirst()) {
       case "exhaustive" -> EXHAUSTIVE;
@@ -22,7 +22,7 @@ record Search(long traces, int depth, long seed) {
               Integer.parseInt(words.get(2)),
               words.size() > 3 ? Long.parseLong(words.get(3)) : USUAL_SEED);
       default ->
-          throw new IllegalArgumentException("a search is exhaustive, through or random: " + words);
+          throw new IllegalArgumentException("search must be exhaustive, through or random: " + words);
     };
   }
 
@@ -34,13 +34,13 @@ record Search(long traces, int depth, long seed) {
     return traces > 0;
   }
 
-  /// Whether every state is looked at that the other search may look at, but for chance.
+  /// Whether this search can reach every state that the other can, disregarding randomness.
   boolean covers(Search other) {
     return isExhaustive()
         || (isRandom() == other.isRandom() && other.depth > 0 && depth >= other.depth);
   }
 
-  /// The model checker's flags.
+  /// Returns the model checker's flags for this search.
   List<String> flags() {
     return isRandom()
         ? List.of("-simulate", "num=" + traces, "-depth", "" + depth, "-seed", "" + seed)

@@ -2,7 +2,7 @@ package dev.evenkeel.testing;
 
 import java.net.URI;
 
-/// A server that a test may use.
+/// A running server that a test can use.
 ///
-/// @param endpoint for clients of DynamoDB; they may have any credentials and any region
+/// @param endpoint the endpoint for DynamoDB clients, which may use any credentials and any region
 public record Evenkeel(URI endpoint) {}

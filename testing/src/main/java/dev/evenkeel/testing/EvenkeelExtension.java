@@ -10,8 +10,8 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// Runs Evenkeel for tests. All test classes of a run share one server, which is started when the
-/// first of them needs it:
+/// A JUnit extension that runs Evenkeel. All test classes in a run share one server, which starts
+/// when it is first needed:
 ///
 /// ```java
 /// class PlacesTest {
@@ -22,21 +22,23 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 ///     DynamoDbClient.builder().endpointOverride(evenkeel.endpoint())…
 /// ```
 ///
-/// or, with `@ExtendWith(EvenkeelExtension.class)`, by a parameter of type [Evenkeel].
+/// Alternatively, use `@ExtendWith(EvenkeelExtension.class)` and declare a parameter of type
+/// [Evenkeel].
 ///
-/// With [#withFreshTables] each test begins without tables, on a server that no other test uses
-/// meanwhile; so tests may run in parallel either way.
+/// With [#withFreshTables], each test starts with no tables on a server that it has to itself.
+/// Tests can run in parallel in either mode.
 public final class EvenkeelExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(EvenkeelExtension.class);
 
-  /// The server of the test that runs on this thread, or has started it; null in no such test.
+  /// The server of the test that is running on this thread or that started it; null outside such a
+  /// test.
   private static final InheritableThreadLocal<@Nullable Server> OWN =
       new InheritableThreadLocal<>();
 
   private final boolean isFresh;
 
-  /// All tests share one server and its tables.
+  /// Creates an extension in which all tests share one server and its tables.
   public EvenkeelExtension() {
     this(false);
   }
@@ -45,15 +47,15 @@ public final class EvenkeelExtension
     this.isFresh = isFresh;
   }
 
-  /// Each test begins without tables.
+  /// Creates an extension in which each test starts with no tables.
   public static EvenkeelExtension withFreshTables() {
     return new EvenkeelExtension(true);
   }
 
-  /// Where clients reach the server. With fresh tables this is another one in each test.
+  /// Returns the server's endpoint. With fresh tables, it can differ from test to test.
   ///
-  /// @throws IllegalStateException when there is no program to start, or it does not start; with
-  ///   fresh tables also when no test runs
+  /// @throws IllegalStateException if the executable is not found or fails to start, or if fresh
+  ///     tables are used and no test is running
   public URI endpoint() {
     return evenkeel(isFresh ? OWN.get() : Servers.shared()).endpoint();
   }
@@ -61,8 +63,7 @@ public final class EvenkeelExtension
   private static Evenkeel evenkeel(@Nullable Server server) {
     if (server == null) {
       throw new IllegalStateException(
-          "With fresh tables there is a server only while a test runs: use it in tests and in"
-              + " methods with @BeforeEach or @AfterEach");
+          "With fresh tables, the server is available only while a test runs: use it in test," + " @BeforeEach or @AfterEach methods");
     }
     return server.evenkeel();
   }

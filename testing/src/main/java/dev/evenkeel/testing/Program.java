@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Where the command `evenkeel` is on this machine.
+/// Locates the `evenkeel` executable on this machine.
 final class Program {
   static final String PROPERTY = "evenkeel.program";
   static final String VARIABLE = "EVENKEEL_PROGRAM";
@@ -14,18 +14,18 @@ final class Program {
 
   private Program() {}
 
-  /// Looks where the property says, else where the variable says, else on `PATH`. Both may name the
-  /// program or the folder that it was unpacked to.
+  /// Checks the system property, then the environment variable, then `PATH`. The property and the
+  /// variable may name either the executable or the directory it was unpacked to.
   ///
   /// @param property the value of [#PROPERTY]
-  /// @throws IllegalStateException that says what to do when there is none
+  /// @throws IllegalStateException with instructions, if the executable is not found
   static Path find(@Nullable String property, Map<String, String> variables) {
     if (property != null && !property.isBlank()) {
       return named("system property " + PROPERTY, Path.of(property));
     }
     String variable = variables.getOrDefault(VARIABLE, "");
     if (!variable.isBlank()) {
-      return named("variable " + VARIABLE, Path.of(variable));
+      return named("environment variable " + VARIABLE, Path.of(variable));
     }
     for (String folder : variables.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
       Path program = Path.of(folder, NAME);
@@ -34,10 +34,7 @@ final class Program {
       }
     }
     throw new IllegalStateException(
-        "There is no program evenkeel on PATH. Put it there, or name it, or the folder that it was"
-            + " unpacked to, with the system property "
-            + PROPERTY
-            + " or the variable "
+        "The evenkeel executable was not found on PATH. Add it to PATH, or specify it or its" + " directory with the system property " + PROPERTY + " or the environment variable "
             + VARIABLE);
   }
 
@@ -47,9 +44,9 @@ final class Program {
       throw new IllegalStateException(
           "The "
               + place
-              + " names "
+              + " points to "
               + path.toAbsolutePath()
-              + ", and there is no program evenkeel there");
+              + ", but the evenkeel executable was not found there");
     }
     return program.toAbsolutePath();
   }

@@ -12,20 +12,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// A server in a process of its own that keeps everything in memory.
+/// An in-memory server running in a child process.
 final class Server {
-  /// A checkout builds itself at the first start.
+  /// Generous, because a source checkout builds itself on first start.
   private static final Duration START_WITHIN = Duration.ofMinutes(10);
 
   private static final Duration PERIOD = Duration.ofMillis(20);
   private static final int LINES_SHOWN = 20;
 
-  /// The variables of Evenkeel's that concern the JVM. What others set would be for another server.
+  /// The JVM-related variables to pass on. Any other `EVENKEEL_` variable is meant for a different
+  /// server.
   private static final Set<String> KEPT = Set.of("EVENKEEL_HEAP", "EVENKEEL_JAVA_OPTIONS");
 
   private final Process process;
 
-  /// Where it runs: there it finds neither settings nor access keys of the project under test.
+  /// A temporary working directory, so that the server does not pick up the configuration or access
+  /// keys of the project under test.
   private final Path folder;
 
   private final Evenkeel evenkeel;
@@ -36,9 +38,9 @@ final class Server {
     this.evenkeel = evenkeel;
   }
 
-  /// Starts a server and returns when it answers.
+  /// Starts a server and waits until it is ready.
   ///
-  /// @throws IllegalStateException with what it says when it does not
+  /// @throws IllegalStateException with the end of the server's log, if it fails to start
   static Server start(Path program) throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("evenkeel-testing");
     Path log = folder.resolve("log");
@@ -60,7 +62,7 @@ final class Server {
         .environment()
         .keySet()
         .removeIf(name -> name.startsWith("EVENKEEL_") && !KEPT.contains(name));
-    // So it knows who started it though this JVM may be killed before it can look.
+    // Pass our PID, because this JVM may be killed before the server can look up its parent.
     builder.environment().put("EVENKEEL_STARTED_BY", Long.toString(ProcessHandle.current().pid()));
     Process process = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> end(process, folder)));
@@ -70,7 +72,7 @@ final class Server {
       if (isLate || !process.isAlive()) {
         throw new IllegalStateException(
             program
-                + (isLate ? " does not answer in time" : " ended instead of starting")
+                + (isLate ? " did not become ready in time" : " exited during startup")
                 + ":\n"
                 + lastLines(log));
       }
@@ -97,7 +99,7 @@ final class Server {
     end(process, folder);
   }
 
-  /// It has nothing to keep, so it need not stop in order.
+  /// Kills the process. It has no data to save, so a graceful shutdown is unnecessary.
   private static void end(Process process, Path folder) {
     process.destroyForcibly().onExit().join();
     if (!Files.exists(folder)) {

@@ -7,17 +7,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/// The servers of this JVM: one that all tests share, and one for each of those that run at the
-/// same time and want no tables but their own. They end with the JVM.
+/// Manages this JVM's servers: one shared by all tests, plus one for each concurrently running test
+/// that needs fresh tables. They all exit with the JVM.
 final class Servers {
   private static final FutureTask<Server> SHARED = new FutureTask<>(Servers::start);
 
-  /// Those that no test has at the moment, with the tables of the last one.
+  /// Servers that no test is using. They still hold the previous test's tables.
   private static final ConcurrentLinkedDeque<Server> IDLE = new ConcurrentLinkedDeque<>();
 
   private Servers() {}
 
-  /// Started by whoever asks first; where that fails, all are told why.
+  /// Returns the shared server, starting it on first use. If startup fails, every caller gets the
+  /// error.
   static Server shared() {
     SHARED.run();
     try {
@@ -27,11 +28,11 @@ final class Servers {
       throw new IllegalStateException(why.getMessage(), why);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while Evenkeel starts", e);
+      throw new IllegalStateException("interrupted while waiting for Evenkeel to start", e);
     }
   }
 
-  /// One without tables that nobody else uses until it is given back.
+  /// Returns a server with no tables, for the caller's exclusive use until it is released.
   static Server take() throws IOException, InterruptedException {
     @Nullable Server idle = IDLE.pollFirst();
     while (idle != null) {

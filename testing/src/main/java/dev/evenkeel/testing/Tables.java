@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The tables of a server, as far as it takes to be rid of them.
+/// A minimal client that deletes all tables on a server.
 final class Tables {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -26,7 +26,7 @@ final class Tables {
     this.endpoint = evenkeel.endpoint();
   }
 
-  /// @return whether none is left
+  /// @return whether all tables were deleted
   boolean deleteAll() throws InterruptedException {
     try {
       long start = System.nanoTime();
@@ -46,12 +46,13 @@ final class Tables {
   private List<String> names() throws IOException, InterruptedException {
     Matcher list = LIST.matcher(call("ListTables", "{}").body());
     if (!list.find()) {
-      throw new IOException(endpoint + " lists no tables");
+      throw new IOException(endpoint + " returned an invalid ListTables response");
     }
     return NAME.matcher(list.group(1)).results().map((MatchResult name) -> name.group(1)).toList();
   }
 
-  /// One that is protected, or in change, is refused: then it is asked for again.
+  /// Deletion is rejected if the table is protected or being updated. In that case, disables
+  /// protection so that a later attempt can succeed.
   private void delete(String name) throws IOException, InterruptedException {
     String table = "\"TableName\":\"" + name + "\"";
     if (call("DeleteTable", "{" + table + "}").statusCode() != OK) {

@@ -1,15 +1,15 @@
-/// Evenkeel for the tests of other projects, by [EvenkeelExtension] for JUnit 5 and 6.
+/// Runs Evenkeel in other projects' tests, through [EvenkeelExtension] for JUnit 5 and 6.
 ///
 /// ```
-/// EvenkeelExtension ─▶ Servers ─▶ Server ─▶ Program     where `evenkeel` is on this machine
+/// EvenkeelExtension ─▶ Servers ─▶ Server ─▶ Program     locates the `evenkeel` executable
 ///                         │          └▶ evenkeel start --port 0 --in-memory --exit-with-parent
-///                         └▶ Tables                     deleted before a server is used again
+///                         └▶ Tables                     deleted before a server is reused
 /// ```
 ///
-/// A server is a process of its own, so none of its classes and libraries are on the class path of
-/// the tests. It ends with the JVM that started it, whatever way that ends.
+/// Each server runs in a separate process, so none of its classes or libraries are on the test
+/// class path. It exits with the JVM that started it, even if that JVM is killed.
 ///
-/// This module runs on Java 17 and depends on nothing but JUnit's API.
+/// This module runs on Java 17 and depends only on the JUnit API.
 @NullMarked
 package dev.evenkeel.testing;
 

@@ -46,13 +46,13 @@ class ProgramTest {
   void missingProgramIsNamedWithWhatToDo() {
     assertThatIllegalStateException()
         .isThrownBy(() -> Program.find(null, Map.of("PATH", folder.toString())))
-        .withMessageContaining("no program evenkeel on PATH")
+        .withMessageContaining("evenkeel executable was not found on PATH")
         .withMessageContaining("evenkeel.program")
         .withMessageContaining("EVENKEEL_PROGRAM");
     assertThatIllegalStateException()
         .isThrownBy(() -> Program.find(null, Map.of("EVENKEEL_PROGRAM", folder.toString())))
         .withMessage(
-            "The variable EVENKEEL_PROGRAM names %s, and there is no program evenkeel there",
+            "The environment variable EVENKEEL_PROGRAM points to %s, but the evenkeel executable" + " was not found there",
             folder);
   }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What becomes of the process, with a stand-in for the program.
+/// Tests the lifecycle of the server process, using a shell script in place of the executable.
 class ServerTest {
   @TempDir private Path folder;
 
@@ -60,6 +60,6 @@ class ServerTest {
     Path program = program("echo 'evenkeel: there is no JDK' >&2; exit 1\n");
     assertThatIllegalStateException()
         .isThrownBy(() -> Server.start(program))
-        .withMessage("%s ended instead of starting:\nevenkeel: there is no JDK", program);
+        .withMessage("%s exited during startup:\nevenkeel: there is no JDK", program);
   }
 }

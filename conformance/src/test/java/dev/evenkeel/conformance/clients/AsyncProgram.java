@@ -39,8 +39,10 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsAsyncClient;
 
-/// A shop's orders, many at once, with the asynchronous client of AWS's SDK for Java, version 2.
-// The SDK's methods that take several consumers are not declared safe for such arrays.
+/// Manages a shop's orders concurrently, using the asynchronous client of the AWS SDK for Java 2.x.
+///
+/// Unchecked warnings are suppressed because the SDK's varargs methods for consumers are not
+/// `@SafeVarargs`.
 @SuppressWarnings("unchecked")
 final class AsyncProgram {
   private static final int ORDERS = 100;
@@ -213,7 +215,7 @@ final class AsyncProgram {
   }
 
   private void localIndex() {
-    // By the text of the day: 2026-01-100, 2026-01-101, …
+    // The dates sort as strings: 2026-01-100, 2026-01-101, …
     assertThat(inIndex(orders, "by-placed", "customer", "bob"))
         .startsWith(90, 91, 92)
         .hasSize(ORDERS);
@@ -324,7 +326,7 @@ final class AsyncProgram {
     }
   }
 
-  /// Of all shards, which are read at once.
+  /// Reads the first page of records from all shards concurrently.
   private List<Record> first(DynamoDbStreamsAsyncClient streams) {
     String arn = ddb.describeTable(r -> r.tableName(streamed)).join().table().latestStreamArn();
     List<CompletableFuture<GetRecordsResponse>> reads =
@@ -376,7 +378,7 @@ final class AsyncProgram {
     ddb.deleteTable(r -> r.tableName(orders))
         .thenCompose(_ -> ddb.waiter().waitUntilTableNotExists(r -> r.tableName(orders)))
         .join();
-    // Where there are no global indexes there is no such table.
+    // This table does not exist if the server does not support global indexes.
     ddb.deleteTable(r -> r.tableName(indexed)).exceptionally(_ -> null).join();
   }
 }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
-/// Each client's program, and the table of what they can do. Those that take more than seconds, as
-/// they are fetched or built first, run by `make clients` only.
+/// Runs each client's program and writes the feature table. Clients that must first be downloaded
+/// or built are slow, so they run only with `make clients`.
 @Tag("extended")
 class ClientsTest {
   private static final Path TABLE = Path.of("target", "clients.txt");
@@ -142,7 +142,7 @@ class ClientsTest {
     run(client, () -> new ExternalProgram(client, scratch).node(prefix));
   }
 
-  /// A program in Java.
+  /// A client program that runs in this JVM.
   @FunctionalInterface
   private interface Program {
     void run(Report report) throws Exception;

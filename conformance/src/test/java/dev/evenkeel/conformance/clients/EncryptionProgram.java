@@ -34,9 +34,11 @@ import software.amazon.cryptography.materialproviders.model.AesWrappingAlg;
 import software.amazon.cryptography.materialproviders.model.CreateRawAesKeyringInput;
 import software.amazon.cryptography.materialproviders.model.MaterialProvidersConfig;
 
-/// Patients' findings that the server never sees, with AWS's Database Encryption SDK. The keys are
-/// wrapped with a key of the application's own.
-// The SDK's methods that take several consumers are not declared safe for such arrays.
+/// Stores patient records with client-side encryption, using the AWS Database Encryption SDK. Data
+/// keys are wrapped with a key that the application holds.
+///
+/// Unchecked warnings are suppressed because the SDK's varargs methods for consumers are not
+/// `@SafeVarargs`.
 @SuppressWarnings("unchecked")
 final class EncryptionProgram {
   private static final int KEY_BYTES = 32;
@@ -231,7 +233,7 @@ final class EncryptionProgram {
     assertThat(ddb.getItem(r -> r.tableName(table).key(key("ann", PATIENTS))).hasItem()).isFalse();
   }
 
-  /// Whoever can write into the table moves a patient's finding to another.
+  /// Simulates an attacker with write access who copies one patient's finding to another patient.
   private void seesThatItWasTamperedWith(DynamoDbClient ddb) {
     Map<String, AttributeValue> forged = new TreeMap<>(stored(3));
     forged.putAll(key("ann", 4));

@@ -10,7 +10,7 @@ import software.amazon.awssdk.enhanced.dynamodb.mapper.annotations.DynamoDbSecon
 import software.amazon.awssdk.enhanced.dynamodb.mapper.annotations.DynamoDbSecondarySortKey;
 import software.amazon.awssdk.enhanced.dynamodb.mapper.annotations.DynamoDbSortKey;
 
-/// A bean of the enhanced client: an order, with an index of each kind.
+/// An order bean for the enhanced client, with one local and one global index.
 @DynamoDbBean
 public class EnhancedOrder {
   static final String BY_PLACED = "by-placed";

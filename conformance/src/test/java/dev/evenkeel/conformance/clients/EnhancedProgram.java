@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.dynamodb.model.ProjectionType;
 import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.TransactionCanceledException;
 
-/// A shop's orders as beans, with the enhanced client of AWS's SDK for Java, version 2.
+/// Manages a shop's orders as beans, using the enhanced client of the AWS SDK for Java 2.x.
 final class EnhancedProgram {
   private static final int ORDERS = 25;
 
@@ -95,7 +95,7 @@ final class EnhancedProgram {
         .isThrownBy(() -> orders.putItem(r -> r.item(order).conditionExpression(isNew)));
   }
 
-  /// Without the extension that keeps versions: conditions have no place in batches.
+  /// Uses a client without the versioning extension, because batch writes cannot have conditions.
   private void batchWrite() {
     DynamoDbEnhancedClient bare =
         DynamoDbEnhancedClient.builder().dynamoDbClient(Clients.SYNC).extensions(List.of()).build();
@@ -234,7 +234,7 @@ final class EnhancedProgram {
     try {
       indexed.deleteTable();
     } catch (ResourceNotFoundException e) {
-      // Where there are no global indexes there is no such table.
+      // This table does not exist if the server does not support global indexes.
       assertThat(e.getMessage()).contains(indexed.tableName());
     }
   }

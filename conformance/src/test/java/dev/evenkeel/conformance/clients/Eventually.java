@@ -5,7 +5,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/// Asks until the answer is as wanted: what the server derives from items follows them in a moment.
+/// Polls until a result satisfies a predicate. Needed because indexes, streams and TTL lag slightly
+/// behind writes.
 final class Eventually {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(20);

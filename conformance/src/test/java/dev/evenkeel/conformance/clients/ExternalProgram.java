@@ -15,18 +15,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A program in another language, in the folder of applications that has the client's name. What it
-/// needs is fetched by the package manager of its language, in the versions that the folder pins.
+/// Runs a client program outside this JVM, from the application directory named after the client.
+/// The language's package manager fetches its dependencies in the versions pinned in that
+/// directory.
 final class ExternalProgram {
   private static final Path SOURCES = Path.of("src", "test", "applications").toAbsolutePath();
   private static final Path BUILT = Path.of("target", "clients").toAbsolutePath();
 
-  // These end what hangs; a busy machine must not meet them.
+  // These timeouts only catch hangs. They must be long enough for a busy machine.
   private static final Duration LOOK = Duration.ofMinutes(5);
   private static final Duration FETCH = Duration.ofMinutes(10);
   private static final Duration RUN = Duration.ofMinutes(20);
 
-  /// Where Debian's packages put the sources of Go's.
+  /// Where Debian installs the sources of Go packages.
   private static final String GO_PATH = "/usr/share/gocode";
 
   private static final String REGION_OF_AWS = "us-east-1";
@@ -35,7 +36,7 @@ final class ExternalProgram {
   private final Tool tool;
   private final Path folder;
 
-  /// @param scratch for what the programs print
+  /// @param scratch the directory for the programs' output
   ExternalProgram(String client, Path scratch) throws IOException {
     this.client = client;
     this.folder = BUILT.resolve(client);
@@ -45,7 +46,7 @@ final class ExternalProgram {
     copy(SOURCES.resolve(client), folder);
   }
 
-  /// @param prefix of the names of the tables that it makes
+  /// @param prefix the name prefix for the tables that the program creates
   Report node(String prefix) throws IOException, InterruptedException {
     tool.require(
         "there is no Node.js 20 or later",
@@ -85,8 +86,8 @@ final class ExternalProgram {
     return report(prefix, List.of(built.toString()));
   }
 
-  /// A program in Java whose dependencies are not those of the house. It is told that it is in a
-  /// region of AWS's: its client knows no others.
+  /// Runs a Java program whose dependencies are separate from this project's. It is configured with
+  /// a real AWS region, because its client accepts no other.
   Report java(String prefix) throws IOException, InterruptedException {
     Optional<URI> endpoint = Endpoint.of(REGION_OF_AWS);
     assumeTrue(

@@ -2,7 +2,8 @@ package dev.evenkeel.conformance.clients;
 
 import java.util.Arrays;
 
-/// What an application does with a client. A row of the table.
+/// A capability that an application exercises through a client. Each is one row of the feature
+/// table.
 enum Feature {
   CREATE_TABLE("create table"),
   PUT_AND_GET("put and get"),
@@ -23,7 +24,7 @@ enum Feature {
   STREAM("stream"),
   PARTIQL("PartiQL"),
   DELETE_TABLE("delete table"),
-  /// What the client is for beyond all that, which the table's notes name.
+  /// A feature specific to the client, described in the table's notes.
   ITS_OWN("its own");
 
   private final String label;

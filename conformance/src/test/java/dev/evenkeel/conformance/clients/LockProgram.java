@@ -18,14 +18,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughput;
 
-/// Locks of several owners, with the DynamoDB Lock Client.
+/// Has several owners compete for locks, using the DynamoDB Lock Client.
 final class LockProgram {
-  /// Of owners that live: no busy machine outlasts it.
+  /// The lease of live owners, long enough not to expire on a busy machine.
   private static final long LEASE_MILLIS = Duration.ofMinutes(30).toMillis();
 
   private static final long HEARTBEAT_MILLIS = 100;
 
-  /// What an owner that has died keeps the others waiting for.
+  /// The lease of the owner that dies, which is how long the others must wait.
   private static final long LAST_LEASE_MILLIS = 500;
 
   private final String table;
@@ -96,7 +96,7 @@ final class LockProgram {
     assertThat(seen.getData()).hasValue(note);
   }
 
-  /// And his heartbeats renew the lock.
+  /// Also checks that the owner's heartbeats renew the lock.
   private static void onlyOneOwner(AmazonDynamoDBLockClient ann, AmazonDynamoDBLockClient bob)
       throws Exception {
     assertThatExceptionOfType(LockCurrentlyUnavailableException.class)

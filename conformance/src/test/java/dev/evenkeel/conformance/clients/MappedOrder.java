@@ -10,8 +10,8 @@ import java.util.Date;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A class of the mapper of AWS's SDK for Java, version 1: an order, with a local index.
-// The mapper knows no newer type of time.
+/// An order with a local index, for the mapper of the AWS SDK for Java 1.x. It uses `Date` because
+/// the mapper supports no newer time type.
 @SuppressWarnings("JavaUtilDate")
 @DynamoDBTable(tableName = "orders")
 public class MappedOrder {
@@ -22,7 +22,7 @@ public class MappedOrder {
   private @Nullable Set<String> tags;
   private @Nullable Long version;
 
-  /// Of an order.
+  /// The state of an order.
   public enum State {
     OPEN,
     SENT

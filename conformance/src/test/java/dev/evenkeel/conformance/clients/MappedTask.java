@@ -7,7 +7,7 @@ import com.amazonaws.services.dynamodbv2.datamodeling.DynamoDBIndexRangeKey;
 import com.amazonaws.services.dynamodbv2.datamodeling.DynamoDBTable;
 import org.jspecify.annotations.Nullable;
 
-/// A class of the mapper of AWS's SDK for Java, version 1, with a global index.
+/// A task with a global index, for the mapper of the AWS SDK for Java 1.x.
 @DynamoDBTable(tableName = "tasks")
 public class MappedTask {
   static final String BY_OWNER = "by-owner";

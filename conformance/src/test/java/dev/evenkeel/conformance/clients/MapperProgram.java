@@ -49,8 +49,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
-/// A shop's orders as objects, with the mapper of AWS's SDK for Java, version 1, which is old,
-/// widely used, and speaks with the legacy parameters of the API.
+/// Manages a shop's orders as objects, using the mapper of the AWS SDK for Java 1.x. That mapper is
+/// old but widely used, and it sends the API's legacy parameters.
 final class MapperProgram {
   private static final int ORDERS = 60;
 
@@ -269,7 +269,7 @@ final class MapperProgram {
     Eventually.is(() -> tasksOf("ann"), List.of(1, 3)::equals);
   }
 
-  /// The mapper asks that an order without a version be new.
+  /// The mapper requires that an order without a version does not exist yet.
   private void place(int id) {
     TransactionWriteRequest write = new TransactionWriteRequest();
     write.addPut(MappedOrder.of("bob", id)).addPut(MappedOrder.of("bob", 100 + id));
@@ -366,7 +366,7 @@ final class MapperProgram {
     try {
       ddb.deleteTable(name("tasks"));
     } catch (ResourceNotFoundException e) {
-      // Where there are no global indexes there is no such table.
+      // This table does not exist if the server does not support global indexes.
       assertThat(e.getMessage()).contains(name("tasks"));
     }
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The table of features and clients, and the reasons for what is not `ok` in it.
+/// Formats the table of features by client, followed by the reason for each cell that is not `ok`.
 final class Matrix {
   private static final int FEATURE_WIDTH = 19;
   private static final int CELL_WIDTH = 6;
@@ -19,7 +19,7 @@ final class Matrix {
   private final Map<String, String> skipped = new TreeMap<>();
   private final Map<String, String> descriptions = new TreeMap<>();
 
-  /// @param own what the client's [Feature#ITS_OWN] is
+  /// @param own a description of the client's [Feature#ITS_OWN] feature
   void describe(String client, String description, String own) {
     descriptions.put(client, description + "; its own: " + own);
   }
@@ -89,7 +89,7 @@ final class Matrix {
     return finding == null ? "" : finding.kind().cell();
   }
 
-  /// A line of the table; each column is as wide as its client's name asks for.
+  /// Formats one row. Each column is wide enough for its client's name.
   private String row(String first, List<String> cells) {
     StringBuilder line = new StringBuilder(padded(first, FEATURE_WIDTH));
     Iterator<String> clients = reports.keySet().iterator();

@@ -12,23 +12,23 @@ import java.util.regex.Pattern;
 import org.opentest4j.TestAbortedException;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
-/// What one client can do with the server: a column of the table.
+/// One client's results, which form one column of the feature table.
 final class Report {
-  /// How the server says that it does not have an operation, a parameter.
+  /// Matches the server's errors for an unsupported operation or parameter.
   private static final Pattern LACKS =
       Pattern.compile(
           "UnknownOperationException|[\\w ]+ is not supported by this version of Evenkeel");
 
-  /// What AWS's SDKs for Java append to each message.
+  /// Matches the suffix that the AWS SDKs for Java append to each error message.
   private static final Pattern APPENDED =
       Pattern.compile(" \\((Service: |SDK Attempt Count: )[^)]*\\)");
 
   private final String client;
   private final Map<Feature, Finding> findings = new EnumMap<>(Feature.class);
 
-  /// Of one feature.
+  /// The result for one feature.
   ///
-  /// @param reason of everything but WORKS
+  /// @param reason the explanation; empty for WORKS
   record Finding(Kind kind, String reason) {}
 
   enum Kind {
@@ -48,7 +48,7 @@ final class Report {
     }
   }
 
-  /// What an application does.
+  /// The code that exercises one feature.
   @FunctionalInterface
   interface Step {
     void run() throws Exception;
@@ -66,7 +66,7 @@ final class Report {
     return findings;
   }
 
-  /// Does it, and keeps how it went.
+  /// Runs a step and records its result.
   void feature(Feature feature, Step step) {
     try {
       step.run();
@@ -82,7 +82,7 @@ final class Report {
     Arrays.stream(features).forEach(feature -> put(feature, Kind.NOT_OFFERED, why));
   }
 
-  /// Reads what a program printed; lines of others that it runs may stand between.
+  /// Parses a program's output, ignoring unrelated lines such as those from its subprocesses.
   void read(List<String> lines) {
     for (String line : lines) {
       List<String> columns = Arrays.asList(line.split("\t", -1));
@@ -96,9 +96,9 @@ final class Report {
     }
   }
 
-  /// Takes what the program said nothing of as failed.
+  /// Marks every feature without a result as failed.
   ///
-  /// @param why what is known of how the program ended
+  /// @param why a description of how the program exited
   void complete(String why) {
     for (Feature feature : Feature.values()) {
       if (!findings.containsKey(feature)) {
@@ -107,7 +107,7 @@ final class Report {
     }
   }
 
-  /// A line for each.
+  /// Returns one line per failed feature.
   List<String> failures() {
     List<String> failures = new ArrayList<>();
     findings.forEach((feature, finding) -> {

@@ -50,8 +50,10 @@ import software.amazon.awssdk.services.dynamodb.model.TransactionCanceledExcepti
 import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
-/// A shop's orders, with AWS's SDK for Java, version 2.
-// The SDK's methods that take several consumers are not declared safe for such arrays.
+/// Manages a shop's orders using the AWS SDK for Java 2.x.
+///
+/// Unchecked warnings are suppressed because the SDK's varargs methods for consumers are not
+/// `@SafeVarargs`.
 @SuppressWarnings("unchecked")
 final class SyncProgram {
   static final Projection EVERYTHING =
@@ -449,7 +451,7 @@ final class SyncProgram {
     try {
       ddb.deleteTable(r -> r.tableName(indexed));
     } catch (ResourceNotFoundException e) {
-      // Where there are no global indexes there is no such table.
+      // This table does not exist if the server does not support global indexes.
       assertThat(e.getMessage()).contains(indexed);
     }
   }

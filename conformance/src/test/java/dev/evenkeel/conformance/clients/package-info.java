@@ -1,21 +1,21 @@
-/// Clients of DynamoDB as their makers publish them, each doing its work in a program as its users
-/// would write it, and a table of what each can do with the server.
+/// Runs unmodified DynamoDB client libraries in programs written as their users would write them,
+/// and produces a table of which features work with the server.
 ///
 /// ```
 /// conformance/src/test/applications/NAME/program.* ─▶ ExternalProgram ─┐
 /// SyncProgram, AsyncProgram, … (this package)  ────────────────────────┴▶ Report ─▶ Matrix
 /// ```
 ///
-/// Each program says of every [Feature] one thing ([Report]): it works, or the client does not
-/// offer it, or what error it got. An error by which the server itself says that it lacks the
-/// feature is not a failure: the feature's step is there already and will pass when the server has
-/// it. Any other error is a failure, and so is a feature that a program says nothing of.
+/// Each program reports one result per [Feature] in a [Report]: the feature works, the client does
+/// not offer it, or it raised an error. An error in which the server reports the feature as
+/// unsupported is not a failure; the step will pass once the server implements it. Any other error
+/// is a failure, as is a feature with no result.
 ///
-/// A program in another language prints a line for each feature, of columns between tabs: `ok
-/// FEATURE`, `none FEATURE WHY`, `error FEATURE TEXT`.
+/// Programs in other languages print one tab-separated line per feature: `ok FEATURE`, `none
+/// FEATURE WHY` or `error FEATURE TEXT`.
 ///
-/// [ClientsTest] runs them; `make clients` prints the table. A new client is a folder of
-/// applications or a class here, and a test there.
+/// [ClientsTest] runs the programs, and `make clients` prints the table. To add a client, add an
+/// application directory or a class in this package, and a test in that class.
 @NullMarked
 package dev.evenkeel.conformance.clients;
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The examples for other languages, run in a folder of their own with `evenkeel` on `PATH`, and
-/// the page that shows them.
+/// Runs the non-Java examples, each in its own directory with `evenkeel` on `PATH`, and checks that
+/// the documentation quotes them exactly.
 @Tag("extended")
 class ExamplesTest {
   private static final Path EXAMPLES = Path.of("src", "test", "applications", "examples");
@@ -25,7 +25,7 @@ class ExamplesTest {
   private static final Path BUILT = Path.of("target", "examples");
   private static final Path PAGE = Path.of("..", "docs", "testing-with-evenkeel.md");
 
-  // These end what hangs; a busy machine must not meet them.
+  // These timeouts only catch hangs. They must be long enough for a busy machine.
   private static final Duration LOOK = Duration.ofMinutes(5);
   private static final Duration FETCH = Duration.ofMinutes(10);
   private static final Duration RUN = Duration.ofMinutes(20);
@@ -38,7 +38,7 @@ class ExamplesTest {
         .with("AWS_EC2_METADATA_DISABLED", "true");
   }
 
-  /// The example beside what it needs, which is fetched once.
+  /// Copies an example to the build directory, where its dependencies are kept between runs.
   private static String copy(String name) throws IOException {
     Path folder = Files.createDirectories(BUILT.resolve(name));
     try (Stream<Path> files = Files.list(EXAMPLES.resolve(name))) {

@@ -45,7 +45,7 @@ class ExtensionTest {
         .build();
   }
 
-  /// Makes a table that is protected, and tells how many there are.
+  /// Creates a table with deletion protection and returns the total number of tables.
   private static int tablesWithOneMore(URI endpoint) {
     try (DynamoDbClient client = client(endpoint)) {
       client.createTable(table ->
@@ -79,7 +79,7 @@ class ExtensionTest {
         .withMessageContaining("only while a test runs");
   }
 
-  /// Run by the test below, in two threads at a time.
+  /// Run concurrently on two threads by the test below.
   static final class Parallel {
     @RegisterExtension static final EvenkeelExtension FRESH = EvenkeelExtension.withFreshTables();
 
@@ -95,8 +95,8 @@ class ExtensionTest {
     }
   }
 
-  /// Each thread is a run of its own: which tests a single run has in parallel is its decision, and
-  /// one of these waits for another.
+  /// Launches a separate JUnit run on each thread. The tests wait for each other, and a single run
+  /// would not guarantee that they execute in parallel.
   @Test
   void testsInParallelDoNotSeeEachOthersTables() {
     List<CompletableFuture<TestExecutionSummary>> runs =

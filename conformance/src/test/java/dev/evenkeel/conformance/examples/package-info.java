@@ -1,9 +1,8 @@
-/// Evenkeel in the tests of other projects: the module `testing`, and what
-/// `docs/testing-with-evenkeel.md` shows, run as its readers would.
+/// Tests the use of Evenkeel in other projects' tests: the `testing` module, and the examples in
+/// `docs/get-started/testing-with-evenkeel.md`, run as a reader would run them.
 ///
-/// The examples are `example.PlacesTest` and `src/test/applications/examples`. They start the
-/// command `evenkeel` of `src/test/applications/bin`: the program as the build has just compiled
-/// it.
+/// The examples are `example.PlacesTest` and those in `src/test/applications/examples`. They start
+/// the `evenkeel` command in `src/test/applications/bin`, which runs the freshly compiled classes.
 @NullMarked
 package dev.evenkeel.conformance.examples;
 

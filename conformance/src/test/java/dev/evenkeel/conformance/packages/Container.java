@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A server in a root file system that nobody can write to, but for its data, until it is closed.
+/// A server that runs, until closed, in a root file system that is read-only except for its data
+/// directory.
 final class Container implements AutoCloseable {
   private static final Pattern ENDPOINT = Pattern.compile("\\s*endpoint\\s+(http://\\S+)");
 
@@ -26,14 +27,14 @@ final class Container implements AutoCloseable {
     this.endpoint = endpoint;
   }
 
-  /// What is run, and where.
+  /// The file system and user with which a container runs.
   ///
   /// @param root the root file system
-  /// @param data the folder that can be written to
-  /// @param at where the container sees it
-  /// @param user number of the user, a colon and that of the group
+  /// @param data the writable data directory
+  /// @param at the data directory's mount point in the container
+  /// @param user the user and group as `UID:GID`
   record Place(Path root, Path data, String at, String user) {
-    /// The command in this place, with these variables and no others.
+    /// Builds a command that runs in this container with only the given environment variables.
     ProcessBuilder command(Map<String, String> variables, List<String> command) {
       List<String> all = new ArrayList<>();
       all.addAll(List.of(Dist.script("container"), root.toString(), data.toString(), at, user));
@@ -46,7 +47,7 @@ final class Container implements AutoCloseable {
     }
   }
 
-  /// Waits until the server says where it listens.
+  /// Starts the server and waits until it prints its endpoint.
   static Container start(ProcessBuilder command) throws IOException {
     Path errors = Files.createTempFile("container", ".txt");
     errors.toFile().deleteOnExit();
@@ -65,7 +66,7 @@ final class Container implements AutoCloseable {
     return endpoint;
   }
 
-  /// Tells the server to stop, and sees it do so in order.
+  /// Stops the server and checks that it shuts down gracefully.
   @Override
   public void close() {
     process.children().forEach(ProcessHandle::destroy);

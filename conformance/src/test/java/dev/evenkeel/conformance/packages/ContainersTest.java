@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The tarball and the image, each in a root file system where nothing else is.
+/// Tests the tarball and the container image, each in an otherwise empty root file system.
 @Tag("packages")
 class ContainersTest {
-  /// Uses the start-up cache or does not start.
+  /// Makes startup fail unless the AOT cache can be used.
   private static final Map<String, String> STRICT =
       Map.of("EVENKEEL_JAVA_OPTIONS", "-XX:AOTMode=on", "EVENKEEL_PORT", "0");
 
@@ -99,7 +99,8 @@ class ContainersTest {
     return command;
   }
 
-  /// Its volume is as an engine makes it: with owner and permissions of the image's folder.
+  /// Sets up the volume as a container engine would, with the owner and permissions of the image's
+  /// directory.
   private Place placeOfImage() throws IOException, InterruptedException {
     Path root = image.root(folder.resolve("root"), image.layers().size(), tool());
     Files.setPosixFilePermissions(data, Files.getPosixFilePermissions(root.resolve("data")));

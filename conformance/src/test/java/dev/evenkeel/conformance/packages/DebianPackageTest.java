@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The life of the Debian package on a machine: installed, upgraded, removed, purged.
+/// Tests the lifecycle of the Debian package: install, upgrade, remove and purge.
 @Tag("packages")
 class DebianPackageTest {
   private static final String SETTINGS = "/etc/evenkeel/evenkeel.properties";

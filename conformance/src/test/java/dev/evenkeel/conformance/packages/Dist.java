@@ -10,7 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What `make dist` made, and the scripts that give each package a place of its own.
+/// Locates the packages built by `make dist` and the scripts that create an isolated environment
+/// for each.
 final class Dist {
   static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -19,7 +20,7 @@ final class Dist {
 
   private Dist() {}
 
-  /// The package whose name ends so; skips the test where there is none.
+  /// Returns the package whose file name has the given suffix. Skips the test if there is none.
   static Path packageEndingWith(String end) throws IOException {
     assumeTrue(Files.isDirectory(FOLDER), "skipped, because 'make dist' has not been run");
     try (Stream<Path> files = Files.list(FOLDER)) {
@@ -33,7 +34,7 @@ final class Dist {
     return SCRIPTS.resolve(name).toString();
   }
 
-  /// Skips the test unless this process may make mounts and processes of its own.
+  /// Skips the test unless this process can create mount and PID namespaces.
   static void requireNamespaces(Tool tool) throws IOException, InterruptedException {
     tool.require(
         "it needs Linux and root",

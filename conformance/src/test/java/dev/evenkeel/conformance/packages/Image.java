@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The image's archive, unpacked: its layers and what its configuration says.
+/// An unpacked container image archive.
 ///
-/// @param folder where the archive is unpacked
-/// @param layers from the lowest
-/// @param configuration as JSON
+/// @param folder the directory that the archive was unpacked into
+/// @param layers the layers, lowest first
+/// @param configuration the image configuration as JSON
 record Image(Path folder, List<String> layers, String configuration) {
   private static final Pattern BLOB = Pattern.compile("\"(blobs/sha256/[0-9a-f]{64})\"");
   private static final Pattern TEXT = Pattern.compile("\"([^\"]*)\"");
@@ -32,7 +32,7 @@ record Image(Path folder, List<String> layers, String configuration) {
     return new Image(into, blobs, configuration);
   }
 
-  /// Unpacks so many layers, from the lowest, over each other.
+  /// Builds a root file system from the lowest `count` layers.
   Path root(Path into, int count, Tool tool) throws IOException, InterruptedException {
     Files.createDirectories(into);
     for (String layer : layers.subList(0, count)) {
@@ -48,7 +48,7 @@ record Image(Path folder, List<String> layers, String configuration) {
         .orFail();
   }
 
-  /// The text or the texts of a member of the configuration.
+  /// Returns the value of a configuration member that is a string or an array of strings.
   List<String> texts(String member) {
     Matcher found =
         Pattern.compile("\"" + member + "\":(\\[[^]]*]|\"[^\"]*\")").matcher(configuration);

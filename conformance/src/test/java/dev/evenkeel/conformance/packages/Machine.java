@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A minimal Debian with systemd, without Java and with no network but its own, until it is closed.
+/// A minimal Debian system with systemd, no Java and a private network. It runs until closed.
 final class Machine implements AutoCloseable {
-  /// Made once, and never changed by a machine.
+  /// The base file system, which is built once and never modified by a machine.
   private static final Path DEBIAN = Path.of("target/debian").toAbsolutePath();
 
   private static final Duration DOWNLOAD = Duration.ofMinutes(20);
@@ -24,9 +24,10 @@ final class Machine implements AutoCloseable {
     this.process = process;
   }
 
-  /// Skips the test where there is no Debian to boot, and none can be made.
+  /// Boots a machine. Skips the test if the Debian base system is missing and cannot be built.
   ///
-  /// @param folder what changes on the machine is in its `changes`, as is what was put there before
+  /// @param folder its `changes` subdirectory holds the machine's file changes, including any files
+  ///     placed there before boot
   static Machine boot(Path folder, Tool tool) throws IOException, InterruptedException {
     tool.require(
         "it needs a Debian of its own",
@@ -39,7 +40,7 @@ final class Machine implements AutoCloseable {
             .redirectOutput(log.toFile())
             .start();
     Machine machine = new Machine(tool, process);
-    // Until systemd is there, there is nothing to wait for it with.
+    // Retry in a loop, because `systemctl --wait` fails until systemd has started.
     String wait = "until \"$0\" \"$1\" systemctl is-system-running --wait; do sleep 0.2; done";
     String pid = Long.toString(process.pid());
     tool.run(Dist.PATIENCE, List.of("sh", "-c", wait, Dist.script("enter"), pid)).orFail();
@@ -54,12 +55,12 @@ final class Machine implements AutoCloseable {
     return tool.run(Dist.PATIENCE, all);
   }
 
-  /// Runs a class of these tests as a program in the network of the machine, but not on it.
+  /// Runs a test class as a program on the host, but inside the machine's network namespace.
   Tool.Outcome runBeside(Class<?> program, String... arguments)
       throws IOException, InterruptedException {
     String first = Long.toString(process.children().findFirst().orElseThrow().pid());
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    // The test runner hides the real class path behind one jar, and tells it here.
+    // Surefire hides the real class path behind a single jar and exposes it in this property.
     String classPath =
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     List<String> all = new ArrayList<>();
@@ -69,7 +70,7 @@ final class Machine implements AutoCloseable {
     return tool.run(Dist.PATIENCE, all);
   }
 
-  /// As a power cut: with the first process all others end.
+  /// Simulates a power cut. Killing the init process kills all the others.
   @Override
   public void close() {
     process.children().forEach(ProcessHandle::destroyForcibly);

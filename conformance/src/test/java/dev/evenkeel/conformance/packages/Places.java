@@ -15,7 +15,7 @@ import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 import software.amazon.awssdk.services.dynamodb.model.KeyType;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
-/// The first table of the README, through AWS's SDK.
+/// Creates and reads the README's first example table through the AWS SDK.
 final class Places implements AutoCloseable {
   private static final String TABLE = "places";
   private static final Map<String, AttributeValue> KEY =
@@ -39,9 +39,9 @@ final class Places implements AutoCloseable {
             .build();
   }
 
-  /// For a server that only a process in its network reaches.
+  /// Entry point for testing a server that is reachable only from inside its own network.
   ///
-  /// @param arguments `put` or `get`, the endpoint, an access key's id and its secret
+  /// @param arguments `put` or `get`, the endpoint, the access key ID and the secret key
   public static void main(String[] arguments) {
     try (Places places = new Places(URI.create(arguments[1]), arguments[2], arguments[3])) {
       switch (arguments[0]) {

@@ -1,14 +1,14 @@
-/// The packages that `make dist` made, each installed where nothing else is, doing the main job
-/// there: an AWS SDK puts an item and gets it back.
+/// Installs each package built by `make dist` in a clean environment, and checks that an AWS SDK
+/// can put an item and get it back.
 ///
 /// ```
-/// tarball ──▶ a root file system of the image's lower layer (C library, shell) ─┐ src/test/packages/container
-/// image   ──▶ its layers, started as its configuration says ────────────────────┘
-/// Debian  ──▶ a minimal Debian with systemd, in a network of its own ───────────  src/test/packages/machine
+/// tarball ──▶ a root file system from the image's base layer (C library, shell) ─┐ src/test/packages/container
+/// image   ──▶ its layers, started according to its configuration ────────────────┘
+/// Debian  ──▶ a minimal Debian with systemd, in a private network ───────────────  src/test/packages/machine
 /// ```
 ///
-/// `make dist-test` runs them. They need Linux and root, for mounts and users of their own; what is
-/// missing skips a test and is named.
+/// `make dist-test` runs these tests. They need Linux and root privileges to create mounts and
+/// users. If a prerequisite is missing, the test is skipped with a message that names it.
 @NullMarked
 package dev.evenkeel.conformance.packages;
 

@@ -16,14 +16,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
 
-/// A packed data directory.
+/// A compressed data directory.
 ///
-/// @param file `RELEASE/FORM.tar.xz`, with one folder that is named as the form
+/// @param file `RELEASE/FORM.tar.xz`, which contains one directory named after the form
 record Archive(Path file) {
   private static final String SUFFIX = ".tar.xz";
   private static final int BLOCK = 1 << 16;
 
-  /// All that are among the test's resources.
+  /// Returns all archives in the test resources.
   static List<Archive> all() throws IOException {
     URL folder = Objects.requireNonNull(Archive.class.getResource("/released"));
     try (Stream<Path> files = Files.walk(Path.of(folder.toURI()))) {
@@ -38,7 +38,7 @@ record Archive(Path file) {
     return Form.valueOf(name.replace(SUFFIX, "").toUpperCase(Locale.ROOT));
   }
 
-  /// @return the data directory, or the folder of several, below `target`
+  /// @return the data directory under `target`, or the parent directory if there are several
   Path unpack(Path target) throws IOException {
     try (InputStream packed = Files.newInputStream(file);
         TarArchiveInputStream tar = new TarArchiveInputStream(new XZInputStream(packed))) {
@@ -54,7 +54,7 @@ record Archive(Path file) {
     return target.resolve(form().name().toLowerCase(Locale.ROOT));
   }
 
-  /// Most of a log is zeros, which become holes.
+  /// Writes a sparse file, because logs consist mostly of zeros.
   private static void write(InputStream from, long size, Path path) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
       file.setLength(size);

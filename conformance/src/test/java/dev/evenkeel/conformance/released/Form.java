@@ -1,15 +1,16 @@
 package dev.evenkeel.conformance.released;
 
-/// What a released version ran as when it left a data directory. Names are those of archives.
+/// How a released version was deployed when it wrote a data directory. The names match the archive
+/// names.
 enum Form {
-  /// Three zones in one process, stopped in order.
+  /// Three zones in one process, shut down gracefully.
   REGION,
-  /// The same, killed.
+  /// Three zones in one process, killed.
   KILLED,
-  /// One zone.
+  /// A single zone.
   SINGLE,
-  /// Three processes, each with a directory of its own.
+  /// Three processes, each with its own directory.
   NODES,
-  /// Never started: access keys only.
+  /// Never started; contains only access keys.
   KEYS
 }

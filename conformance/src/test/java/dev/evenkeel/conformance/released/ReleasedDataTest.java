@@ -44,7 +44,7 @@ import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
-/// What released versions wrote is there, whole, and goes on.
+/// Checks that data written by released versions is intact and remains usable.
 @Timeout(60)
 @org.junit.jupiter.api.Tag("extended")
 final class ReleasedDataTest {
@@ -126,7 +126,8 @@ final class ReleasedDataTest {
                 .build());
   }
 
-  /// A node that has just started forgets none: the transaction of then is known by its own.
+  /// A freshly started node has not expired any request tokens, so it still recognizes the released
+  /// version's transaction.
   private static void tokensAreKnown(DynamoDbClient ddb) {
     Map<String, AttributeValue> changed = item("id", "tx", "since", 1);
     ddb.putItem(r -> r.tableName(KINDS).item(changed));
@@ -147,7 +148,8 @@ final class ReleasedDataTest {
     return TransactWriteItem.builder().put(p -> p.tableName(table).item(item)).build();
   }
 
-  /// An old item expires: the stream of then tells it, and the indexes lose it.
+  /// Expires an existing item, and checks that the existing stream reports it and the indexes drop
+  /// it.
   private static void changesAreFollowed(DynamoDbClient ddb, DynamoDbStreamsClient streams) {
     String arn = String.valueOf(table(ddb).latestStreamArn());
     StreamDescription stream = streams.describeStream(r -> r.streamArn(arn)).streamDescription();
@@ -216,7 +218,7 @@ final class ReleasedDataTest {
     return ddb.queryPaginator(r -> request.accept(r.tableName(ORDERS))).items().stream().toList();
   }
 
-  /// Reads until that many records have come.
+  /// Polls the stream until `count` records have arrived.
   private static List<Record> read(DynamoDbStreamsClient streams, String iterator, int count) {
     List<Record> records = new ArrayList<>();
     String next = iterator;

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// A region of today's version on the data of another.
+/// A cluster that runs the current version on data written by a released version.
 record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable {
   private static final int NODES = 3;
 
@@ -38,7 +38,7 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
     return URI.create("http://127.0.0.1:" + processes.getFirst().address().getPort());
   }
 
-  /// All at once: a node waits for its region.
+  /// Starts the nodes concurrently, because each blocks until the cluster is up.
   private static List<Launcher.Running> startNodes(Path directory) throws Exception {
     SortedMap<Integer, RegionMember.Peer> nodes = nodes();
     List<Callable<Launcher.Running>> starts = new ArrayList<>();
@@ -94,7 +94,8 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
     return results;
   }
 
-  /// All at once, or the last would wait for the others to lead.
+  /// Stops the nodes concurrently. Otherwise the last one would wait to hand leadership to nodes
+  /// that are gone.
   @Override
   public void close() {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/// What was written into each of the regions, as of the last write.
+/// The final contents of each archived cluster.
 ///
-/// - `kinds`: partition key `id`; values of every kind; one item deleted, one updated, one written
-///   by a transaction.
-/// - `orders`: partition key `customer`, sort key `order`; local index `by-total`, global indexes
-///   `by-status` and `added`, which came when the items were there; a stream, time to live, a tag,
-///   deletion protection.
+/// - `kinds` has partition key `id` and values of every type. One item was deleted, one was
+///   updated, and one was written by a transaction.
+/// - `orders` has partition key `customer`, sort key `order`, the local index `by-total`, and the
+///   global indexes `by-status` and `added`. The latter was created after the items. The table also
+///   has a stream, TTL, a tag and deletion protection.
 final class WrittenData {
   private static final int KINDS = 60;
   private static final int DELETED = 7;
@@ -29,7 +29,7 @@ final class WrittenData {
   private static final int CUSTOMERS = 5;
   private static final int ORDERS = 100;
 
-  /// In the year 2100.
+  /// An expiry time in the year 2100.
   private static final String UNTIL = "4102444800";
 
   private WrittenData() {}
@@ -77,7 +77,7 @@ final class WrittenData {
     return item;
   }
 
-  /// 0, 1, 2 and so on.
+  /// Returns `count` bytes with the values 0, 1, 2 and so on.
   private static SdkBytes bytes(int count) {
     byte[] bytes = new byte[count];
     for (int i = 0; i < count; i++) {
@@ -97,10 +97,10 @@ final class WrittenData {
     return items;
   }
 
-  /// Some of one customer's orders.
+  /// Returns a range of one customer's orders.
   ///
-  /// @param from the first
-  /// @param to behind the last
+  /// @param from the first order number, inclusive
+  /// @param to the last order number, exclusive
   static List<Map<String, AttributeValue>> orders(int customer, int from, int to) {
     return IntStream.range(from, to).mapToObj(order -> order(customer, order)).toList();
   }
@@ -115,7 +115,7 @@ final class WrittenData {
         "until", n(UNTIL));
   }
 
-  /// Those attributes of each item.
+  /// Returns each item with only the named attributes.
   static List<Map<String, AttributeValue>> projected(
       List<Map<String, AttributeValue>> items, String... names) {
     List<Map<String, AttributeValue>> parts = new ArrayList<>();
@@ -127,8 +127,8 @@ final class WrittenData {
     return parts;
   }
 
-  /// Items as plain values, which are equal where the items are: sets have no order, numbers many
-  /// spellings.
+  /// Normalizes items for comparison, ignoring the order of set elements and the formatting of
+  /// numbers.
   static List<Object> plain(List<Map<String, AttributeValue>> items) {
     return items.stream().map(item -> plain(map(item))).toList();
   }

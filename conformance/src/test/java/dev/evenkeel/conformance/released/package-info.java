@@ -1,13 +1,13 @@
-/// Data directories that released versions left behind, each opened by this one.
+/// Checks that this version can open data directories written by released versions.
 ///
 /// ```
 /// src/test/resources/released/RELEASE/FORM.tar.xz ─▶ Archive ─▶ ReleasedRegion ─▶ WrittenData
 /// ```
 ///
-/// An archive's name says what it holds ([Form]): a region in one process that was stopped in order
-/// or killed, one of a single zone, one of three processes, access keys. All regions hold the same
-/// data, [WrittenData]. The archives of another release are a folder more; nothing else is to be
-/// written.
+/// An archive's name identifies its contents ([Form]): a single-process cluster that was shut down
+/// gracefully or killed, a single-zone cluster, a three-process cluster, or access keys only. All
+/// clusters hold the same data, [WrittenData]. To cover another release, add a directory of its
+/// archives; no code changes are needed.
 @NullMarked
 package dev.evenkeel.conformance.released;
 

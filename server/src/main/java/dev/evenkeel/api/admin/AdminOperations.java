@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// All operations of those who run the server, each on virtual threads.
+/// Creates the operator API's operations, which run on virtual threads.
 public final class AdminOperations {
-  /// In place of DynamoDB's service.
+  /// The `X-Amz-Target` service prefix of admin operations.
   static final String SERVICE = "EvenkeelAdmin_1";
 
-  /// Paths of the endpoint that stand for an `X-Amz-Target`.
+  /// Maps each admin URL path to its equivalent `X-Amz-Target`.
   public static final Map<String, String> PATHS =
       Map.ofEntries(
           Map.entry("/admin/v1/partitions", SERVICE + ".ListPartitions"),
@@ -36,15 +36,15 @@ public final class AdminOperations {
 
   private AdminOperations() {}
 
-  /// Where the replicas of a partition are.
+  /// The locations of a partition's replicas.
   ///
-  /// @param leader number of the node that leads; 0 where none is known
+  /// @param leader the leader's node number, or 0 if unknown
   public record Place(int leader, List<Member> members) {
     /// @param kind `storage` or `log`
     public record Member(int node, String zone, String kind) {}
   }
 
-  /// What this process knows of the region's partitions.
+  /// Looks up this process's view of where a partition's replicas are.
   @FunctionalInterface
   public interface Places {
     Place of(long group);
@@ -53,8 +53,8 @@ public final class AdminOperations {
   /// Plans splits, which are carried out later.
   @FunctionalInterface
   public interface Planner {
-    /// @param number of the table or the global index
-    /// @return null where there is no such partition any more, or it is being split already
+    /// @param number the ID of the table or global index
+    /// @return null if the partition no longer exists or is already being split
     @Nullable Split plan(Table table, long number, long group, Bytes at);
   }
 

@@ -11,11 +11,9 @@ import dev.evenkeel.model.Table;
 import dev.evenkeel.model.TableIndex;
 import org.jspecify.annotations.Nullable;
 
-/// The table, or its global index, that a request names.
-///
-/// @param index null for the table itself
+/// The table or global index named in a request.
 record Divided(Table table, @Nullable TableIndex index) {
-  /// The members that name it, for the input of an operation.
+  /// The input members that name the table and the index.
   record Names(Member<String> table, Member<String> index) {
     static Names in(Structure.Builder input) {
       return new Names(
@@ -39,7 +37,8 @@ record Divided(Table table, @Nullable TableIndex index) {
     return index == null ? table.schema().partitioning() : index.definition().partitioning();
   }
 
-  /// As the catalogue has it now; null where it is gone.
+  /// Returns the current partitioning from the catalogue, or null if the table or index has been
+  /// deleted.
   @Nullable Partitioning now(Catalogue catalogue) {
     return catalogue.partitioning(partitioning().table());
   }

@@ -3,61 +3,62 @@ package dev.evenkeel.api.admin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes of the region and what they have, as this process knows it. All methods block; each
-/// throws a ValidationException that says why something cannot be done.
+/// Operator actions on the cluster's nodes and replicas, based on this process's view. All methods
+/// block. If an action is not possible, they throw a ValidationException with the reason.
 public interface Fleet {
   List<Node> nodes();
 
-  /// What is under way, and what has ended lately.
+  /// Returns the running and recently finished jobs.
   List<Work> jobs();
 
-  /// Why the node must not be stopped now; null if it is safe to stop.
+  /// Returns the reason why the node must not be stopped now, or null if it is safe to stop.
   @Nullable String whyIndispensable(int node);
 
-  /// Has a node give its replicas to others.
+  /// Moves a node's replicas to other nodes.
   ///
-  /// @param isDry only says what would be done
+  /// @param isDry whether to report the plan without executing it
   Plan drain(int node, boolean isDry);
 
-  /// Has it keep what it has.
+  /// Cancels a drain, so that the node keeps its replicas.
   Plan keep(int node, boolean isDry);
 
-  /// Takes a node that is gone for good out of the region.
+  /// Removes a permanently offline node from the cluster.
   ///
-  /// @param isLost though others count on it: what it has is lost
+  /// @param isLost whether to remove the node even if groups still depend on it, treating its data
+  ///     as lost
   Plan remove(int node, boolean isLost, boolean isDry);
 
-  /// Has a partition's replica go from one node to another.
+  /// Moves a partition's replica from one node to another.
   Plan move(long partition, int from, int to, boolean isDry);
 
-  /// Has this process forget where partitions are: requests find that out again, and nothing else
-  /// notices.
+  /// Clears this process's route cache. Requests look the routes up again; there is no other
+  /// effect.
   Plan forgetRoutes(boolean isDry);
 
-  /// Brings the tables of another region back, out of the archive.
+  /// Restores another region's tables from the archive.
   ///
-  /// @param region its id; empty where the archive has only one
-  /// @param atMillis as they were then, ms since 1970; null: as late as possible
+  /// @param region the source region's ID; may be empty if the archive holds only one region
+  /// @param atMillis the restore time in epoch milliseconds, or null for the latest possible time
   Plan restore(String region, @Nullable Long atMillis, boolean isDry);
 
-  /// Has another node lead a partition.
+  /// Transfers leadership of a partition to another node.
   Plan lead(long partition, int to, boolean isDry);
 
-  /// @param address where it listens for others; empty where all are in one process
-  /// @param state `here`, `away`, `leaving` where it gives its replicas to others, `full` or `slow`
-  ///   where its disk is so, `routes` where it has no replicas
-  /// @param replicas that it has
-  /// @param leads how many groups it leads
-  /// @param bytes of items in its replicas
+  /// @param address the node's peer address; empty if all nodes run in one process
+  /// @param state `here` (up), `away` (unreachable), `leaving` (draining), `full` or `slow` (disk
+  ///     condition), or `routes` (no replicas)
+  /// @param replicas the number of replicas on the node
+  /// @param leads the number of groups that the node leads
+  /// @param bytes the total size of the items in its replicas
   record Node(
       int number, String zone, String address, String state, int replicas, int leads, long bytes) {}
 
-  /// A job, as it is shown.
+  /// A job, as displayed to operators.
   ///
-  /// @param table empty where it is about a node
-  /// @param partition 0 where it is about a node
-  /// @param from a node's number; 0 for none, as `to`
-  /// @param done how much of `total`: bytes of a partition that moves, replicas of a node
+  /// @param table empty for a job that applies to a node
+  /// @param partition 0 for a job that applies to a node
+  /// @param from the source node's number, or 0 for none; likewise `to`
+  /// @param done progress towards `total`: bytes for a partition move, replicas for a node job
   record Work(
       long number,
       String kind,
@@ -71,9 +72,9 @@ public interface Fleet {
       long sinceMillis,
       String reason) {}
 
-  /// What is done, or would be.
+  /// The action taken, or the action that a dry run would take.
   ///
-  /// @param job number of the job that does it; 0 where it is done
-  /// @param sentence for people
+  /// @param job the number of the job that performs it, or 0 if it is already complete
+  /// @param sentence a human-readable description
   record Plan(long job, String sentence) {}
 }

@@ -11,9 +11,9 @@ import dev.evenkeel.model.ApiException;
 import java.util.List;
 import java.util.function.Function;
 
-/// Changes what the nodes of the region have, or says what that would come to.
+/// An admin operation that performs, or dry-runs, one [Fleet] action.
 ///
-/// @param step does it with what the request names; blocks
+/// @param step performs the action with the request's parameters; blocks
 record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan> step)
     implements Operation.Blocking {
   static final int NODE_MAX = 65_535;
@@ -87,7 +87,7 @@ record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException _) {
-      throw ApiException.validation("A partition has a number, not: " + text);
+      throw ApiException.validation("Partition must be a number: " + text);
     }
   }
 

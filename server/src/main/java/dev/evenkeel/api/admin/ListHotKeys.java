@@ -12,7 +12,7 @@ import dev.evenkeel.message.KeyUse;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/// Tells which partition keys of a table are used and throttled most.
+/// Lists a table's most used and most throttled partition keys.
 public final class ListHotKeys implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("ListHotKeysInput");
   private static final Member<String> TABLE_NAME =
@@ -21,7 +21,7 @@ public final class ListHotKeys implements Operation.Blocking {
   private final Catalogue catalogue;
   private final LongFunction<List<KeyUse>> keys;
 
-  /// @param keys of the table with a number; blocks
+  /// @param keys returns the hot keys for a table ID; blocks
   public ListHotKeys(Catalogue catalogue, LongFunction<List<KeyUse>> keys) {
     this.catalogue = catalogue;
     this.keys = keys;

@@ -7,7 +7,7 @@ import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 import java.time.Instant;
 
-/// Tells what changes in the region, and how far it is.
+/// Lists the cluster's jobs and their progress.
 record ListJobs(Fleet fleet) implements Operation.Blocking {
   private static final Structure SHAPE = Structure.of("ListJobsInput").build();
 

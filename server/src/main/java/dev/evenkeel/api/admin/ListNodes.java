@@ -6,7 +6,7 @@ import dev.evenkeel.api.wire.JsonOut;
 import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 
-/// Tells which nodes the region has, where they are and how much each has.
+/// Lists the cluster's nodes with their location, state and replica counts.
 final class ListNodes implements Operation.Blocking {
   private static final Structure SHAPE = Structure.of("ListNodesInput").build();
 

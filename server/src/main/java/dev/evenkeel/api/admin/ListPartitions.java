@@ -11,8 +11,8 @@ import dev.evenkeel.message.Total;
 import dev.evenkeel.model.Partition;
 import dev.evenkeel.router.RequestRouter;
 
-/// Tells how a table or a global index is divided, what each partition has, and where its replicas
-/// are.
+/// Lists the partitions of a table or global index, with each partition's key range, size and
+/// replica locations.
 final class ListPartitions implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("ListPartitionsInput");
   private static final Divided.Names NAMES = Divided.Names.in(INPUT);
@@ -51,7 +51,8 @@ final class ListPartitions implements Operation.Blocking {
     return Response.ok(out.endArray());
   }
 
-  /// @param isLoading then it may have no leader to ask for a long time
+  /// @param isLoading whether the table is loading; the partition may then have no leader to query
+  ///     for a long time
   private void write(Partition partition, boolean isLoading, JsonOut out) {
     Total items =
         !isLoading

@@ -30,8 +30,8 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Has a partition of a table or a global index split, and waits until its children serve: at a
-/// key, or in the middle of what the largest one has.
+/// Splits a partition of a table or global index and waits until its children serve requests.
+/// Splits at the given key, or by default in the middle of the largest partition.
 final class SplitPartition implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("SplitPartitionInput");
   private static final Divided.Names NAMES = Divided.Names.in(INPUT);
@@ -43,7 +43,7 @@ final class SplitPartition implements Operation.Blocking {
 
   private static final Duration LOOK = Duration.ofMillis(5);
 
-  /// Then it is answered that the split goes on.
+  /// After this time, the response reports that the split is still in progress.
   private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
 
   private final Environment environment;
@@ -95,7 +95,7 @@ final class SplitPartition implements Operation.Blocking {
     Bytes at = hasLocalIndexes ? PartitionKeys.betweenKeys(wanted) : wanted;
     if (!PartitionKeys.isWithin(partition, at)) {
       throw ApiException.validation(
-          "The partition cannot be split there: nothing would be left on one side");
+          "The partition cannot be split at this key: one side would be empty");
     }
     Split split = planner.plan(divided.table(), partitioning.table(), partition.group(), at);
     if (split == null) {
@@ -112,10 +112,8 @@ final class SplitPartition implements Operation.Blocking {
     if (middle.length() == 0) {
       throw ApiException.validation(
           isByLoad
-              ? "No key is known that halves the load of the partition: it had too few requests of"
-                  + " late, or all were for one key"
-              : "There is no key to split at: the partition has one item at most, or one partition"
-                  + " key, which a table with local indexes keeps together");
+              ? "Cannot split by load: the partition had too few recent requests, or all of them" + " were for one key"
+              : "There is no key to split at: the partition has at most one item, or only one" + " partition key in a table with local indexes");
     }
     return middle;
   }
@@ -123,7 +121,7 @@ final class SplitPartition implements Operation.Blocking {
   private static ApiException isBusy() {
     return ApiException.of(
         ApiException.Kind.RESOURCE_IN_USE,
-        "The partition is being split already, or its table is being made or deleted");
+        "The partition is already being split, or its table is being created or deleted");
   }
 
   private static Response answer(Split split, boolean isDone) {
@@ -144,7 +142,7 @@ final class SplitPartition implements Operation.Blocking {
     try {
       return at == null ? null : new Bytes(HexFormat.of().parseHex(at));
     } catch (IllegalArgumentException _) {
-      throw ApiException.validation("At is not a key as hexadecimal digits: " + at);
+      throw ApiException.validation("At must be a hexadecimal key: " + at);
     }
   }
 
@@ -185,7 +183,7 @@ final class SplitPartition implements Operation.Blocking {
         .orElseThrow();
   }
 
-  /// @return whether it is done; false where it takes longer than the caller should wait
+  /// @return true if the split finished, false if the wait timed out
   private boolean await(Divided divided, Split planned) {
     long until = environment.clock().monotonicNanos() + ANSWERED_WITHIN.toNanos();
     while (environment.clock().monotonicNanos() - until < 0) {
@@ -195,7 +193,7 @@ final class SplitPartition implements Operation.Blocking {
       }
       @Nullable Split split = now.end(planned.parent());
       if (split == null) {
-        throw ApiException.validation("The partition cannot be split there");
+        throw ApiException.validation("The partition cannot be split at this key");
       }
       if (split.state() != Split.State.PLANNED
           && split.children().stream()

@@ -1,8 +1,8 @@
-/// What those who run the server ask of it, beside DynamoDB's API: how tables are divided, and that
-/// a partition be split. The same shapes and errors as the rest of `api`; `http` has them at `/`
-/// like any other, and under `/admin/v1/` without `X-Amz-Target`, with the same signatures.
+/// The operator API, for tasks such as listing and splitting partitions. It uses the same shapes
+/// and errors as the DynamoDB API. The HTTP endpoint serves these operations at `/` like any other,
+/// and also under `/admin/v1/` without `X-Amz-Target`. Both use the same request signing.
 ///
-/// Not here: how a split is carried out (`autoadmin`, `replica`).
+/// Splits are only requested here; autoadmin and the replicas carry them out.
 @NullMarked
 package dev.evenkeel.api.admin;
 

@@ -11,7 +11,7 @@ import dev.evenkeel.model.Table;
 import dev.evenkeel.model.TableCapacity;
 import dev.evenkeel.model.TableIndex;
 
-/// Writes what is known of a backup.
+/// Writes backup descriptions as JSON.
 final class BackupJson {
   private BackupJson() {}
 
@@ -33,7 +33,7 @@ final class BackupJson {
     }
   }
 
-  /// One of a list.
+  /// Writes one element of `BackupSummaries`.
   static void summary(Backup backup, JsonOut out) {
     out.object();
     Table table = backup.table();

@@ -16,16 +16,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// All operations on backups and on recovery to a point in time, each on virtual threads.
+/// Creates the backup and point-in-time recovery operations, which run on virtual threads.
 public final class BackupOperations {
   private BackupOperations() {}
 
-  /// Where tables are saved.
+  /// The archive that stores table backups.
   ///
-  /// @param region its id there
-  /// @param ledger how the transactions' ledger is divided
-  /// @param time the region's, by which changes are committed
-  /// @param windows what it has of a table with point-in-time recovery; blocks for a little while
+  /// @param region this region's ID in the archive
+  /// @param ledger the partitioning of the transaction ledger
+  /// @param time the regional clock that supplies commit timestamps
+  /// @param windows returns the recovery window of a table with point-in-time recovery; blocks
+  ///     briefly
   public record Archive(
       Backups backups,
       String region,
@@ -37,7 +38,7 @@ public final class BackupOperations {
     }
   }
 
-  /// @param archive null in a region that has none
+  /// @param archive null if the region has no archive
   public static List<Operation> of(TableService service, @Nullable Archive archive) {
     Environment environment = service.environment();
     Tables tables = service.tables();

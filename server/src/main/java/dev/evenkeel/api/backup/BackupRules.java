@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// How requests name backups, and the region's own.
+/// Validation and lookups shared by the backup operations.
 ///
-/// @param archive null in a region that has none
+/// @param archive null if the region has no archive
 record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
   static final String NO_ARCHIVE =
       "This region has no archive for backups: start its nodes with --archive";
@@ -21,12 +21,12 @@ record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
   static final Shape<String> ARN = Shape.string(37, 1024);
   static final Shape<String> NAME = Shape.name(3, 255);
 
-  /// More would not fit the catalogue's entry of a backup.
+  /// The most partitions that fit in a backup's catalogue entry.
   private static final int PARTITIONS_MAX = 2_000;
 
   private static final Pattern OF_BACKUP = Pattern.compile("arn:.+:table/[^/]+/backup/([^/]+)");
 
-  /// @throws ApiException a ValidationException where the region has no archive
+  /// @throws ApiException a ValidationException if the region has no archive
   BackupOperations.Archive archived() {
     if (archive == null) {
       throw ApiException.validation(NO_ARCHIVE);
@@ -34,7 +34,7 @@ record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
     return archive;
   }
 
-  /// @throws ApiException a ValidationException where no backup can be made of that table
+  /// @throws ApiException a ValidationException if the table has too many partitions to back up
   static void checkSize(Table table) {
     if (table.schema().partitioning().count() > PARTITIONS_MAX) {
       throw ApiException.validation(
@@ -44,17 +44,18 @@ record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
     }
   }
 
-  /// Null also where the region does without its archive now.
+  /// Returns the table's recovery settings, or null if recovery is disabled or the region currently
+  /// has no archive.
   TableSettings.@Nullable Recovery recovery(Table table) {
     return archive == null ? null : table.settings().recovery();
   }
 
-  /// All that there are of tables as they are now, the oldest first.
+  /// Returns all current backups, oldest first.
   List<Backup> all() {
     return archive == null ? List.of() : archive.backups().all();
   }
 
-  /// @throws ApiException a BackupNotFoundException where there is none
+  /// @throws ApiException a BackupNotFoundException if the backup does not exist
   Backup named(String arn) {
     Matcher matcher = OF_BACKUP.matcher(arn);
     if (!matcher.matches()) {

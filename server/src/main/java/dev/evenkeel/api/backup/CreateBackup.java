@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Has the nodes save a table. The answer comes when the snapshots are taken and a small table is
-/// saved, or after a second.
+/// Starts a table backup. Responds when the backup is complete, as it soon is for a small table, or
+/// after one second.
 final class CreateBackup implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("CreateBackupInput");
   private static final Member<String> TABLE = INPUT.required("TableName", Shape.tableName());
@@ -77,7 +77,7 @@ final class CreateBackup implements Operation.Blocking {
     }
     await(backups, id, until);
     JsonOut out = JsonOut.start();
-    // As AWS answers, however soon it is available.
+    // Report the initial state, as AWS does, even if the backup is already available.
     BackupJson.details(backup, out);
     return Response.ok(out);
   }
@@ -92,7 +92,7 @@ final class CreateBackup implements Operation.Blocking {
         environment.tasks().pause(LOOK);
       }
     } catch (InterruptedException _) {
-      // The node stops; the answer is true all the same.
+      // The node is shutting down. The response is still correct.
       Thread.currentThread().interrupt();
     }
   }

@@ -12,8 +12,8 @@ import dev.evenkeel.model.Backup;
 import dev.evenkeel.model.Restoration;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes a backup, unless it is being made or a table is made of it; its objects go later. One
-/// that cannot go on may be given up.
+/// Deletes a backup, unless it is being created or restored from. A backup whose creation is
+/// stalled can be deleted. Its archive objects are removed later.
 final class DeleteBackup implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("DeleteBackupInput");
   private static final Member<String> ARN = INPUT.required("BackupArn", BackupRules.ARN);
@@ -41,7 +41,7 @@ final class DeleteBackup implements Operation.Blocking {
   public Response run(Members request) {
     Backup backup = rules.named(request.need(ARN));
     if (backup.type() == Backup.Type.SYSTEM) {
-      throw ApiException.validation("A backup that the system has made cannot be deleted");
+      throw ApiException.validation("A system backup cannot be deleted");
     }
     if ((backup.state() == Backup.State.CREATING && !backup.waits()) || isRestored(backup)) {
       throw ApiException.of(

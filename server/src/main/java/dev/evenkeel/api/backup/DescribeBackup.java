@@ -7,7 +7,7 @@ import dev.evenkeel.api.wire.Member;
 import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 
-/// Describes a backup, and the table as it was then.
+/// Describes a backup, including the source table as it was at backup time.
 final class DescribeBackup implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("DescribeBackupInput");
   private static final Member<String> ARN = INPUT.required("BackupArn", BackupRules.ARN);

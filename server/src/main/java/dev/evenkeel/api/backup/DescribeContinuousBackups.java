@@ -8,7 +8,7 @@ import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Shape;
 import dev.evenkeel.api.wire.Structure;
 
-/// Tells whether a table can be restored to a point in time, and to which.
+/// Reports whether point-in-time recovery is enabled for a table, and the restorable time range.
 final class DescribeContinuousBackups implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("DescribeContinuousBackupsInput");
   private static final Member<String> TABLE_NAME = INPUT.required("TableName", Shape.tableName());

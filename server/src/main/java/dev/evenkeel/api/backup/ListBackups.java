@@ -13,7 +13,7 @@ import dev.evenkeel.model.Backup;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Lists backups, the oldest first.
+/// Lists backups, oldest first.
 final class ListBackups implements Operation.Blocking {
   private static final int LIMIT_MAX = 100;
   private static final String ALL = "ALL";

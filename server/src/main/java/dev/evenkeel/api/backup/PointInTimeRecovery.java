@@ -8,12 +8,12 @@ import dev.evenkeel.model.Table;
 import dev.evenkeel.model.TableSettings;
 import org.jspecify.annotations.Nullable;
 
-/// What is said of a table's continuous backups. The outer status is ENABLED for every table of
-/// AWS, too.
+/// Builds a table's `ContinuousBackupsDescription`. As on AWS, `ContinuousBackupsStatus` is always
+/// ENABLED.
 final class PointInTimeRecovery {
   private PointInTimeRecovery() {}
 
-  /// @throws ApiException a TableNotFoundException
+  /// @throws ApiException a TableNotFoundException if the table does not exist
   static void checkExists(Tables tables, String table) {
     if (tables.find(table) == null) {
       throw notFound(table);

@@ -7,18 +7,18 @@ import dev.evenkeel.model.TableSettings;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// To which times a table can be restored: those that its owner has asked for, as far as the
-/// archive has them. Times are µs since 1970.
+/// The times to which a table can be restored: the configured recovery period, limited to what the
+/// archive contains. Times are in epoch microseconds.
 record RestorableTimes(RecoveryWindow window, long earliest, long now) {
   private static final long MILLI = 1_000;
 
-  /// Some clients give times in whole seconds.
+  /// Tolerance for clients that send times in whole seconds.
   private static final long SECOND = 1_000_000;
 
-  /// An archive that is no further behind will have a time soon, so a restoration waits for it.
+  /// An archive that lags by no more than this will catch up soon, so a restore waits for it.
   private static final long BEHIND_MAX = 30 * SECOND;
 
-  /// Blocks.
+  /// Computes the restorable times of a table. Blocks.
   static RestorableTimes of(
       Table table, TableSettings.Recovery recovery, BackupOperations.Archive archive) {
     RecoveryWindow window = archive.windows().apply(table);
@@ -32,21 +32,21 @@ record RestorableTimes(RecoveryWindow window, long earliest, long now) {
     return Math.ceilDiv(earliest, MILLI);
   }
 
-  /// What is safe in the archive, whatever becomes of the region.
+  /// Returns the latest time that is durable in the archive, even if the region is lost.
   long latestMillis() {
     return Math.max(earliestMillis(), window.upTo(window.latest()) / MILLI);
   }
 
-  /// The time to which the table is restored.
+  /// Validates the requested restore time and returns the effective one.
   ///
-  /// @param chosenMillis null for as late as possible
+  /// @param chosenMillis null for the latest possible time
   /// @param isDeleted whether the table no longer exists
-  /// @throws ApiException where it cannot be
+  /// @throws ApiException if the table cannot be restored to that time
   long restored(@Nullable Long chosenMillis, boolean isDeleted) {
     if (window.latest() == 0) {
       throw ApiException.of(
           ApiException.Kind.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
-          "The archive has no first snapshot of the table yet, or cannot be reached");
+          "The archive has no initial snapshot of the table yet, or is unreachable");
     }
     // If the archive missed the end of a deleted table, no more of its log will arrive.
     boolean willCatchUp = now - window.latest() <= BEHIND_MAX && (!isDeleted || window.hasEnd());
@@ -62,8 +62,7 @@ record RestorableTimes(RecoveryWindow window, long earliest, long now) {
     if (window.lacks(Math.max(time, earliest))) {
       throw ApiException.of(
           ApiException.Kind.INVALID_RESTORE_TIME,
-          "The archive lacks the log of that time: the table was deleted by then, or the archive"
-              + " was full or away for too long");
+          "The archive has no log for that time: the table was already deleted, or the archive" + " was full or unreachable for too long");
     }
     return Math.max(time, earliest);
   }

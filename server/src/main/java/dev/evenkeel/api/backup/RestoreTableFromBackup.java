@@ -10,7 +10,7 @@ import dev.evenkeel.environment.Clock;
 import dev.evenkeel.model.Backup;
 import dev.evenkeel.model.Restoration;
 
-/// Has a new table get the items of a backup.
+/// Restores a backup into a new table.
 final class RestoreTableFromBackup implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("RestoreTableFromBackupInput");
   private static final Member<String> TARGET =

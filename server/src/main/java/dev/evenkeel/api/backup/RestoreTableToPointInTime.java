@@ -17,7 +17,7 @@ import dev.evenkeel.model.TableSettings;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Has a new table get the items that another had at a time.
+/// Restores a table's state at a given time into a new table.
 final class RestoreTableToPointInTime implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("RestoreTableToPointInTimeInput");
   private static final Member<String> SOURCE_ARN =
@@ -98,7 +98,8 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
     return current == null || current.status() == Table.Status.DELETING;
   }
 
-  /// The table of that name; where there is none, the one that had it last and left its log.
+  /// Returns the table with this name or, if there is none, the most recently deleted table of that
+  /// name whose log was retained.
   private Table table(String source) {
     if (tables.find(source) == null) {
       String name = tables.arns().tableName(source);

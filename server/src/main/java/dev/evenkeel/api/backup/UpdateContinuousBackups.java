@@ -12,8 +12,8 @@ import dev.evenkeel.model.TableSettings;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Turns recovery to a point in time on and off. The answer comes when the first snapshots of a
-/// small table are taken.
+/// Enables or disables point-in-time recovery. For a small table, responds once the initial
+/// snapshots are taken.
 final class UpdateContinuousBackups implements Operation.Blocking {
   private static final Structure.Builder SPECIFICATION =
       Structure.of("PointInTimeRecoverySpecification");
@@ -55,7 +55,7 @@ final class UpdateContinuousBackups implements Operation.Blocking {
         throw ApiException.of(
             ApiException.Kind.CONTINUOUS_BACKUPS_UNAVAILABLE, BackupRules.NO_ARCHIVE);
       }
-      // What was written in this millisecond is before it, too.
+      // Add 1 ms so that writes made during the current millisecond precede the start time.
       long now = rules.archived().time().wallMillis() + 1;
       int days = wanted.get(DAYS, TableSettings.Recovery.DAYS);
       return change(request.need(TABLE_NAME), settings -> turnedOn(settings, days, now));
@@ -74,7 +74,8 @@ final class UpdateContinuousBackups implements Operation.Blocking {
     }
   }
 
-  /// What was on stays on; more days do not bring back what is gone.
+  /// Enables recovery, keeping the earliest restorable time if it was already enabled. A longer
+  /// period does not bring back expired history.
   private static TableSettings turnedOn(TableSettings settings, int days, long nowMillis) {
     TableSettings.@Nullable Recovery before = settings.recovery();
     return settings.withRecovery(

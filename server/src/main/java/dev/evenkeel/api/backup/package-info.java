@@ -1,10 +1,11 @@
-/// Operations on backups, and on recovery to a point in time.
+/// Backup and point-in-time recovery (PITR) operations.
 ///
-/// They only change the catalogue: a backup is an entry there, and a restored table is a table that
-/// names the backup whose items it is to get ([dev.evenkeel.api.table.RestoredTables]). A time is
-/// restored by way of a backup that no client sees. [RestorableTimes] says which times there are.
+/// These operations only change the catalogue. A backup is a catalogue entry, and a restored table
+/// is a table that refers to its source backup ([dev.evenkeel.api.table.RestoredTables]). A
+/// point-in-time restore uses an internal backup that clients cannot see. [RestorableTimes]
+/// determines the valid restore times.
 ///
-/// Not here: whatever reads or writes the archive (`archive`).
+/// The archive service does all reading and writing of the archive.
 @NullMarked
 package dev.evenkeel.api.backup;
 

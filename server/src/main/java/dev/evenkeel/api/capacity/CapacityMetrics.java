@@ -5,7 +5,7 @@ import dev.evenkeel.telemetry.Telemetry;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// What clients have consumed of all tables, and how often they were throttled, under CloudWatch's
+/// Counts consumed capacity and throttling events across all tables, using CloudWatch's metric
 /// names.
 ///
 /// Source: [Metrics and
@@ -21,7 +21,7 @@ final class CapacityMetrics {
     throttled = counter(telemetry, "ThrottledRequests");
   }
 
-  /// Reads or writes.
+  /// The counters for either reads or writes.
   private static final class Side {
     final Counter consumed;
     final Counter events;
@@ -31,7 +31,7 @@ final class CapacityMetrics {
       consumed =
           telemetry.counter(
               "capacity.consumed.half.units",
-              "Half capacity units that clients have consumed of tables and indexes.",
+              "Capacity consumed on tables and indexes, in half units.",
               "metric",
               "Consumed" + name + "CapacityUnits");
       events = counter(telemetry, name + "ThrottleEvents");
@@ -44,7 +44,7 @@ final class CapacityMetrics {
   private static Counter counter(Telemetry telemetry, String metric) {
     return telemetry.counter(
         "capacity.throttles",
-        "Requests that were throttled, under the names of CloudWatch's metrics.",
+        "Throttled requests, by CloudWatch metric name.",
         "metric",
         metric);
   }
@@ -66,7 +66,7 @@ final class CapacityMetrics {
     }
   }
 
-  /// A request in which something was throttled, however much.
+  /// Counts one throttled request, regardless of how many of its items were throttled.
   void throttledRequest() {
     throttled.increment();
   }

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The partition keys of one table that are used and throttled most, as this process has met them
-/// of late. Counts are estimates, and fade by half each minute. Any thread; whoever finds another
-/// one counting does not wait.
+/// Tracks the most used and most throttled partition keys of one table, as recently seen by this
+/// process. Counts are estimates and halve every minute. Thread-safe; under contention a sample is
+/// dropped instead of waiting for the lock.
 ///
-/// Source: Metwally and others, "Efficient Computation of Frequent and Top-k Elements in Data
-/// Streams", 2005 (Space-Saving)
+/// Source: Metwally et al., "Efficient Computation of Frequent and Top-k Elements in Data Streams",
+/// 2005 (Space-Saving)
 final class HotKeys {
   private static final int KEPT = 100;
 
-  /// Of the requests on keys that are not kept, one in so many stands for all: to find a place for
-  /// it costs a look at every key.
+  /// Sampling interval for requests on untracked keys, because making room for a new key scans all
+  /// tracked keys.
   private static final int COUNTED_OF = 32;
 
   static final long FADES_NANOS = 60_000_000_000L;
@@ -37,7 +37,7 @@ final class HotKeys {
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// Guarded by `lock`, as are the next two.
+  /// Guarded by `lock`, as are the next two fields.
   private final Map<AttributeValue, Use> uses = new HashMap<>();
 
   private long fadedAt;
@@ -56,7 +56,7 @@ final class HotKeys {
           Use before = known == null ? new Use(key, 0, 0) : known;
           uses.put(key, before.plus(requests, throttled));
         } else if (++strangers % COUNTED_OF == 0) {
-          // It may have been as frequent as the least that is kept.
+          // The new key may have been as frequent as the evicted one, so it inherits that count.
           Use least = uses.remove(least());
           Use before = new Use(key, least == null ? 0 : least.requests, 0);
           uses.put(key, before.plus(COUNTED_OF * requests, COUNTED_OF * throttled));
@@ -93,7 +93,7 @@ final class HotKeys {
     }
   }
 
-  /// Whether all that was counted has faded.
+  /// Whether all counts have decayed to zero.
   boolean isEmpty(long now) {
     lock.lock();
     try {
@@ -109,7 +109,7 @@ final class HotKeys {
       case AttributeValue.S(var text) -> text;
       case AttributeValue.N(var number) -> number.toPlainString();
       case AttributeValue.B(var bytes) -> Base64.getEncoder().encodeToString(bytes.array());
-      default -> throw new IllegalArgumentException("no key: " + key);
+      default -> throw new IllegalArgumentException("not a key value: " + key);
     };
   }
 }

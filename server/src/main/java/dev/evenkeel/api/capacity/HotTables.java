@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The [HotKeys] of all tables that this process was asked for of late. Any thread.
+/// The [HotKeys] of every table that this process has recently served. Thread-safe.
 public final class HotTables {
   private static final int SAMPLED = 16;
 
-  /// Of a linear congruential generator. Source: Knuth's MMIX.
+  /// The multiplier of a linear congruential generator. Source: Knuth's MMIX.
   private static final long MULTIPLIER = 6_364_136_223_846_793_005L;
 
   private final Clock clock;
 
-  /// By the tables' numbers.
+  /// Keyed by table ID.
   private final Map<Long, HotKeys> tables = new ConcurrentHashMap<>();
 
   private long drawn = MULTIPLIER;
@@ -28,8 +28,8 @@ public final class HotTables {
     this.sweptAt = clock.monotonicNanos();
   }
 
-  /// A request on a partition key has come to its end. Of those that were not throttled one in
-  /// [#SAMPLED] is looked at.
+  /// Records a completed request on a partition key. Throttled requests are always counted; others
+  /// are sampled at a rate of one in [#SAMPLED].
   public void met(long table, AttributeValue partitionKey, boolean isThrottled) {
     if (isThrottled || isSampled()) {
       long now = clock.monotonicNanos();
@@ -40,15 +40,15 @@ public final class HotTables {
     }
   }
 
-  /// By a sequence that looks like chance: every sixteenth request of a client that goes round four
-  /// keys would always be on the same one. Two that come at the same moment may count as one.
+  /// Samples pseudo-randomly, because taking every 16th request would always pick the same key from
+  /// a client that cycles through four keys. Concurrent calls may draw the same number.
   private boolean isSampled() {
     long next = drawn * MULTIPLIER + 1;
     drawn = next;
     return (next >>> Integer.SIZE) % SAMPLED == 0;
   }
 
-  /// Tables that are idle, or gone, take no memory for long.
+  /// Frees the entries of idle and deleted tables.
   private void sweep(long now) {
     if (now - sweptAt >= HotKeys.FADES_NANOS) {
       sweptAt = now;
@@ -56,7 +56,7 @@ public final class HotTables {
     }
   }
 
-  /// In no order.
+  /// Returns the usage of a table's tracked keys, in no particular order.
   public List<KeyUse> of(long table) {
     @Nullable HotKeys keys = tables.get(table);
     return keys == null ? List.of() : keys.all(clock.monotonicNanos());

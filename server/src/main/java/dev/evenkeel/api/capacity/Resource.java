@@ -8,11 +8,11 @@ import dev.evenkeel.model.TableCapacity.OnDemandMaximum;
 import dev.evenkeel.model.TableIndex;
 import org.jspecify.annotations.Nullable;
 
-/// What is used: the reads or the writes of a table, or of one of its global indexes.
+/// The read or write throughput of a table or of one of its global indexes.
 ///
 /// @param index null for the table itself
 record Resource(Table table, @Nullable TableIndex index, boolean writes) {
-  /// A rate that no request reaches.
+  /// A rate high enough to be effectively unlimited.
   private static final long BOUNDLESS = 1L << 50;
 
   long meter() {
@@ -27,7 +27,7 @@ record Resource(Table table, @Nullable TableIndex index, boolean writes) {
     return index == null ? table.arn() : table.indexArn(index.name());
   }
 
-  /// Half units a second from the start: see [Use.Terms].
+  /// Returns the initial rate in half units per second. See [Use.Terms].
   long rate() {
     TableCapacity capacity = capacity();
     if (!capacity.onDemand()) {
@@ -37,7 +37,7 @@ record Resource(Table table, @Nullable TableIndex index, boolean writes) {
     return Math.min(Capacity.HALVES * warm, ceiling());
   }
 
-  /// Half units a second that are not exceeded; 0 where it is provisioned.
+  /// Returns the maximum on-demand rate in half units per second, or 0 in provisioned mode.
   long ceiling() {
     TableCapacity capacity = capacity();
     if (!capacity.onDemand()) {
@@ -47,7 +47,7 @@ record Resource(Table table, @Nullable TableIndex index, boolean writes) {
     return maximum == OnDemandMaximum.UNBOUNDED ? BOUNDLESS : Capacity.HALVES * maximum;
   }
 
-  /// Whether it has all that its owner lets it have on demand.
+  /// Whether an on-demand resource has reached its configured maximum throughput.
   boolean isAtMaximum() {
     return capacity().onDemand() && rate() == ceiling();
   }

@@ -12,11 +12,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Admits requests of clients while their tables may be used, and counts what they consume. Any
-/// thread; all amounts are half units.
+/// Admits client requests within their tables' throughput limits and counts the consumed capacity.
+/// All amounts are in half units. Thread-safe.
 public final class TableAdmission {
-  /// The tag of a table that says which share of its requests is throttled whatever is consumed, so
-  /// that a test can see what its client does then.
+  /// A table tag that sets the fraction of requests to throttle regardless of load, so that tests
+  /// can exercise a client's throttling behaviour.
   static final String TAG = "evenkeel:throttle";
 
   private final RouterBuckets buckets;
@@ -26,11 +26,11 @@ public final class TableAdmission {
   private final CapacityMetrics metrics;
   private final HotTables hot;
 
-  /// Requests on tables that have the tag.
+  /// Counts requests to tables that have the throttle tag.
   private final AtomicLong provoked = new AtomicLong();
 
-  /// @param enforces whether tables are held to their throughput; else it is only counted
-  /// @param node the limits of the node through which requests enter
+  /// @param enforces whether to enforce throughput limits; if false, usage is only counted
+  /// @param node the limits of the node that receives the requests
   public TableAdmission(
       RouterBuckets buckets,
       Clock clock,
@@ -51,10 +51,10 @@ public final class TableAdmission {
     return node.get().forwards(table.id());
   }
 
-  /// Takes tokens for a write, which needs those of all global indexes, too: one that has none left
-  /// could not follow.
+  /// Takes tokens for a write. Every global index must also have tokens left, because an exhausted
+  /// index could not keep up.
   ///
-  /// @return what the client is told where it may not go on, else null
+  /// @return the throttling error for the client, or null if the write is admitted
   public @Nullable ApiException write(Table table, long halves) {
     if (enforces) {
       for (TableIndex index : table.derivation().globalIndexes()) {
@@ -71,11 +71,11 @@ public final class TableAdmission {
     return refusal;
   }
 
-  /// A write has come to its end.
+  /// Settles the tokens of a completed write.
   ///
-  /// @param taken for it
-  /// @param consumed of the table
-  /// @param indexes what it consumed of indexes, by their names
+  /// @param taken the tokens taken at admission
+  /// @param consumed the capacity consumed on the table
+  /// @param indexes the capacity consumed on each index, by name
   public void wrote(Table table, long taken, long consumed, Map<String, Long> indexes) {
     long ofTable = consumed;
     for (Map.Entry<String, Long> index : indexes.entrySet()) {
@@ -91,27 +91,28 @@ public final class TableAdmission {
 
   /// Takes tokens for a read.
   ///
-  /// @param number of the table, or of the global index that is read
-  /// @return what the client is told where it may not go on, else null
+  /// @param number the ID of the table or global index being read
+  /// @return the throttling error for the client, or null if the read is admitted
   public @Nullable ApiException read(Table table, long number, long halves) {
     return take(resource(table, number, false), halves);
   }
 
-  /// A read has come to its end.
+  /// Settles the tokens of a completed read.
   public void hasRead(Table table, long number, long taken, long consumed) {
     used(resource(table, number, false), taken, consumed);
   }
 
-  /// What the client is told where a partition refuses a read.
+  /// Returns the client error for a read that a partition throttled.
   ///
-  /// @param number of the table, or of the global index
+  /// @param number the ID of the table or global index
   public ApiException readWasThrottled(Table table, long number) {
     return told(Throttle.KEY_RANGE, resource(table, number, false));
   }
 
-  /// What the client is told where a partition throttles a write.
+  /// Returns the client error for a write that a partition throttled.
   ///
-  /// @param said by the partition: only that it is busy, or which indexes are too far behind
+  /// @param said the partition's error, which reports either that it is busy or which indexes lag
+  ///     too far
   public ApiException writeWasThrottled(Table table, ApiException said) {
     if (said.isBusyPartition()) {
       return told(Throttle.KEY_RANGE, new Resource(table, null, true));
@@ -120,12 +121,12 @@ public final class TableAdmission {
     return said;
   }
 
-  /// The keys that are used most.
+  /// Returns the hot key tracker.
   public HotTables hot() {
     return hot;
   }
 
-  /// Has a request counted as throttled, once.
+  /// Counts one throttled request. Call at most once per request.
   public void throttledRequest() {
     metrics.throttledRequest();
   }
@@ -168,12 +169,13 @@ public final class TableAdmission {
     if (enforces) {
       buckets.correct(resource.meter(), consumed - taken);
     } else if (!resource.capacity().onDemand()) {
-      // It may scale by what is consumed.
+      // Auto scaling may need the consumed capacity.
       buckets.count(resource.meter(), resource.rate(), resource.ceiling(), consumed, now());
     }
   }
 
-  /// Evenly: of a table with a share of a half every second request is.
+  /// Whether the throttle tag selects this request. Selection is evenly spaced: a fraction of 0.5
+  /// throttles every second request.
   private boolean isProvoked(Table table) {
     if (table.tags().isEmpty()) {
       return false;

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// Why a request on a table is throttled, and the error that says so.
+/// The reasons for throttling a request, with the matching errors.
 ///
 /// Source: [Throttling
 /// reasons](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_ThrottlingReason.html)
 public enum Throttle {
-  /// All that is provisioned is in use.
+  /// The provisioned throughput is exhausted.
   PROVISIONED("ProvisionedThroughput", "ProvisionedThroughputExceeded"),
-  /// A partition has all that a partition takes, or a table on demand grows too fast.
+  /// A partition is at its throughput limit, or traffic to an on-demand table is growing too fast.
   KEY_RANGE("KeyRangeThroughput", "KeyRangeThroughputExceeded"),
-  /// All that its owner lets a table on demand have is in use.
+  /// An on-demand table has reached its configured maximum throughput.
   ON_DEMAND_MAXIMUM("MaxOnDemandThroughput", "MaxOnDemandThroughputExceeded");
 
   private static final String TABLE_FULL =
@@ -42,7 +42,7 @@ public enum Throttle {
     this.reason = reason;
   }
 
-  /// Its name in CloudWatch's metrics, between `Read` or `Write` and `ThrottleEvents`.
+  /// Returns the part of the CloudWatch metric name between `Read` or `Write` and `ThrottleEvents`.
   String metric() {
     return metric;
   }
@@ -61,7 +61,8 @@ public enum Throttle {
         members(resource, provisioned));
   }
 
-  /// AWS gives no reason for reads of a hot key on demand.
+  /// Returns the error's throttling reasons. AWS omits them for hot-key reads on an on-demand
+  /// table.
   private Map<String, Object> members(Resource resource, boolean provisioned) {
     if (this == KEY_RANGE && !provisioned && !resource.writes()) {
       return Map.of();

@@ -1,16 +1,16 @@
-/// How much clients may use tables: each request is admitted before it goes on, or throttled with
-/// an error that names the limit.
+/// Enforces table throughput limits. Each request is either admitted or throttled with an error
+/// that names the limit.
 ///
 /// ```
-/// api.item ─▶ TableAdmission ─▶ admission.RouterBuckets     may it go on?
-///                  └─ no ─▶ Throttle ─▶ the error that AWS answers
+/// api.item ─▶ TableAdmission ─▶ admission.RouterBuckets     admit the request?
+///                   └─ no ─▶ Throttle ─▶ the error that AWS returns
 /// ```
 ///
-/// Tokens are taken for what a request shows: the size of what it puts, or one unit. What it
-/// consumed is known with its outcome, and makes up the difference.
+/// Admission takes tokens for an estimate: the size of the item being put, or one unit. The
+/// difference is settled when the outcome reports the consumed capacity.
 ///
-/// Not here: the rates ([dev.evenkeel.admission]), and what else refuses requests: partitions and
-/// nodes (`replica`), indexes that lag behind (`index`).
+/// The rates are managed in [dev.evenkeel.admission]. Partitions, nodes and lagging indexes can
+/// also reject requests; they do so elsewhere.
 @NullMarked
 package dev.evenkeel.api.capacity;
 

@@ -11,10 +11,11 @@ import dev.evenkeel.router.RequestRouter;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A page for which tokens are taken; it is read once, in one of two ways.
+/// A page read that has passed admission control. It is read once, either from memory or with a
+/// blocking call.
 ///
-/// @param table null where it was deleted a moment ago
-/// @param partition the table's partition key that all of the range has; null where there is none
+/// @param table null if the table has just been deleted
+/// @param partition the table partition key shared by the whole range, or null if there is none
 public record AdmittedPage(
     RequestRouter router,
     TableAdmission admission,
@@ -34,7 +35,7 @@ public record AdmittedPage(
 
   /// See [RequestRouter#page]. Blocks.
   ///
-  /// @throws ApiException also where a partition throttles it
+  /// @throws ApiException if the read fails or a partition throttles it
   public Page read(PageRead read, BooleanSupplier abandoned) {
     try {
       Page page = router.page(range.partitioning(), read, consistent, abandoned);

@@ -23,9 +23,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The way of clients' requests to the router: each takes tokens of its table first, and makes up
-/// the difference when it is known what it consumed. What is throttled is answered like any other
-/// refusal. Any thread.
+/// Applies admission control to client requests before passing them to the router. Each request
+/// takes tokens from its table first and settles the difference once its consumed capacity is
+/// known. Throttling is reported like any other rejection. Thread-safe.
 public final class AdmittedRouter {
   private final RequestRouter router;
   private final Catalogue catalogue;
@@ -47,7 +47,8 @@ public final class AdmittedRouter {
     this.countThrottled = countThrottled;
   }
 
-  /// For one request on several items, which counts as throttled once, however many of them are.
+  /// Returns a router for one batch request. The batch counts as one throttled request, however
+  /// many of its items are throttled.
   public AdmittedRouter forBatch() {
     AtomicBoolean counted = new AtomicBoolean();
     return new AdmittedRouter(
@@ -93,7 +94,7 @@ public final class AdmittedRouter {
         : admission.writeWasThrottled(table, ApiException.busyPartition());
   }
 
-  /// See [RequestRouter#writeEach]: what is throttled is not done, the rest is.
+  /// See [RequestRouter#writeEach]. Throttled writes are skipped and the others are executed.
   List<WriteOutcome.Part> writeEach(List<ItemWrite> writes) {
     List<WriteOutcome.@Nullable Part> parts =
         new ArrayList<>(Collections.nCopies(writes.size(), null));
@@ -159,7 +160,7 @@ public final class AdmittedRouter {
     };
   }
 
-  /// What a write shows of what it will consume.
+  /// Estimates the capacity that a write will consume, from the request alone.
   private static long halves(ItemWrite write) {
     return Capacity.writeHalves(
         0, write.change() instanceof ItemWrite.Change.Put(var item) ? item.size() : 0);
@@ -168,7 +169,7 @@ public final class AdmittedRouter {
   private void settle(Table table, long taken, WriteOutcome outcome) {
     switch (outcome) {
       case WriteOutcome.Applied applied -> settle(table, taken, WriteOutcome.Effect.of(applied));
-      // A condition that does not hold costs as much, and nobody knows what the other did.
+      // A failed condition still consumes capacity, and a write with an unknown outcome may have.
       case WriteOutcome.ConditionFailed _, WriteOutcome.Unknown _ ->
           admission.wrote(table, taken, taken, Map.of());
       default -> admission.wrote(table, taken, 0, Map.of());
@@ -242,11 +243,11 @@ public final class AdmittedRouter {
     }
   }
 
-  /// Takes tokens for a page of a range.
+  /// Takes tokens for reading one page of a range.
   ///
-  /// @param schema of the table
-  /// @param partition the table's partition key that all of the range has; null where there is none
-  /// @throws ApiException where it is throttled
+  /// @param schema the table's schema
+  /// @param partition the table partition key shared by the whole range, or null if there is none
+  /// @throws ApiException if the read is throttled
   public AdmittedPage admit(
       TableSchema schema,
       SearchRange range,

@@ -24,8 +24,9 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The way of clients' transactions to their coordinator: all tables have to have room, else the
-/// transaction is cancelled, and the reasons say whose was missing. Blocks.
+/// Applies admission control to client transactions before passing them to the coordinator. If any
+/// table is out of capacity, the transaction is cancelled with reasons that identify the throttled
+/// actions. All methods block.
 public final class AdmittedTransactions {
   private final Coordinator coordinator;
   private final Catalogue catalogue;
@@ -91,7 +92,7 @@ public final class AdmittedTransactions {
     return new WriteResult.Canceled(reasons);
   }
 
-  /// A partition has throttled the transaction, which has consumed nothing.
+  /// Refunds the tokens of a transaction that a partition throttled, since it consumed nothing.
   private void giveBack(List<TableSchema> tables, List<Long> taken) {
     admission.throttledRequest();
     for (int i = 0; i < tables.size(); i++) {
@@ -121,8 +122,8 @@ public final class AdmittedTransactions {
 
   /// See [Coordinator#read].
   ///
-  /// @throws ApiException a TransactionCanceledException where a table or a partition has no room,
-  ///   or others are in the way
+  /// @throws ApiException a TransactionCanceledException if a table or partition throttles the
+  ///     read, or if it conflicts with another transaction
   public List<@Nullable BinaryItem> read(List<ItemKey> items) {
     List<TableSchema> tables = items.stream().map(ItemKey::table).toList();
     long each = Capacity.HALVES * Capacity.readHalves(0, true);
@@ -184,9 +185,10 @@ public final class AdmittedTransactions {
     }
   }
 
-  /// Takes the tokens of each table at once, so that more than its bucket holds passes on credit.
+  /// Takes each table's tokens in one step, so that a transaction larger than the bucket is
+  /// admitted on credit.
   ///
-  /// @return one for each where any was refused; else none
+  /// @return one reason per action if any table was throttled, otherwise an empty list
   private List<Reason> reasons(
       List<TableSchema> tables,
       List<Long> halves,

@@ -28,7 +28,8 @@ import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Reads up to 100 items of one or more tables, up to 16 MB; the rest is given back as keys.
+/// Reads up to 100 items, or 16 MB, from one or more tables. The remaining keys are returned as
+/// unprocessed.
 ///
 /// Source:
 /// [BatchGetItem](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_BatchGetItem.html)
@@ -59,7 +60,8 @@ final class BatchGetItem implements Operation.Gathering {
 
   private static final int BYTES_USUAL = 16 << 10;
 
-  /// Text at which an answer ends: small values may take many times their bytes as JSON.
+  /// The limit on the response's JSON size. Small values can take many times their item size as
+  /// JSON.
   private static final int TEXT_BYTES_MAX = 2 * Limits.BATCH_BYTES_MAX;
 
   private final ItemService service;
@@ -91,7 +93,7 @@ final class BatchGetItem implements Operation.Gathering {
       boolean consistent,
       List<Request> requests) {}
 
-  /// What came of one table's keys, but for the items, which are written at once.
+  /// The results for one table, excluding the items, which are written to the response immediately.
   private record TableResults(
       TableRequests of, List<BinaryItem> unprocessed, ConsumedCapacity consumed) {}
 
@@ -123,10 +125,11 @@ final class BatchGetItem implements Operation.Gathering {
     return Response.ok(out);
   }
 
-  /// Clients send unprocessed keys again at once, but wait a little after an error.
+  /// Fails the batch if no key was processed. Clients resend unprocessed keys immediately, but back
+  /// off after an error.
   ///
-  /// @throws ApiException when there was room for no single item: a ServiceUnavailable where memory
-  ///   was short, else why the first was throttled
+  /// @throws ApiException the first throttling error, or a ServiceUnavailable if only memory was
+  ///     short
   private static void requireProgress(List<TableRequests> tables) {
     @Nullable ApiException throttled = null;
     for (TableRequests table : tables) {
@@ -161,7 +164,7 @@ final class BatchGetItem implements Operation.Gathering {
     return new TableResults(table, unprocessed, consumed);
   }
 
-  /// What is asked of one table, judged without it.
+  /// One table's part of the request, validated without the table's schema.
   private record Stated(
       String tableName, Members in, List<WrittenKey> keys, @Nullable Projection projection) {}
 
@@ -183,8 +186,7 @@ final class BatchGetItem implements Operation.Gathering {
     return tables;
   }
 
-  /// Expressions and their legacy forms do not go together in a batch, also not for different
-  /// tables.
+  /// Rejects a batch that mixes expressions with legacy parameters, even for different tables.
   private static void refuseMixture(Collection<Members> tables) {
     MixedParameters mixed = new MixedParameters();
     firstWith(ATTRIBUTES_TO_GET, tables).ifPresent(in -> mixed.legacy(in, ATTRIBUTES_TO_GET));
@@ -223,8 +225,8 @@ final class BatchGetItem implements Operation.Gathering {
         requests);
   }
 
-  /// Gives keys back together with all that was asked of them, so that they can be sent as they
-  /// are.
+  /// Writes the unprocessed keys with their original parameters, so that the client can resend them
+  /// unchanged.
   private static void unprocessed(JsonOut out, TableResults result) {
     Members in = result.of.in;
     out.object(result.of.tableName).array("Keys");

@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Puts and deletes up to 25 items of one or more tables; each succeeds or fails alone.
+/// Puts and deletes up to 25 items in one or more tables. Each write succeeds or fails
+/// independently.
 ///
 /// Source:
 /// [BatchWriteItem](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_BatchWriteItem.html)
@@ -67,10 +68,10 @@ final class BatchWriteItem implements Operation.Blocking {
     return SHAPE;
   }
 
-  /// One put or deletion of the batch.
+  /// One put or delete in the batch.
   ///
-  /// @param item what is put, or null
-  /// @param key what is deleted, or null
+  /// @param item the item to put, or null
+  /// @param key the key to delete, or null
   private record Request(
       String tableName, @Nullable BinaryItem item, @Nullable BinaryItem key, ItemWrite write) {}
 
@@ -112,7 +113,8 @@ final class BatchWriteItem implements Operation.Blocking {
     return response(in, unprocessed, consumed, collections);
   }
 
-  /// Puts and deletions without a condition may be, also when they had happened.
+  /// Whether the client may retry the write. Unconditional puts and deletes can be retried even if
+  /// they were applied.
   private static boolean mayBeSentAgain(WriteOutcome outcome) {
     return switch (outcome) {
       case WriteOutcome.Unavailable _,
@@ -145,7 +147,7 @@ final class BatchWriteItem implements Operation.Blocking {
     return requests;
   }
 
-  /// What can be judged without the table.
+  /// Performs the checks that do not need the table.
   private static void check(Members request) {
     if (request.has(PUT_REQUEST) && request.has(DELETE_REQUEST)) {
       throw ApiException.validation(

@@ -13,13 +13,13 @@ import dev.evenkeel.model.TableSchema;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The parameters by which a write states its condition, as an expression or in the legacy way.
+/// The parameters that specify a write's condition, as an expression or in legacy form.
 public record ConditionParameters(Expressions expressions, Members in, Keys keys) {
 
-  /// The members that hold them.
+  /// The input members that hold the condition parameters.
   ///
-  /// @param expected the legacy parameter `Expected`; null where the write has none
-  /// @param operator the legacy parameter `ConditionalOperator`; null where the write has none
+  /// @param expected the legacy `Expected` member, or null if the operation has none
+  /// @param operator the legacy `ConditionalOperator` member, or null if the operation has none
   record Keys(
       Member<String> expression,
       @Nullable Member<SequencedMap<String, Members>> expected,
@@ -27,22 +27,23 @@ public record ConditionParameters(Expressions expressions, Members in, Keys keys
       Member<SequencedMap<String, String>> names,
       Member<BinaryItem> values) {}
 
-  /// What an update states: its condition, and its changes.
+  /// An update's condition and changes.
   record WithUpdate(@Nullable Condition condition, Update update) {}
 
-  /// To be called before anything else is judged.
+  /// Checks that the parameters can be combined. Call before any other validation.
   ///
-  /// @throws dev.evenkeel.model.ApiException a ValidationException, when they do not go together
+  /// @throws dev.evenkeel.model.ApiException a ValidationException if they conflict
   void checkTogether() {
     together(new MixedParameters())
         .expression(ExpressionKind.CONDITION, in, keys.expression)
         .check();
   }
 
-  /// The same of an update.
+  /// Checks that an update's parameters can be combined.
   ///
-  /// @param updateExpression the member for an UpdateExpression
-  /// @param attributeUpdates the legacy parameter `AttributeUpdates`; null where it has none
+  /// @param updateExpression the `UpdateExpression` member
+  /// @param attributeUpdates the legacy `AttributeUpdates` member, or null if the operation has
+  ///     none
   void checkTogether(
       Member<String> updateExpression,
       @Nullable Member<SequencedMap<String, Members>> attributeUpdates) {
@@ -60,8 +61,8 @@ public record ConditionParameters(Expressions expressions, Members in, Keys keys
         .values(in, keys.values);
   }
 
-  /// @return null where there is no condition
-  /// @throws dev.evenkeel.model.ApiException a ValidationException
+  /// @return null if there is no condition
+  /// @throws dev.evenkeel.model.ApiException a ValidationException if the condition is invalid
   @Nullable Condition condition() {
     @Nullable Condition legacy = legacy();
     ExpressionScope scope = scope();
@@ -70,8 +71,9 @@ public record ConditionParameters(Expressions expressions, Members in, Keys keys
     return condition;
   }
 
-  /// @param updateExpression the member for an UpdateExpression
-  /// @param attributeUpdates the legacy parameter `AttributeUpdates`; null where it has none
+  /// @param updateExpression the `UpdateExpression` member
+  /// @param attributeUpdates the legacy `AttributeUpdates` member, or null if the operation has
+  ///     none
   WithUpdate withUpdate(
       Member<String> updateExpression,
       @Nullable Member<SequencedMap<String, Members>> attributeUpdates) {
@@ -86,9 +88,10 @@ public record ConditionParameters(Expressions expressions, Members in, Keys keys
     return new WithUpdate(condition, update);
   }
 
-  /// The condition as the replica judges it, once the keys of the table are known.
+  /// Validates a condition against the table's keys and returns it for the replica to evaluate.
   ///
-  /// @throws dev.evenkeel.model.ApiException a ValidationException, when it looks below a key
+  /// @throws dev.evenkeel.model.ApiException a ValidationException if it uses a nested path under a
+  ///     key attribute
   public static @Nullable Condition on(@Nullable Condition condition, TableSchema table) {
     if (condition != null) {
       KeyAttributes.requireScalars(condition, table.keys(), table.indexKeys());

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What requests on one table consumed, in half units, and how it is reported.
+/// Accumulates the capacity that a request consumed on one table, in half units, and writes it to
+/// the response.
 public final class ConsumedCapacity {
   private final String table;
   private long tableHalves;
@@ -16,12 +17,12 @@ public final class ConsumedCapacity {
   private final Map<String, Long> localIndexHalves = new TreeMap<>();
   private final Map<String, Long> globalIndexHalves = new TreeMap<>();
 
-  /// @param table as the request named it
+  /// @param table the table name or ARN as given in the request
   public ConsumedCapacity(String table) {
     this.table = table;
   }
 
-  /// As transactions tell it: also as units of one kind.
+  /// Additionally reports the total as read or write units, as transactions do.
   ///
   /// @param member `ReadCapacityUnits` or `WriteCapacityUnits`
   ConsumedCapacity of(String member) {
@@ -44,7 +45,7 @@ public final class ConsumedCapacity {
     return this;
   }
 
-  /// What a write consumed of the indexes of a table; those that are not local are global.
+  /// Adds the capacity that a write consumed on the table's local and global indexes.
   ConsumedCapacity indexes(TableSchema schema, Map<String, Long> halves) {
     halves.forEach((index, more) -> {
       if (schema.localIndexes().stream().anyMatch(local -> local.name().equals(index))) {
@@ -56,7 +57,7 @@ public final class ConsumedCapacity {
     return this;
   }
 
-  /// Writes the member `ConsumedCapacity` where the request asked for it.
+  /// Writes the `ConsumedCapacity` member if it was requested.
   ///
   /// @param asked the request's ReturnConsumedCapacity
   public void write(JsonOut out, @Nullable String asked) {
@@ -67,8 +68,7 @@ public final class ConsumedCapacity {
     }
   }
 
-  /// Writes the member `ConsumedCapacity` of a batch, one element a table, where the request asked
-  /// for it.
+  /// Writes a batch's `ConsumedCapacity` member, with one element per table, if it was requested.
   public static void write(
       JsonOut out, Collection<ConsumedCapacity> tables, @Nullable String asked) {
     if (isAsked(asked)) {
@@ -92,12 +92,12 @@ public final class ConsumedCapacity {
     return asked != null && !asked.equals("NONE");
   }
 
-  /// Of the table and all indexes.
+  /// Returns the total for the table and all its indexes.
   long totalHalves() {
     return tableHalves + sum(localIndexHalves) + sum(globalIndexHalves);
   }
 
-  /// Writes the members into an object that is open.
+  /// Writes the members into the currently open JSON object.
   void members(JsonOut out, @Nullable String asked) {
     units(out.string("TableName", table), totalHalves());
     if ("INDEXES".equals(asked)) {

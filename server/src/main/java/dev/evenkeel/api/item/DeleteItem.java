@@ -12,7 +12,7 @@ import dev.evenkeel.message.ItemWrite;
 import dev.evenkeel.model.TableSchema;
 import java.util.SequencedMap;
 
-/// Deletes the item that has a key.
+/// Deletes an item by key.
 ///
 /// Source:
 /// [DeleteItem](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_DeleteItem.html)

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the item that has a key.
+/// Reads an item by key.
 ///
 /// Source:
 /// [GetItem](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_GetItem.html)
@@ -45,7 +45,7 @@ public final class GetItem implements Operation {
   private static final ProjectionParameters.Keys PROJECTION =
       new ProjectionParameters.Keys(PROJECTION_EXPRESSION, ATTRIBUTES_TO_GET, NAMES);
 
-  /// Room for braces, quotes and type names beside the item's own bytes.
+  /// Allowance for braces, quotes and type names in addition to the item's size.
   private static final int BYTES_BESIDE_ITEM = 512;
 
   private final ItemService service;
@@ -101,10 +101,10 @@ public final class GetItem implements Operation {
     return Response.ok(out);
   }
 
-  /// The item that was read, or null where there is none.
+  /// Returns the item that was read, or null if it does not exist.
   ///
-  /// @throws ApiException an InternalServerError, when it could not be read; the refusal where the
-  ///   read was throttled
+  /// @throws ApiException the throttling error if the read was throttled, or an InternalServerError
+  ///     if it failed
   public static @Nullable BinaryItem item(ReadOutcome outcome) {
     return switch (outcome) {
       case ReadOutcome.Item(var item) -> item;
@@ -113,11 +113,11 @@ public final class GetItem implements Operation {
           throw ApiException.internal("The item cannot be read now: " + reason);
       case NotLeader _ ->
           throw ApiException.internal(
-              "The item cannot be read now: the partition has no leader that is known");
+              "The item cannot be read now: the partition has no known leader");
     };
   }
 
-  /// What the read of an item consumed, null where there is none.
+  /// Returns the capacity consumed by reading an item. `item` is null if the item does not exist.
   public static ConsumedCapacity consumed(
       String tableName, @Nullable BinaryItem item, boolean consistent) {
     return new ConsumedCapacity(tableName)

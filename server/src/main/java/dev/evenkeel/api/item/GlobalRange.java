@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/// The stored keys that a Query or a Scan reads, of a global index.
+/// The stored keys that a Query or Scan reads from a global index.
 public record GlobalRange(GlobalIndex index) implements SearchRange {
   @Override
   public Partitioning partitioning() {
     return index.partitioning();
   }
 
-  /// What a key condition selects.
+  /// Returns the range that a key condition selects.
   public StoredKeys.Range of(IndexCondition condition) {
     StoredKeys.Range range = collection(condition);
     for (SortRange sort : condition.sort()) {
@@ -38,9 +38,10 @@ public record GlobalRange(GlobalIndex index) implements SearchRange {
     return StoredKeys.collection(index.id(), condition.partition());
   }
 
-  /// The part of what a key condition selects that lies behind an ExclusiveStartKey.
+  /// Returns the part of a key condition's range that follows an ExclusiveStartKey.
   ///
-  /// @throws ApiException a ValidationException, when the key does not fit, or is not selected
+  /// @throws ApiException a ValidationException if the key does not match the schema or is outside
+  ///     the range
   StoredKeys.Range behind(BinaryItem startKey, IndexCondition condition, boolean descending) {
     return behind(startKey, of(condition), collection(condition), descending);
   }
@@ -66,7 +67,7 @@ public record GlobalRange(GlobalIndex index) implements SearchRange {
     return entry.key().array();
   }
 
-  /// An entry is never completed from its item, which lies in another partition.
+  /// Returns null: a global index never fetches from the base item, which is in another partition.
   @Override
   public PageRead.@Nullable Fetch fetch(Selection selection) {
     selection.requireHeldBy(index);

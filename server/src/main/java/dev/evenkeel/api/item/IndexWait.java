@@ -5,12 +5,12 @@ import dev.evenkeel.model.TableSchema;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Lets a read of a global index show what was written before it.
+/// Delays a read of a global index until the index reflects earlier writes.
 @FunctionalInterface
 public interface IndexWait {
-  /// Asked when the read comes; does not block.
+  /// Called when a read arrives. Does not block.
   ///
-  /// @return null where the index has all that was committed by now; else completed when it has, or
-  ///   when that takes too long
+  /// @return null if the index already has all committed writes; otherwise a future that completes
+  ///     when it catches up or the wait times out
   @Nullable CompletableFuture<Void> behind(TableSchema table, GlobalIndex index);
 }

@@ -6,7 +6,7 @@ import dev.evenkeel.model.TableSchema;
 import java.util.List;
 import java.util.Map;
 
-/// The size of an item collection as answers give it: a range in GB, and only for tables with local
+/// The size of an item collection, reported as a range in GB. Applies only to tables with local
 /// secondary indexes.
 record ItemCollectionMetrics(String keyName, AttributeValue partition, long bytes) {
   private static final double BYTES_PER_GB = 1024.0 * 1024 * 1024;
@@ -15,12 +15,12 @@ record ItemCollectionMetrics(String keyName, AttributeValue partition, long byte
     return new ItemCollectionMetrics(table.keys().partition().name(), partition, bytes);
   }
 
-  /// Whether there is anything to say: a table without local indexes has no such limit.
+  /// Whether there is a size to report. Tables without local indexes have no item collection limit.
   boolean isKnown() {
     return bytes >= 0;
   }
 
-  /// Writes the member `ItemCollectionMetrics` of several tables.
+  /// Writes the `ItemCollectionMetrics` member for several tables.
   static void write(JsonOut out, Map<String, List<ItemCollectionMetrics>> byTable) {
     out.object("ItemCollectionMetrics");
     byTable.forEach((tableName, ofTable) -> {
@@ -35,7 +35,7 @@ record ItemCollectionMetrics(String keyName, AttributeValue partition, long byte
     out.end();
   }
 
-  /// Writes the members into an object that is open.
+  /// Writes the members into the currently open JSON object.
   void members(JsonOut out) {
     out.object("ItemCollectionKey").name(keyName);
     out.value(partition);

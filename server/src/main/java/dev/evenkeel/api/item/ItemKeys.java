@@ -13,17 +13,17 @@ import dev.evenkeel.model.TableSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the key attributes of items and keys against a table's schema, with AWS's texts.
+/// Validates key attributes against a table's schema, using AWS's error messages.
 public final class ItemKeys {
   private static final String INVALID = "One or more parameter values were invalid: ";
   private static final String NOT_VALID = "One or more parameter values are not valid. ";
 
   private ItemKeys() {}
 
-  /// A primary key whose values fit the schema.
+  /// A primary key that matches the schema.
   public record Key(AttributeValue partition, @Nullable AttributeValue sort) {}
 
-  /// The key of an item that is to be put.
+  /// Extracts and validates the key of an item to be put.
   static Key ofItem(Table table, BinaryItem item) {
     return ofItem(table.schema(), table.derivation().maintained(), item);
   }
@@ -51,7 +51,7 @@ public final class ItemKeys {
     return checked(keys, item);
   }
 
-  /// A key as Get, Update and Delete give it: exactly the key attributes.
+  /// Validates the key of a Get, Update or Delete, which must contain exactly the key attributes.
   public static Key ofKey(KeySchema keys, BinaryItem key) {
     if (key.count() != keys.size()) {
       throw mismatch();
@@ -60,8 +60,8 @@ public final class ItemKeys {
     return checked(keys, key);
   }
 
-  /// The item has the key attributes, each of its type. A batch says of others what is said of a
-  /// key that does not fit.
+  /// Checks that the item has every key attribute with the right type. Batches report a violation
+  /// with the generic key mismatch error.
   static void requireTypes(KeySchema keys, BinaryItem item) {
     for (KeyAttribute attribute : keys.attributes()) {
       if (item.type(attribute.name()) != attribute.type()) {

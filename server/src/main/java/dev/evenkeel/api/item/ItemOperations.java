@@ -5,8 +5,8 @@ import dev.evenkeel.environment.Tasks;
 import dev.evenkeel.transaction.Coordinator;
 import java.util.List;
 
-/// All operations on items. Those on one item do not block; pages, but for small ones from memory,
-/// batches and transactions run on virtual threads.
+/// Creates the item operations. Single-item operations do not block. Batches, transactions and page
+/// reads run on virtual threads, except for small pages served from memory.
 public final class ItemOperations {
   private ItemOperations() {}
 

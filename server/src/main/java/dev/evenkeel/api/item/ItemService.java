@@ -16,7 +16,8 @@ import dev.evenkeel.transaction.Coordinator;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// What the item operations share: the tables, the router, the parsed expressions.
+/// Dependencies shared by the item operations: the catalogue, the router and the parsed
+/// expressions.
 public final class ItemService {
   private final Catalogue catalogue;
   private final TableAdmission admission;
@@ -37,7 +38,7 @@ public final class ItemService {
     return router;
   }
 
-  /// The way to a coordinator of transactions.
+  /// Wraps a transaction coordinator with admission control.
   public AdmittedTransactions admitted(Coordinator coordinator) {
     return new AdmittedTransactions(coordinator, catalogue, admission);
   }
@@ -46,9 +47,9 @@ public final class ItemService {
     return expressions;
   }
 
-  /// The local index of that name, or null where none was named.
+  /// Returns the named local index, or null if `name` is null.
   ///
-  /// @throws ApiException a ValidationException, when the table has none of that name
+  /// @throws ApiException a ValidationException if the table has no such index
   @Nullable LocalIndex index(TableSchema table, @Nullable String name) {
     if (name == null) {
       return null;
@@ -61,10 +62,10 @@ public final class ItemService {
     throw ApiException.validation("The table does not have the specified index: " + name);
   }
 
-  /// The global index of that name, or null where none was named or the table has it not.
+  /// Returns the named global index, or null if `name` is null or the table has no such index.
   ///
-  /// @throws ApiException a ValidationException, when it cannot be read: it is being filled, or the
-  ///   read is to be consistent
+  /// @throws ApiException a ValidationException if the index is backfilling or the read is
+  ///     consistent
   public @Nullable GlobalIndex globalIndex(Table table, @Nullable String name, boolean consistent) {
     TableIndex index = name == null ? null : table.derivation().index(name);
     if (index == null || index.status() == TableIndex.Status.DELETING) {
@@ -80,39 +81,41 @@ public final class ItemService {
     return index.definition();
   }
 
-  /// What a read waits for that comes now: see [IndexWait]; null for nothing, as for all but global
-  /// indexes.
+  /// Returns the future that a new read must wait for (see [IndexWait]), or null if it need not
+  /// wait. Only reads of global indexes wait.
   @Nullable CompletableFuture<Void> behind(TableSchema table, SearchRange read) {
     return read instanceof GlobalRange(var index) ? indexWait.behind(table, index) : null;
   }
 
-  /// Blocks until a read that comes now may begin.
+  /// Blocks until a new read may begin.
   public void awaitLevel(TableSchema table, SearchRange read) {
     await(behind(table, read));
   }
 
-  /// Blocks until that is completed.
+  /// Blocks until the future, if any, completes.
   static void await(@Nullable CompletableFuture<Void> level) {
     if (level != null) {
       level.join();
     }
   }
 
-  /// The same with all that is known of it.
+  /// Returns the full catalogue entry of the table with this name or ARN.
   ///
-  /// @throws ApiException a ResourceNotFoundException
+  /// @throws ApiException a ResourceNotFoundException if the table does not exist or cannot serve
+  ///     items
   public Table known(String nameOrArn) {
     return catalogue.table(nameOrArn);
   }
 
-  /// The table of that name or ARN, able to serve items.
+  /// Returns the schema of the table with this name or ARN.
   ///
-  /// @throws ApiException a ResourceNotFoundException
+  /// @throws ApiException a ResourceNotFoundException if the table does not exist or cannot serve
+  ///     items
   TableSchema table(String nameOrArn) {
     return catalogue.table(nameOrArn).schema();
   }
 
-  /// Sends a write to the leader and its answer to the caller.
+  /// Sends a write to the leader and returns the response to the caller.
   void write(ItemWrite write, WriteAnswer answer, Reply reply) {
     router.write(write, outcome -> reply.complete(() -> answer.of(outcome)));
   }

@@ -11,8 +11,8 @@ import dev.evenkeel.model.Limits;
 import java.util.List;
 import java.util.SequencedMap;
 
-/// Shapes that several of the item operations share. Enumerations are in the order in which AWS's
-/// error texts list them.
+/// Shapes shared by the item operations. Enum values are in the order in which AWS's error messages
+/// list them.
 public final class ItemShapes {
   static final Shape<BinaryItem> ITEM = Shape.delegated("PutItemInputAttributeMap", ItemJson::read);
   static final Shape<BinaryItem> KEY = Shape.delegated("Key", ItemJson::read);
@@ -55,7 +55,7 @@ public final class ItemShapes {
 
   private ItemShapes() {}
 
-  /// A member of `Expected`.
+  /// An entry of `Expected`.
   static final class Expected {
     private static final Structure.Builder INPUT = Structure.of("ExpectedAttributeValue");
     static final Member<AttributeValue> VALUE = INPUT.optional("Value", ItemShapes.VALUE);
@@ -70,7 +70,7 @@ public final class ItemShapes {
     private Expected() {}
   }
 
-  /// A member of `KeyConditions`, `QueryFilter` and `ScanFilter`.
+  /// An entry of `KeyConditions`, `QueryFilter` or `ScanFilter`.
   static final class Filter {
     private static final Structure.Builder INPUT = Structure.of("Condition");
     static final Member<List<AttributeValue>> ATTRIBUTE_VALUE_LIST =
@@ -83,7 +83,7 @@ public final class ItemShapes {
     private Filter() {}
   }
 
-  /// A member of `AttributeUpdates`.
+  /// An entry of `AttributeUpdates`.
   static final class AttributeUpdate {
     private static final Structure.Builder INPUT = Structure.of("AttributeValueUpdate");
     static final Member<AttributeValue> VALUE = INPUT.optional("Value", ItemShapes.VALUE);

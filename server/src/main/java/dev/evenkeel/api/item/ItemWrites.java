@@ -11,14 +11,14 @@ import dev.evenkeel.model.Table;
 import dev.evenkeel.model.TableSchema;
 import org.jspecify.annotations.Nullable;
 
-/// Single-item writes whose keys, conditions and changes fit their table, whatever operation asks
-/// for them.
+/// Builds single-item writes for any operation, validating the key, condition and change against
+/// the table.
 ///
-/// Every method throws a ValidationException, with AWS's text, for what does not fit.
+/// Every method throws a ValidationException with AWS's message if its input is invalid.
 public final class ItemWrites {
   private ItemWrites() {}
 
-  /// To be called before the table is known.
+  /// Checks the item size limit. Call before looking up the table.
   public static void checkSize(BinaryItem item) {
     if (item.size() > Limits.ITEM_BYTES_MAX) {
       throw ApiException.complete("Item size has exceeded the maximum allowed size");
@@ -30,7 +30,7 @@ public final class ItemWrites {
     return write(table.schema(), key, condition, new ItemWrite.Change.Put(item));
   }
 
-  /// @param given the key, and nothing else
+  /// @param given exactly the key attributes
   public static ItemWrite update(
       TableSchema table, BinaryItem given, Update update, @Nullable Condition condition) {
     ItemKeys.Key key = ItemKeys.ofKey(table.keys(), given);
@@ -39,7 +39,7 @@ public final class ItemWrites {
     return write(table, key, condition, new ItemWrite.Change.Modify(update));
   }
 
-  /// @param given the key, and nothing else
+  /// @param given exactly the key attributes
   public static ItemWrite delete(
       TableSchema table, BinaryItem given, @Nullable Condition condition) {
     ItemKeys.Key key = ItemKeys.ofKey(table.keys(), given);

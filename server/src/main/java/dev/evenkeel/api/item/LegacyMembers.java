@@ -17,8 +17,8 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The legacy parameters, from the members of a request to what they mean. Each is null where the
-/// request does not have it.
+/// Converts a request's legacy parameters into conditions and updates. An argument is null if the
+/// request omits that parameter.
 final class LegacyMembers {
   private LegacyMembers() {}
 

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Collects which expressions and which legacy parameters a request has, to refuse what does not go
-/// together before any of it is judged. Call order: as AWS lists them.
+/// Collects the expressions and legacy parameters of a request, to reject invalid combinations
+/// before any of them is parsed. Add parameters in the order in which AWS lists them.
 final class MixedParameters {
   private final List<String> legacy = new ArrayList<>();
   private final List<ExpressionKind> possible = new ArrayList<>();
@@ -17,7 +17,7 @@ final class MixedParameters {
   private boolean names;
   private boolean values;
 
-  /// @param parameter null where the operation has it not
+  /// @param parameter null if the operation has no such parameter
   MixedParameters legacy(Members in, @Nullable Member<?> parameter) {
     if (parameter != null && in.has(parameter)) {
       legacy.add(parameter.name());
@@ -25,7 +25,7 @@ final class MixedParameters {
     return this;
   }
 
-  /// @param parameter null where the operation has it not
+  /// @param parameter null if the operation has no such parameter
   MixedParameters expression(ExpressionKind kind, Members in, @Nullable Member<String> parameter) {
     if (parameter != null) {
       possible.add(kind);
@@ -36,19 +36,19 @@ final class MixedParameters {
     return this;
   }
 
-  /// @param parameter ExpressionAttributeNames
+  /// @param parameter the `ExpressionAttributeNames` member
   MixedParameters names(Members in, Member<?> parameter) {
     names = in.has(parameter);
     return this;
   }
 
-  /// @param parameter ExpressionAttributeValues
+  /// @param parameter the `ExpressionAttributeValues` member
   MixedParameters values(Members in, Member<?> parameter) {
     values = in.has(parameter);
     return this;
   }
 
-  /// @throws dev.evenkeel.model.ApiException a ValidationException
+  /// @throws dev.evenkeel.model.ApiException a ValidationException if the parameters conflict
   void check() {
     new ExpressionParameters(possible, present, legacy, names, values).check();
   }

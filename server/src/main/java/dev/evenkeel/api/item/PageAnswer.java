@@ -7,9 +7,9 @@ import dev.evenkeel.codec.BinaryItem;
 import dev.evenkeel.message.Page;
 import org.jspecify.annotations.Nullable;
 
-/// The answer of Query and Scan.
+/// Builds the response of a Query or Scan.
 ///
-/// @param tableName as the request named it
+/// @param tableName the table name or ARN as given in the request
 /// @param consistent the request's ConsistentRead
 /// @param capacity the request's ReturnConsumedCapacity
 record PageAnswer(
@@ -18,7 +18,7 @@ record PageAnswer(
     Selection selection,
     boolean consistent,
     @Nullable String capacity) {
-  /// JSON takes somewhat more room than the items by AWS's accounting.
+  /// Extra buffer space, because the JSON is somewhat larger than the item size that AWS counts.
   private static final int BYTES_BESIDE_ITEMS = 4096;
 
   Response of(Page page, AnswerRoom room) {

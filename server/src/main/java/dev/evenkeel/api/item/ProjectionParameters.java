@@ -13,20 +13,20 @@ import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The parameters by which a read asks for a part of an item.
+/// The parameters that select which attributes a read returns.
 record ProjectionParameters(Expressions expressions, Members in, Keys keys) {
 
-  /// The members that hold them.
+  /// The input members that hold the projection parameters.
   ///
-  /// @param attributesToGet the legacy parameter; null where the read has none
+  /// @param attributesToGet the legacy `AttributesToGet` member, or null if the operation has none
   record Keys(
       Member<String> expression,
       @Nullable Member<List<String>> attributesToGet,
       Member<SequencedMap<String, String>> names) {}
 
-  /// To be called before anything else is judged.
+  /// Checks that the parameters can be combined. Call before any other validation.
   ///
-  /// @throws dev.evenkeel.model.ApiException a ValidationException, when they do not go together
+  /// @throws dev.evenkeel.model.ApiException a ValidationException if they conflict
   void checkTogether() {
     new MixedParameters()
         .legacy(in, keys.attributesToGet)
@@ -35,8 +35,8 @@ record ProjectionParameters(Expressions expressions, Members in, Keys keys) {
         .check();
   }
 
-  /// @return null where the whole item is wanted
-  /// @throws dev.evenkeel.model.ApiException a ValidationException, when they are malformed
+  /// @return null if the whole item is requested
+  /// @throws dev.evenkeel.model.ApiException a ValidationException if the parameters are malformed
   @Nullable Projection projection() {
     @Nullable String text = in.get(keys.expression);
     if (text == null) {
@@ -48,9 +48,10 @@ record ProjectionParameters(Expressions expressions, Members in, Keys keys) {
     return projection;
   }
 
-  /// To be called once the table is known.
+  /// Validates the projection against the table's keys.
   ///
-  /// @throws dev.evenkeel.model.ApiException a ValidationException, when it looks below a key
+  /// @throws dev.evenkeel.model.ApiException a ValidationException if it uses a nested path under a
+  ///     key attribute
   static void check(@Nullable Projection projection, TableSchema table) {
     if (projection != null) {
       KeyAttributes.requireScalars(projection, table.keys(), table.indexKeys());

@@ -13,7 +13,7 @@ import dev.evenkeel.model.Table;
 import dev.evenkeel.model.TableSchema;
 import java.util.SequencedMap;
 
-/// Puts an item in the place of whatever has its key.
+/// Creates an item, or replaces the item with the same key.
 ///
 /// Source:
 /// [PutItem](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_PutItem.html)

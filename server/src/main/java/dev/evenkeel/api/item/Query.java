@@ -25,8 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the items of one partition key, in the order of the sort key, of a table or an index. A
-/// small page from memory is answered on the calling thread, any other on a virtual thread.
+/// Reads the items with one partition key from a table or index, in sort key order. Small pages in
+/// memory are served on the calling thread, and all others on a virtual thread.
 ///
 /// Source: [Query](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_Query.html)
 public final class Query implements Operation {
@@ -138,8 +138,8 @@ public final class Query implements Operation {
     }
   }
 
-  /// @param range the part that is to be read
-  /// @param partition the table's key that all of it has; null in a global index
+  /// @param range the keys to read
+  /// @param partition the table partition key shared by the whole range; null for a global index
   private record Wanted(
       SearchRange of, @Nullable AttributeValue partition, StoredKeys.Range range) {}
 

@@ -21,21 +21,22 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The stored keys that a Query or a Scan reads, of a table or of one of its local indexes.
+/// The stored keys that a Query or Scan reads from a table or one of its local indexes.
 ///
 /// @param index the local index, or null for the table itself
 public record QueryRange(TableSchema table, @Nullable LocalIndex index) implements SearchRange {
-  /// The keys that the request must name: the index's, or the table's.
+  /// Returns the key schema that the request must use: the index's if there is one, otherwise the
+  /// table's.
   public KeySchema keys() {
     return index == null ? table.keys() : index.keys();
   }
 
-  /// What a key condition selects.
+  /// Returns the range that a key condition selects.
   public StoredKeys.Range of(KeyCondition condition) {
     return sorted(collection(condition), condition.sort());
   }
 
-  /// The part of a collection whose next key attribute lies in a range.
+  /// Narrows a collection to the entries whose next key attribute is in the given range.
   static StoredKeys.Range sorted(StoredKeys.Range collection, @Nullable SortRange sort) {
     if (sort == null) {
       return collection;
@@ -70,9 +71,10 @@ public record QueryRange(TableSchema table, @Nullable LocalIndex index) implemen
         : StoredKeys.segment(table.id(), index.number(), segment, segments);
   }
 
-  /// The part of what a key condition selects that lies behind an ExclusiveStartKey.
+  /// Returns the part of a key condition's range that follows an ExclusiveStartKey.
   ///
-  /// @throws ApiException a ValidationException, when the key does not fit, or is not selected
+  /// @throws ApiException a ValidationException if the key does not match the schema or is outside
+  ///     the range
   StoredKeys.Range behind(BinaryItem startKey, KeyCondition condition, boolean descending) {
     return behind(startKey, of(condition), collection(condition), descending);
   }
@@ -88,7 +90,7 @@ public record QueryRange(TableSchema table, @Nullable LocalIndex index) implemen
         table.id(),
         key.partition(),
         index.number(),
-        Objects.requireNonNull(indexKey.sort(), "a local index sorts"),
+        Objects.requireNonNull(indexKey.sort(), "a local index has a sort key"),
         key.sort());
   }
 

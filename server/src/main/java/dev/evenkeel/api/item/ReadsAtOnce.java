@@ -10,17 +10,18 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Items that are read at the same time for one answer: as they come, those are kept for which
-/// there is room.
+/// Reads items in parallel for one response, keeping them in arrival order while the memory budget
+/// allows.
 ///
-/// Nobody knows how large an item is before it was read, and many that were read at once may take
-/// much memory before any of them is refused. So a few begin, and each small one that comes lets
-/// two follow.
+/// An item's size is unknown until it is read, so many concurrent reads could use a lot of memory
+/// before the first is dropped. Concurrency therefore starts low, and each small item that arrives
+/// permits two more reads.
 public final class ReadsAtOnce {
-  /// In the place of an item that was not kept.
+  /// The outcome for an item that did not fit in the budget.
   static final ReadOutcome NO_ROOM = new Unreadable("there is no room for another item");
 
-  /// Items not kept after which none is read any more; one of them may be larger than the rest.
+  /// Reading stops after this many items are dropped. A single dropped item may just be unusually
+  /// large.
   private static final int REFUSED_MAX = 3;
 
   private static final int AT_ONCE_FIRST = 8;
@@ -30,24 +31,24 @@ public final class ReadsAtOnce {
   private final AnswerRoom room;
   private final long bytesMax;
 
-  /// Of the items kept.
+  /// The total size of the items kept.
   private final AtomicLong bytes = new AtomicLong();
 
   private final AtomicInteger refused = new AtomicInteger();
 
-  /// Reads that may begin.
+  /// Limits the number of concurrent reads.
   private final Semaphore permits = new Semaphore(AT_ONCE_FIRST);
 
-  /// @param bytesMax of all items together
+  /// @param bytesMax the limit on the total size of all items
   public ReadsAtOnce(AdmittedRouter router, AnswerRoom room, long bytesMax) {
     this.router = router;
     this.room = room;
     this.bytesMax = bytesMax;
   }
 
-  /// Begins to read an item, when its turn comes: blocks, so call it from a virtual thread.
+  /// Waits for a permit, then starts reading an item. Blocks, so call it from a virtual thread.
   ///
-  /// @param done completed with what came of it, or with [#NO_ROOM]
+  /// @param done completed with the outcome, or with [#NO_ROOM]
   public void read(
       TableSchema table,
       ItemKeys.Key key,

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a whole table or index, page by page, or one segment of it.
+/// Reads a whole table or index, or one segment of it, page by page.
 ///
 /// Source: [Scan](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_Scan.html)
 final class Scan implements Operation {
@@ -147,7 +147,7 @@ final class Scan implements Operation {
     return behind;
   }
 
-  /// Which part of a parallel scan this is.
+  /// One segment of a parallel scan.
   private record Segment(int number, int total) {
     static Segment of(@Nullable Integer number, @Nullable Integer total) {
       if (number == null && total == null) {

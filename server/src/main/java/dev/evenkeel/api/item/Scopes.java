@@ -7,14 +7,14 @@ import dev.evenkeel.expression.ExpressionScope;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The names and values of a request's expressions.
+/// Builds the scope of attribute name and value placeholders for a request's expressions.
 final class Scopes {
   private Scopes() {}
 
-  /// Names are judged before values.
+  /// Validates the names, then the values.
   ///
-  /// @param values null where the operation has none
-  /// @throws dev.evenkeel.model.ApiException a ValidationException
+  /// @param values null if the operation has no such member
+  /// @throws dev.evenkeel.model.ApiException a ValidationException if a name or value is invalid
   static ExpressionScope of(
       Members in, Member<SequencedMap<String, String>> names, @Nullable Member<BinaryItem> values) {
     @Nullable SequencedMap<String, String> given = in.get(names);

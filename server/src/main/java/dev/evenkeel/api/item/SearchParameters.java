@@ -21,8 +21,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The parameters by which Query and Scan say what they look for, as expressions or in the legacy
-/// way.
+/// The key condition, filter and projection of a Query or Scan, as expressions or in legacy form.
 final class SearchParameters {
   private final boolean legacyFilter;
   private final String projectionName;
@@ -30,10 +29,10 @@ final class SearchParameters {
   private final @Nullable Condition filter;
   private final @Nullable Projection projection;
 
-  /// The members that hold them.
+  /// The input members that hold the search parameters.
   ///
-  /// @param legacyKeys null where the search has no keys
-  /// @param keyExpression null where the search has no keys
+  /// @param legacyKeys null for Scan
+  /// @param keyExpression null for Scan
   record Keys(
       Member<SequencedMap<String, Members>> legacyFilter,
       Member<String> filterExpression,
@@ -61,9 +60,9 @@ final class SearchParameters {
     }
   }
 
-  /// Judges all that can be judged without the table, in AWS's order.
+  /// Performs all validation that does not need the table, in the same order as AWS.
   ///
-  /// @throws ApiException a ValidationException, when they are malformed or do not go together
+  /// @throws ApiException a ValidationException if the parameters are malformed or conflict
   SearchParameters(Expressions expressions, Members in, Keys members) {
     members.checkTogether(in);
     @Nullable Condition legacy =
@@ -92,7 +91,7 @@ final class SearchParameters {
     return member == null ? null : in.get(member);
   }
 
-  /// @throws ApiException a ValidationException, when there is no key condition
+  /// @throws ApiException a ValidationException if there is no key condition
   void requireKeys() {
     if (keys == null) {
       throw ApiException.validation(
@@ -101,28 +100,28 @@ final class SearchParameters {
     }
   }
 
-  /// Call after [#requireKeys].
+  /// Resolves the key condition against a key schema. Call after [#requireKeys].
   ///
-  /// @throws ApiException a ValidationException, when it does not fit the keys
+  /// @throws ApiException a ValidationException if the condition does not match the schema
   KeyCondition keyCondition(KeySchema schema) {
-    return Objects.requireNonNull(keys, "required before").on(schema);
+    return Objects.requireNonNull(keys, "call requireKeys first").on(schema);
   }
 
-  /// The same of a global index.
+  /// Resolves the key condition against a global index.
   IndexCondition keyCondition(GlobalIndex index) {
-    return Objects.requireNonNull(keys, "required before").on(index);
+    return Objects.requireNonNull(keys, "call requireKeys first").on(index);
   }
 
-  /// A filter of Query may not look at the key of the index.
+  /// Rejects a Query filter that refers to the index's key attributes.
   void refuseKeysInFilter(GlobalIndex index) {
     if (filter != null) {
       KeyAttributes.refuseInFilter(filter, index, legacyFilter);
     }
   }
 
-  /// Neither filter nor projection looks below a key.
+  /// Checks that neither the filter nor the projection uses a nested path under a key attribute.
   ///
-  /// @throws ApiException a ValidationException, when one does
+  /// @throws ApiException a ValidationException if either does
   void requireScalars(TableSchema table) {
     if (filter != null) {
       KeyAttributes.requireScalars(filter, table.keys(), table.indexKeys());
@@ -130,7 +129,7 @@ final class SearchParameters {
     ProjectionParameters.check(projection, table);
   }
 
-  /// A filter of Query may not look at the key.
+  /// Rejects a Query filter that refers to key attributes.
   void refuseKeysInFilter(KeySchema schema) {
     if (filter == null) {
       return;
@@ -142,13 +141,13 @@ final class SearchParameters {
     }
   }
 
-  /// Null where every item passes.
+  /// Returns the filter, or null if there is none.
   @Nullable Condition filter() {
     return filter;
   }
 
   /// @param indexed whether the request names an index
-  /// @throws ApiException a ValidationException, when Select and projection do not go together
+  /// @throws ApiException a ValidationException if Select conflicts with the projection
   Selection selection(@Nullable String select, boolean indexed) {
     return Selection.of(select, projection, projectionName, indexed);
   }

@@ -15,36 +15,38 @@ import java.util.Objects;
 import java.util.SequencedCollection;
 import org.jspecify.annotations.Nullable;
 
-/// The stored keys that a Query or a Scan reads: of a table or of one of its local indexes
-/// ([QueryRange]), or of a global index ([GlobalRange]).
+/// The stored keys that a Query or Scan reads, from a table or local index ([QueryRange]) or from a
+/// global index ([GlobalRange]).
 public sealed interface SearchRange permits QueryRange, GlobalRange {
   String INVALID = "The provided starting key is invalid";
 
-  /// The partitions that hold them.
+  /// Returns the partitions that hold the keys.
   Partitioning partitioning();
 
-  /// One of the equal segments of the whole.
+  /// Returns one of `segments` equal parts of the whole key range.
   StoredKeys.Range segment(int segment, int segments);
 
-  /// Those that an ExclusiveStartKey or a LastEvaluatedKey holds: of the table, then of the index.
+  /// Returns the attributes of an ExclusiveStartKey or LastEvaluatedKey: the table's keys, then the
+  /// index's.
   SequencedCollection<KeyAttribute> keyAttributes();
 
-  /// The stored key of what has these key attributes.
+  /// Returns the stored key for these key attributes.
   ///
-  /// @throws ApiException a ValidationException when a value cannot be a key
+  /// @throws ApiException a ValidationException if a value is not a valid key
   byte[] storedKey(Map<String, AttributeValue> keyAttributes);
 
-  /// How to get from an entry of an index to its item, where what is wanted lies there; else null.
+  /// Returns how to fetch the base item of an index entry, or null if no fetch is needed.
   PageRead.@Nullable Fetch fetch(Selection selection);
 
-  /// What a page consumed.
+  /// Returns the capacity consumed by reading a page.
   ConsumedCapacity consumed(String tableName, Page page, boolean consistent);
 
-  /// The part of a range that lies behind an ExclusiveStartKey.
+  /// Returns the part of a range that follows an ExclusiveStartKey.
   ///
-  /// @param range what is asked for
-  /// @param collection all with that partition key
-  /// @throws ApiException a ValidationException, when the key does not fit, or is not selected
+  /// @param range the requested range
+  /// @param collection the range of all entries with the requested partition key
+  /// @throws ApiException a ValidationException if the key does not match the schema or is outside
+  ///     the range
   default StoredKeys.Range behind(
       BinaryItem startKey,
       StoredKeys.Range range,
@@ -63,10 +65,10 @@ public sealed interface SearchRange permits QueryRange, GlobalRange {
         : new StoredKeys.Range(StoredKeys.successor(stored), range.to());
   }
 
-  /// The part of a segment that lies behind an ExclusiveStartKey.
+  /// Returns the part of a segment that follows an ExclusiveStartKey.
   ///
-  /// @return null when the key lies in another segment
-  /// @throws ApiException a ValidationException, when the key does not fit
+  /// @return null if the key is in another segment
+  /// @throws ApiException a ValidationException if the key does not match the schema
   default StoredKeys.@Nullable Range behind(BinaryItem startKey, StoredKeys.Range segment) {
     byte[] stored = storedKey(startKey);
     return isWithin(stored, segment)
@@ -74,7 +76,7 @@ public sealed interface SearchRange permits QueryRange, GlobalRange {
         : null;
   }
 
-  /// What LastEvaluatedKey holds for an item.
+  /// Returns the LastEvaluatedKey for an item.
   default BinaryItem keyOf(BinaryItem item) {
     return BinaryItem.of(keyAttributes(item));
   }
@@ -101,7 +103,7 @@ public sealed interface SearchRange permits QueryRange, GlobalRange {
     for (KeyAttribute attribute : keyAttributes()) {
       attributes.put(
           attribute.name(),
-          Objects.requireNonNull(item.get(attribute.name()), "it has its key attributes"));
+          Objects.requireNonNull(item.get(attribute.name()), "missing key attribute"));
     }
     return attributes;
   }

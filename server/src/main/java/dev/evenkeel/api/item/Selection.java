@@ -14,19 +14,19 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a Query or a Scan returns of the items it finds: the request's Select and projection.
+/// The attributes that a Query or Scan returns, according to the request's Select and projection.
 ///
-/// @param countOnly no items, only their number
-/// @param projection the part of each item, or null: all of it
-/// @param all every attribute of the item is wanted, also from an index that does not hold them
+/// @param countOnly whether to return only the number of items
+/// @param projection the attributes to return, or null for all
+/// @param all whether all item attributes are requested, even those that the index does not project
 public record Selection(boolean countOnly, @Nullable Projection projection, boolean all) {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
   /// @param select the request's Select, or null
   /// @param projection from ProjectionExpression or AttributesToGet, or null
-  /// @param parameter the name of the parameter that gave the projection
+  /// @param parameter the name of the parameter that supplied the projection
   /// @param indexed whether the request names an index
-  /// @throws ApiException a ValidationException, when the two do not go together
+  /// @throws ApiException a ValidationException if Select conflicts with the projection
   static Selection of(
       @Nullable String select, @Nullable Projection projection, String parameter, boolean indexed) {
     if (projection != null && select != null && !select.equals("SPECIFIC_ATTRIBUTES")) {
@@ -48,8 +48,8 @@ public record Selection(boolean countOnly, @Nullable Projection projection, bool
     return new Selection("COUNT".equals(select), projection, "ALL_ATTRIBUTES".equals(select));
   }
 
-  /// How to get from an entry of the index to its item, where the entry does not hold what is
-  /// wanted; else null.
+  /// Returns how to fetch the base item if the index does not project all requested attributes,
+  /// otherwise null.
   PageRead.@Nullable Fetch fetch(TableSchema table, @Nullable LocalIndex index) {
     if (index == null || index.projection() == LocalIndex.Projection.ALL) {
       return null;
@@ -59,7 +59,8 @@ public record Selection(boolean countOnly, @Nullable Projection projection, bool
     return wanted ? new PageRead.Fetch(table.id(), table.keys()) : null;
   }
 
-  /// @throws ApiException a ValidationException, when more is wanted than the index holds
+  /// @throws ApiException a ValidationException if the index does not project all requested
+  ///     attributes
   void requireHeldBy(GlobalIndex index) {
     if (index.projection() == LocalIndex.Projection.ALL) {
       return;

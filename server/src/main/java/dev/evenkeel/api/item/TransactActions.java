@@ -15,11 +15,11 @@ import dev.evenkeel.model.TableSchema;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The four kinds of actions of a transaction: their members, and what these mean.
+/// The shapes and parsers of the four kinds of transaction write action.
 final class TransactActions {
   private TransactActions() {}
 
-  /// Members that all actions have.
+  /// The members common to all actions.
   private record Parameters(
       Member<String> tableName, ConditionParameters.Keys condition, Member<String> onFailure) {
     static Parameters of(Structure.Builder input, boolean needsCondition) {
@@ -46,7 +46,7 @@ final class TransactActions {
       return "ALL_OLD".equals(in.get(onFailure));
     }
 
-    /// An action of which nothing but its key and its condition is told.
+    /// Parses an action that specifies only a key and a condition.
     Read ofKey(
         Members in,
         Expressions expressions,
@@ -67,13 +67,13 @@ final class TransactActions {
     }
   }
 
-  /// An action whose expressions are read.
+  /// An action whose expressions have been parsed.
   ///
-  /// @param tableName as the request names it
-  /// @param key reads the key that fits the table
-  /// @param condition not yet checked against the table's keys
-  /// @param change what the action does, once the table is known
-  /// @param bytes of the item that is put; 0 for other actions
+  /// @param tableName the table name or ARN as given in the request
+  /// @param key extracts the key and validates it against the table
+  /// @param condition not yet validated against the table's keys
+  /// @param change builds the action's change once the table is known
+  /// @param bytes the size of the item for a put; 0 for other actions
   record Read(
       String tableName,
       Function<Table, ItemKeys.Key> key,
@@ -82,7 +82,7 @@ final class TransactActions {
       boolean returnsItem,
       int bytes,
       boolean changes) {
-    /// @return null where the key does not fit its table, which `keys` then tells
+    /// @return null if the key does not match the table's schema; `keys` reports the error later
     @Nullable TransactionAction on(ItemService service, TransactionKeys keys) {
       Table known = service.known(tableName);
       TableSchema table = known.schema();
@@ -100,7 +100,7 @@ final class TransactActions {
     return table -> ItemKeys.ofKey(table.schema().keys(), key);
   }
 
-  /// Puts an item in the place of whatever has its key.
+  /// Creates an item, or replaces the item with the same key.
   static final class Put {
     private static final Structure.Builder INPUT = Structure.of("Put");
     private static final Member<BinaryItem> ITEM = INPUT.required("Item", ItemShapes.ITEM);
@@ -125,7 +125,7 @@ final class TransactActions {
     }
   }
 
-  /// Changes attributes of the item that has a key, or creates it.
+  /// Updates an item's attributes, creating the item if necessary.
   static final class Update {
     private static final Structure.Builder INPUT = Structure.of("Update");
     private static final Member<BinaryItem> KEY = INPUT.required("Key", ItemShapes.KEY);
@@ -156,7 +156,7 @@ final class TransactActions {
     }
   }
 
-  /// Deletes the item that has a key.
+  /// Deletes an item by key.
   static final class Delete {
     private static final Structure.Builder INPUT = Structure.of("Delete");
     private static final Member<BinaryItem> KEY = INPUT.required("Key", ItemShapes.KEY);
@@ -170,7 +170,7 @@ final class TransactActions {
     }
   }
 
-  /// Changes nothing: its condition must hold.
+  /// Checks a condition without changing the item.
   static final class Check {
     private static final Structure.Builder INPUT = Structure.of("ConditionCheck");
     private static final Member<BinaryItem> KEY = INPUT.required("Key", ItemShapes.KEY);

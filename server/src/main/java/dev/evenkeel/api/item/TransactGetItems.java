@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads up to 100 items of one or more tables as they are at one moment.
+/// Atomically reads up to 100 items from one or more tables.
 ///
 /// Source:
 /// [TransactGetItems](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_TransactGetItems.html)
@@ -75,7 +75,8 @@ public final class TransactGetItems implements Operation.Gathering {
     return response(in, gets, projections, transactions.read(items(gets, projections)), room);
   }
 
-  /// What can be judged without the table, the values of the key among it.
+  /// Performs the checks that do not need the table, including those of the key's values, and
+  /// returns the projection.
   private @Nullable Projection projection(Members get) {
     ProjectionParameters parameters =
         new ProjectionParameters(service.expressions(), get, PROJECTION);
@@ -100,8 +101,8 @@ public final class TransactGetItems implements Operation.Gathering {
     return items;
   }
 
-  /// @throws ApiException a ValidationException, when the items together are too large; a
-  ///   ServiceUnavailable, when there is no room for them
+  /// @throws ApiException a ValidationException if the items' total size is too large, or a
+  ///     ServiceUnavailable if they exceed the memory budget
   public static void checkSize(List<@Nullable BinaryItem> items, AnswerRoom room) {
     long bytes = 0;
     for (BinaryItem item : items) {

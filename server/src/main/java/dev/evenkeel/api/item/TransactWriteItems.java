@@ -20,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/// Puts, updates, deletes and checks up to 100 items of one or more tables: all of it, or nothing.
+/// Atomically puts, updates, deletes and checks up to 100 items in one or more tables.
 ///
 /// Source:
 /// [TransactWriteItems](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_TransactWriteItems.html)
@@ -91,7 +91,7 @@ final class TransactWriteItems implements Operation.Blocking {
     };
   }
 
-  /// What can be judged without the tables comes first.
+  /// Parses the actions and performs the checks that do not need the tables.
   private List<TransactActions.Read> read(List<Members> items) {
     for (Members item : items) {
       int actions = 0;

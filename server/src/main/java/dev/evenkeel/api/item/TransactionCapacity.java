@@ -12,12 +12,13 @@ import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// What a transaction consumes, by table as the request names it: twice as much as the same reads
-/// or writes alone. Each method takes the table of each action, in order.
+/// Computes a transaction's consumed capacity, keyed by the table names given in the request. A
+/// transaction costs twice as much as the same individual reads or writes. Each method takes the
+/// table name of every action, in order.
 public final class TransactionCapacity {
   private TransactionCapacity() {}
 
-  /// @param effects one for each action
+  /// @param effects one per action
   public static SequencedMap<String, ConsumedCapacity> written(
       List<String> tables, List<TransactionAction> actions, List<WriteOutcome.Effect> effects) {
     SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
@@ -33,7 +34,7 @@ public final class TransactionCapacity {
     return consumed;
   }
 
-  /// @param items one for each action; null where there is none
+  /// @param items one per action; null for an item that does not exist
   public static SequencedMap<String, ConsumedCapacity> read(
       List<String> tables, List<@Nullable BinaryItem> items) {
     SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
@@ -47,7 +48,8 @@ public final class TransactionCapacity {
     return consumed;
   }
 
-  /// A transaction that had happened before costs what it takes to read its items. Blocks.
+  /// Returns the cost of an idempotent retry of a committed transaction, which is the cost of
+  /// reading its items. Blocks.
   public static SequencedMap<String, ConsumedCapacity> repeated(
       List<String> tables, List<TransactionAction> actions, AdmittedRouter router) {
     List<CompletableFuture<ReadOutcome>> reads = new ArrayList<>();

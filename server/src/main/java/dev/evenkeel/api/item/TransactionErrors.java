@@ -8,14 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The errors that a caller sees when a transaction did not succeed.
+/// Converts failed transaction results into client errors.
 public final class TransactionErrors {
-  /// Faults of values, which AWS refuses before it looks at any item.
+  /// The message prefix of invalid-value errors, which AWS reports before it reads any item.
   private static final String NOT_VALID = "One or more parameter values are not valid.";
 
   private TransactionErrors() {}
 
-  /// @throws IllegalArgumentException when nothing went wrong
+  /// @throws IllegalArgumentException if the transaction succeeded
   public static ApiException of(WriteResult result) {
     return switch (result) {
       case WriteResult.Canceled(var reasons) -> canceled(reasons);
@@ -32,17 +32,17 @@ public final class TransactionErrors {
       case WriteResult.Unavailable(var reason) ->
           ApiException.of(
               ApiException.Kind.SERVICE_UNAVAILABLE,
-              "The service cannot carry this transaction out now: " + reason);
+              "The service cannot execute this transaction now: " + reason);
       case WriteResult.Unknown(var reason) ->
           ApiException.internal(
-              "The outcome of this transaction is unknown, it may have happened: " + reason);
+              "The outcome of this transaction is unknown; it may have been committed: " + reason);
       case WriteResult.Committed _, WriteResult.Repeated _ ->
-          throw new IllegalArgumentException("the transaction has happened");
+          throw new IllegalArgumentException("the transaction was committed");
     };
   }
 
-  /// A TransactionCanceledException with all reasons in order; or the ValidationException of a
-  /// value that no item can have.
+  /// Returns a TransactionCanceledException with all reasons in order, or a ValidationException if
+  /// one of the reasons is an invalid value.
   static ApiException canceled(List<Reason> reasons) {
     List<String> codes = new ArrayList<>();
     List<Map<String, Object>> members = new ArrayList<>();

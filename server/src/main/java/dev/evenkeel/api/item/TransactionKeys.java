@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The items of one transaction, each once, and what is wrong with the first whose key does not
-/// fit: AWS tells that as the one reason for which the transaction is cancelled.
+/// Collects a transaction's keys to detect duplicate and invalid ones. Like AWS, it reports only
+/// the first invalid key as a cancellation reason.
 public final class TransactionKeys {
   private record Item(long table, ItemKeys.Key key) {}
 
@@ -20,7 +20,7 @@ public final class TransactionKeys {
   private boolean fit = true;
   private boolean repeated;
 
-  /// @return null where the key does not fit its table
+  /// @return null if the key does not match the table's schema
   public ItemKeys.@Nullable Key add(TableSchema table, Supplier<ItemKeys.Key> read) {
     try {
       ItemKeys.Key key = read.get();
@@ -34,9 +34,10 @@ public final class TransactionKeys {
     }
   }
 
-  /// To be called when all have been added.
+  /// Reports any invalid or duplicate key. Call after adding all keys.
   ///
-  /// @throws ApiException a TransactionCanceledException or a ValidationException
+  /// @throws ApiException a TransactionCanceledException for an invalid key, or a
+  ///     ValidationException for a duplicate
   public void check() {
     if (!fit) {
       throw TransactionErrors.canceled(reasons);

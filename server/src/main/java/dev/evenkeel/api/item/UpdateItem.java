@@ -12,7 +12,7 @@ import dev.evenkeel.message.ItemWrite;
 import dev.evenkeel.model.TableSchema;
 import java.util.SequencedMap;
 
-/// Changes attributes of the item that has a key, or creates it.
+/// Updates an item's attributes, creating the item if necessary.
 ///
 /// Source:
 /// [UpdateItem](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_UpdateItem.html)

@@ -12,11 +12,11 @@ import dev.evenkeel.model.TableSchema;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Turns the outcome of a single-item write into its answer.
+/// Builds the response to a single-item write from its outcome.
 ///
-/// @param tableName as the request named it
+/// @param tableName the table name or ARN as given in the request
 /// @param partition the item's partition key
-/// @param attributes what the request's ReturnValues asks for
+/// @param attributes the attributes selected by the request's ReturnValues
 /// @param capacity the request's ReturnConsumedCapacity
 /// @param metrics the request's ReturnItemCollectionMetrics
 /// @param onFailure the request's ReturnValuesOnConditionCheckFailure
@@ -31,19 +31,19 @@ public record WriteAnswer(
 
   private static final int BYTES_BESIDE_ITEM = 256;
 
-  /// The item, or the part of it, that goes back to the caller.
+  /// Selects the attributes to return to the client.
   @FunctionalInterface
   public interface Attributes {
     Attributes NONE = applied -> null;
     Attributes ALL_OLD = WriteOutcome.Applied::before;
     Attributes ALL_NEW = WriteOutcome.Applied::after;
 
-    /// The item before, as far as the update touches it.
+    /// Selects the old values of the updated attributes.
     static Attributes updatedOld(Update update) {
       return applied -> updated(update, applied.before());
     }
 
-    /// The item after, as far as the update touches it.
+    /// Selects the new values of the updated attributes.
     static Attributes updatedNew(Update update) {
       return applied -> updated(update, applied.after());
     }
@@ -55,9 +55,9 @@ public record WriteAnswer(
     @Nullable BinaryItem of(WriteOutcome.Applied applied);
   }
 
-  /// What ReturnValues may ask of a put or a deletion.
+  /// Parses the ReturnValues of a put or delete.
   ///
-  /// @throws ApiException a ValidationException for values that only updates know
+  /// @throws ApiException a ValidationException for a value that is valid only for updates
   static Attributes oldOrNone(String returnValues) {
     return switch (returnValues) {
       case "NONE" -> Attributes.NONE;
@@ -66,13 +66,13 @@ public record WriteAnswer(
     };
   }
 
-  /// @throws ApiException for every outcome but `Applied`
+  /// @throws ApiException for any outcome other than `Applied`
   Response of(WriteOutcome outcome) {
     return response(applied(outcome, onFailure));
   }
 
   /// @param onFailure the request's ReturnValuesOnConditionCheckFailure
-  /// @throws ApiException for every outcome but `Applied`
+  /// @throws ApiException for any outcome other than `Applied`
   public static WriteOutcome.Applied applied(WriteOutcome outcome, @Nullable String onFailure) {
     return switch (outcome) {
       case WriteOutcome.Applied applied -> applied;
@@ -114,13 +114,13 @@ public record WriteAnswer(
     return Response.ok(out);
   }
 
-  /// What a write consumed.
+  /// Returns the capacity consumed by a write.
   public static ConsumedCapacity consumed(
       String tableName, TableSchema table, WriteOutcome.Applied applied) {
     return consumed(tableName, table, WriteOutcome.Effect.of(applied));
   }
 
-  /// The same of one of several writes.
+  /// Returns the capacity consumed by one write of a batch.
   public static ConsumedCapacity consumed(
       String tableName, TableSchema table, WriteOutcome.Effect effect) {
     return new ConsumedCapacity(tableName)

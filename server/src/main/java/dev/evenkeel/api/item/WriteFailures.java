@@ -4,11 +4,11 @@ import dev.evenkeel.message.NotLeader;
 import dev.evenkeel.message.WriteOutcome;
 import dev.evenkeel.model.ApiException;
 
-/// The errors that a caller sees when a write did not succeed.
+/// Converts failed write outcomes into client errors.
 public final class WriteFailures {
   private WriteFailures() {}
 
-  /// Whether the request was sound, and there was no room for it now.
+  /// Whether the error means that a valid request was throttled.
   public static boolean isThrottle(ApiException error) {
     return switch (error.kind()) {
       case PROVISIONED_THROUGHPUT_EXCEEDED, THROTTLING, REQUEST_LIMIT_EXCEEDED -> true;
@@ -22,14 +22,14 @@ public final class WriteFailures {
       case WriteOutcome.Unavailable(var reason) ->
           ApiException.of(
               ApiException.Kind.SERVICE_UNAVAILABLE,
-              "The service cannot take this write now: " + reason);
+              "The service cannot accept this write now: " + reason);
       case NotLeader _ ->
           ApiException.of(
               ApiException.Kind.SERVICE_UNAVAILABLE,
-              "The service cannot take this write now: the partition has no leader that is known");
+              "The service cannot accept this write now: the partition has no known leader");
       case WriteOutcome.Unknown(var reason) ->
           ApiException.internal(
-              "The outcome of this write is unknown, it may have happened: " + reason);
+              "The outcome of this write is unknown; it may have been applied: " + reason);
       case WriteOutcome.ConditionFailed _ ->
           ApiException.of(
               ApiException.Kind.CONDITIONAL_CHECK_FAILED, "The conditional request failed");

@@ -1,13 +1,13 @@
-/// Operations on items: one by one, in batches, pages and transactions.
+/// Item operations: single-item reads and writes, batches, Query, Scan and transactions.
 ///
-/// Each operation has a class that declares its members and says what they mean together. What
-/// several share stands beside them: parameters that go together ([MixedParameters]), of writes
-/// ([ConditionParameters]), of reads ([ProjectionParameters]), of searches ([SearchParameters],
-/// [Selection]), of keys and items ([ItemKeys], [ItemWrites]), of batches and transactions
+/// Each operation is a class that declares and validates its members. Shared helpers cover
+/// parameter combinations ([MixedParameters]), write conditions ([ConditionParameters]),
+/// projections ([ProjectionParameters]), Query and Scan parameters ([SearchParameters],
+/// [Selection]), keys and items ([ItemKeys], [ItemWrites]), and batches and transactions
 /// ([BatchKeys], [TransactionKeys], [TransactActions]).
 ///
-/// Operations on one item do not block; pages, but for small ones from memory, batches and
-/// transactions run on virtual threads.
+/// Single-item operations do not block. Batches, transactions and page reads run on virtual
+/// threads, except for small pages served from memory.
 @NullMarked
 package dev.evenkeel.api.item;
 

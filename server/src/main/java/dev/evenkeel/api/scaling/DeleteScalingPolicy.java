@@ -9,7 +9,7 @@ import dev.evenkeel.model.ScalableTarget;
 import dev.evenkeel.model.Scaling;
 import org.jspecify.annotations.Nullable;
 
-/// Has a table or an index keep to its bounds only.
+/// Deletes the scaling policy of a table or index. Its capacity bounds still apply.
 final class DeleteScalingPolicy implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("DeleteScalingPolicyRequest");
   private static final Member<String> POLICY = INPUT.required("PolicyName", ScalingShapes.ID);

@@ -9,7 +9,7 @@ import dev.evenkeel.model.ScalableTarget;
 import dev.evenkeel.model.Scaling;
 import org.jspecify.annotations.Nullable;
 
-/// Has the bounds of a table or an index stay as a scheduled action has left them.
+/// Deletes a scheduled action. The capacity bounds keep their current values.
 final class DeleteScheduledAction implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("DeleteScheduledActionRequest");
   private static final Member<String> NAMESPACE =

@@ -5,7 +5,7 @@ import dev.evenkeel.api.wire.JsonOut;
 import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 
-/// Has a table or an index scale no more; it keeps the units that it has. Its policy goes, too.
+/// Disables auto scaling for a table or index and deletes its policy. The current capacity is kept.
 final class DeregisterScalableTarget implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("DeregisterScalableTargetRequest");
   private static final Named.Parts NAME = Named.Parts.next(INPUT);

@@ -9,7 +9,7 @@ import dev.evenkeel.model.ScalableTarget;
 import java.util.List;
 import java.util.Objects;
 
-/// Lists what scales, by name.
+/// Lists the registered scalable targets, ordered by name.
 final class DescribeScalableTargets implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("DescribeScalableTargetsRequest");
   private static final Member<String> NAMESPACE =
@@ -21,7 +21,7 @@ final class DescribeScalableTargets implements ScalingOperation {
   private static final Page PAGE = Page.next(INPUT, 50);
   private static final Structure SHAPE = INPUT.build();
 
-  /// The role by which the service changes tables, where the client named none.
+  /// The service-linked role that is reported if the client did not specify a role.
   private static final String ROLE =
       "aws-service-role/dynamodb.application-autoscaling.amazonaws.com/"
           + "AWSServiceRoleForApplicationAutoScaling_DynamoDBTable";

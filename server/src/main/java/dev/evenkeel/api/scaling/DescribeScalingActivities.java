@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/// Lists how tables and indexes have scaled in the last six weeks, the newest first.
+/// Lists the scaling activities of the last six weeks, newest first.
 final class DescribeScalingActivities implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("DescribeScalingActivitiesRequest");
   private static final Named.Filter FILTER = Named.Filter.next(INPUT);
@@ -20,7 +20,7 @@ final class DescribeScalingActivities implements ScalingOperation {
   private static final Structure SHAPE;
 
   static {
-    // What did not scale is not noted.
+    // Ignored, because decisions not to scale are not recorded.
     INPUT.optional("IncludeNotScaledActivities", Shape.bool());
     SHAPE = INPUT.build();
   }
@@ -36,7 +36,7 @@ final class DescribeScalingActivities implements ScalingOperation {
   }
 
   private record Done(Scalable one, Scaling.Activity activity) {
-    /// The newest comes first.
+    /// Returns a key that sorts the newest activity first.
     String place() {
       long age = Long.MAX_VALUE - activity.startMillis();
       return String.format(Locale.ROOT, "%019d %s", age, one.name().place());

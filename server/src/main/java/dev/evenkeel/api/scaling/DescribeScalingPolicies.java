@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Lists the policies by which tables and indexes scale.
+/// Lists the scaling policies of tables and indexes.
 final class DescribeScalingPolicies implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("DescribeScalingPoliciesRequest");
   private static final Member<List<String>> NAMES =

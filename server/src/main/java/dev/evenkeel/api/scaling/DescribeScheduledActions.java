@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Lists what changes the bounds of tables and indexes at certain times.
+/// Lists the scheduled actions of tables and indexes.
 final class DescribeScheduledActions implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("DescribeScheduledActionsRequest");
   private static final Member<List<String>> NAMES =

@@ -7,7 +7,7 @@ import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 import java.util.Objects;
 
-/// Shows the tags of a scalable target.
+/// Lists the tags of a scalable target.
 final class ListTagsForResource implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("ListTagsForResourceRequest");
   private static final Member<String> ARN = INPUT.required("ResourceARN", ScalingShapes.ARN);

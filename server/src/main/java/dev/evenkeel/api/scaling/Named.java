@@ -9,11 +9,11 @@ import dev.evenkeel.model.ProvisionedUnits;
 import dev.evenkeel.model.TableIndex;
 import org.jspecify.annotations.Nullable;
 
-/// What scales, as requests and answers name it.
+/// Identifies a scalable target in requests and responses.
 ///
-/// @param namespace of the service: `dynamodb`
+/// @param namespace the service namespace, `dynamodb`
 /// @param resource `table/<name>` or `table/<name>/index/<name>`
-/// @param dimension `dynamodb:table:ReadCapacityUnits` and the like
+/// @param dimension for example `dynamodb:table:ReadCapacityUnits`
 record Named(String namespace, String resource, String dimension) {
   static final String DYNAMODB = "dynamodb";
 
@@ -28,13 +28,13 @@ record Named(String namespace, String resource, String dimension) {
             + (units.writes() ? "WriteCapacityUnits" : "ReadCapacityUnits"));
   }
 
-  /// Whether a request for a list includes it.
+  /// Whether this target matches a list request's namespace and dimension.
   boolean isAskedFor(Members request, Member<String> ofNamespace, Member<String> ofDimension) {
     return namespace.equals(request.need(ofNamespace))
         && dimension.equals(request.get(ofDimension, dimension));
   }
 
-  /// Where it stands among others.
+  /// Returns the key that orders targets in lists.
   String place() {
     return resource + " " + dimension;
   }
@@ -45,9 +45,9 @@ record Named(String namespace, String resource, String dimension) {
         .string("ScalableDimension", dimension);
   }
 
-  /// The three members by which a request names one.
+  /// The three input members that identify a target.
   record Parts(Member<String> namespace, Member<String> resource, Member<String> dimension) {
-    /// Declares them as the next ones of an input.
+    /// Appends these members to an input structure.
     static Parts next(Structure.Builder input) {
       return new Parts(
           input.required("ServiceNamespace", ScalingShapes.NAMESPACE),
@@ -60,9 +60,9 @@ record Named(String namespace, String resource, String dimension) {
     }
   }
 
-  /// The three members by which a request for a list says what it is about.
+  /// The three input members that filter a list request.
   record Filter(Member<String> namespace, Member<String> resource, Member<String> dimension) {
-    /// Declares them as the next ones of an input.
+    /// Appends these members to an input structure.
     static Filter next(Structure.Builder input) {
       return new Filter(
           input.required("ServiceNamespace", ScalingShapes.NAMESPACE),
@@ -80,8 +80,8 @@ record Named(String namespace, String resource, String dimension) {
     return notFound("No scalable target registered", "");
   }
 
-  /// @param what is not there
-  /// @param more behind the name
+  /// @param what the start of the message, stating what was not found
+  /// @param more text to append after the target's identifiers
   ApiException notFound(String what, String more) {
     return ApiException.of(
         ApiException.Kind.OBJECT_NOT_FOUND,

@@ -14,11 +14,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The members by which a request asks for one page of a list.
+/// The pagination members of a list request.
 ///
-/// @param most results that a page has at most, and has where the request does not say
+/// @param most the maximum and default page size
 record Page(Member<Integer> results, Member<String> token, int most) {
-  /// Declares them as the next ones of an input.
+  /// Appends these members to an input structure.
   static Page next(Structure.Builder input, int most) {
     return new Page(
         input.optional("MaxResults", ScalingShapes.NUMBER),
@@ -26,10 +26,10 @@ record Page(Member<Integer> results, Member<String> token, int most) {
         most);
   }
 
-  /// Writes what the request asks for.
+  /// Writes the requested page.
   ///
-  /// @param list the name of the member that has the results
-  /// @param all by what `place` says of them, each of which is another
+  /// @param list the name of the response member that holds the results
+  /// @param all all results, ordered by their unique `sortKey`
   <T> JsonOut answer(
       Members request,
       String list,

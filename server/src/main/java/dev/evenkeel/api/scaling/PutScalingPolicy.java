@@ -14,8 +14,8 @@ import dev.evenkeel.model.Scaling;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Has a table or an index follow what is consumed of it. Of the kinds of policies DynamoDB has
-/// target tracking only; one is enough, since there is one metric.
+/// Sets the policy that scales a table or index with its consumed capacity. DynamoDB supports only
+/// target tracking, and only one policy per target because there is only one metric.
 final class PutScalingPolicy implements ScalingOperation {
   static final String TARGET_TRACKING = "TargetTrackingScaling";
 
@@ -46,7 +46,7 @@ final class PutScalingPolicy implements ScalingOperation {
     this.scalables = scalables;
   }
 
-  /// How the target is tracked.
+  /// The shape of the target tracking configuration.
   private static final class Configuration {
     private static final Structure.Builder INPUT =
         Structure.of("TargetTrackingScalingPolicyConfiguration");
@@ -63,7 +63,7 @@ final class PutScalingPolicy implements ScalingOperation {
     private Configuration() {}
   }
 
-  /// What is measured.
+  /// The shape of the predefined metric specification.
   private static final class Metric {
     private static final Structure.Builder INPUT = Structure.of("PredefinedMetricSpecification");
     static final Member<String> TYPE = INPUT.required("PredefinedMetricType", ScalingShapes.METRIC);
@@ -73,7 +73,8 @@ final class PutScalingPolicy implements ScalingOperation {
     private Metric() {}
   }
 
-  /// The settings of what is refused by its name.
+  /// Returns a shape that skips its content, for members that are rejected whenever they are
+  /// present.
   private static Shape<String> unread(String model) {
     return Shape.delegated(
         model,
@@ -110,7 +111,7 @@ final class PutScalingPolicy implements ScalingOperation {
     Scaling scaling = scalables.scalings().change(one.units(), before -> with(given, before, name));
     @Nullable ScalableTarget target = scaling.target();
     if (target == null || target.policy() == null) {
-      throw new IllegalStateException("a policy was put");
+      throw new IllegalStateException("the policy is missing after it was stored");
     }
     return Response.ok(
         JsonOut.start()
@@ -138,7 +139,7 @@ final class PutScalingPolicy implements ScalingOperation {
         || request.has(STEPS)
         || request.has(PREDICTION)) {
       throw ApiException.validation(
-          "DynamoDB tables and indexes scale by policies of the type " + TARGET_TRACKING + " only");
+          "DynamoDB tables and indexes support only the policy type " + TARGET_TRACKING);
     }
   }
 

@@ -15,7 +15,7 @@ import java.time.DateTimeException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Has the bounds of a table or an index change at certain times.
+/// Schedules changes to the capacity bounds of a table or index.
 final class PutScheduledAction implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("PutScheduledActionRequest");
   private static final Member<String> NAMESPACE =
@@ -46,7 +46,7 @@ final class PutScheduledAction implements ScalingOperation {
     this.scalables = scalables;
   }
 
-  /// What the bounds become.
+  /// The shape of the new capacity bounds.
   private static final class Bounds {
     private static final Structure.Builder INPUT = Structure.of("ScalableTargetAction");
     static final Member<Integer> LEAST = INPUT.optional("MinCapacity", ScalingShapes.NUMBER);
@@ -94,7 +94,8 @@ final class PutScheduledAction implements ScalingOperation {
     return scaling.withTarget(next);
   }
 
-  /// What the request does not name stays as it was, but for start and end.
+  /// Builds the action. Omitted members keep their previous values, except for the start and end
+  /// times.
   private static ScheduledAction action(
       Members request, @Nullable ScheduledAction before, long nowMillis) {
     @Nullable String schedule = request.get(SCHEDULE);

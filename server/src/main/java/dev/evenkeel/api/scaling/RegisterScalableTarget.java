@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Sets the bounds within which a table or an index scales, and brings it there.
+/// Sets the auto scaling bounds of a table or index and adjusts its capacity to fit them.
 final class RegisterScalableTarget implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("RegisterScalableTargetRequest");
   private static final Named.Parts NAME = Named.Parts.next(INPUT);
@@ -36,7 +36,7 @@ final class RegisterScalableTarget implements ScalingOperation {
 
   private static final Duration LOOK = Duration.ofMillis(10);
 
-  /// A table that is in change for longer is brought within its bounds by autoadmin.
+  /// If the table is still updating after this many polls, autoadmin adjusts its capacity later.
   private static final int LOOKS_MAX = 50;
 
   private final Environment environment;
@@ -50,7 +50,7 @@ final class RegisterScalableTarget implements ScalingOperation {
         new Rescaling(scalables.catalogue(), scalables.scalings(), environment.clock());
   }
 
-  /// What rests for now.
+  /// The shape that specifies which scaling activities are suspended.
   private static final class SuspendedState {
     private static final Structure.Builder INPUT = Structure.of("SuspendedState");
     static final Member<Boolean> IN = INPUT.optional("DynamicScalingInSuspended", Shape.bool());
@@ -93,7 +93,7 @@ final class RegisterScalableTarget implements ScalingOperation {
                 units, scaling -> scaling.withTarget(registered(request, scaling.target(), now)))
             .target();
     if (target == null) {
-      throw new IllegalStateException("a target was registered");
+      throw new IllegalStateException("the target is missing after registration");
     }
     bringWithin(name, target);
     return Response.ok(JsonOut.start().string("ScalableTargetARN", scalables.arn(units, target)));
@@ -117,7 +117,7 @@ final class RegisterScalableTarget implements ScalingOperation {
     return units;
   }
 
-  /// What the request does not name stays as it was.
+  /// Builds the target. Omitted members keep their previous values.
   private static ScalableTarget registered(
       Members request, @Nullable ScalableTarget before, long nowMillis) {
     if (before == null && !(request.has(LEAST) && request.has(MOST))) {
@@ -149,7 +149,8 @@ final class RegisterScalableTarget implements ScalingOperation {
         before == null ? List.of() : before.actions());
   }
 
-  /// Reads and writes are often registered one after the other: then the table is still in change.
+  /// Adjusts the capacity to fit the bounds. Retries briefly, because clients often register reads
+  /// and writes in quick succession, while the table is still updating.
   private void bringWithin(Named name, ScalableTarget target) {
     try {
       for (int look = 0; look < LOOKS_MAX; look++) {
@@ -164,7 +165,7 @@ final class RegisterScalableTarget implements ScalingOperation {
         environment.tasks().pause(LOOK);
       }
     } catch (InterruptedException _) {
-      // The node stops; the answer is true all the same.
+      // The node is shutting down. The response is still correct.
       Thread.currentThread().interrupt();
     }
   }

@@ -3,7 +3,8 @@ package dev.evenkeel.api.scaling;
 import dev.evenkeel.model.ProvisionedUnits;
 import dev.evenkeel.model.Scaling;
 
-/// Something of which a client has asked that it scale, if only once.
+/// The read or write capacity of a table or index that is, or once was, registered for auto
+/// scaling.
 record Scalable(ProvisionedUnits units, Scaling scaling) {
   Named name() {
     return Named.of(units);

@@ -22,9 +22,9 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What scales in this region, or can. All methods block.
+/// Looks up and updates the region's scalable targets. All methods block.
 record Scalables(Catalogue catalogue, Scalings scalings, Arns arns) {
-  /// All of them, by name; those that were deregistered, too.
+  /// Returns all targets ordered by name, including deregistered ones.
   List<Scalable> all() {
     SortedMap<Long, Scaling> known = scalings.all();
     List<Scalable> all = new ArrayList<>();
@@ -40,7 +40,7 @@ record Scalables(Catalogue catalogue, Scalings scalings, Arns arns) {
     return all;
   }
 
-  /// What has that name; null where there is none.
+  /// Returns the capacity with this identifier, or null if there is none.
   @Nullable ProvisionedUnits find(Named name) {
     String[] parts = name.resource().split("/", -1);
     @Nullable Table table = parts.length > 1 ? catalogue.find(parts[1]) : null;
@@ -52,9 +52,9 @@ record Scalables(Catalogue catalogue, Scalings scalings, Arns arns) {
             .orElse(null);
   }
 
-  /// What has that name and a target.
+  /// Returns the registered target with this identifier.
   ///
-  /// @throws ApiException an ObjectNotFoundException where it has none
+  /// @throws ApiException an ObjectNotFoundException if it is not registered
   Scalable registered(Named name) {
     @Nullable ProvisionedUnits units = find(name);
     Scaling scaling = units == null ? Scaling.NONE : scalings.find(units);
@@ -64,9 +64,9 @@ record Scalables(Catalogue catalogue, Scalings scalings, Arns arns) {
     return new Scalable(units, scaling);
   }
 
-  /// The target that a request on tags names.
+  /// Returns the target with this ARN, for tag requests.
   ///
-  /// @throws ApiException a ResourceNotFoundException where there is none
+  /// @throws ApiException a ResourceNotFoundException if there is no such target
   Scalable tagged(String arn) {
     for (Scalable one : all()) {
       @Nullable ScalableTarget target = one.scaling().target();
@@ -77,7 +77,7 @@ record Scalables(Catalogue catalogue, Scalings scalings, Arns arns) {
     throw untagged(arn);
   }
 
-  /// @throws ApiException a ResourceNotFoundException where there is no such target
+  /// @throws ApiException a ResourceNotFoundException if there is no such target
   void changeTags(String arn, Consumer<Map<String, String>> change) {
     scalings.change(
         tagged(arn).units(),
@@ -99,7 +99,7 @@ record Scalables(Catalogue catalogue, Scalings scalings, Arns arns) {
         Map.of("ResourceName", arn));
   }
 
-  /// Another one each time that it is registered.
+  /// Returns the target's ARN, which changes if the target is deregistered and registered again.
   String arn(ProvisionedUnits units, ScalableTarget target) {
     return arns.of(
         "application-autoscaling",
@@ -128,7 +128,7 @@ record Scalables(Catalogue catalogue, Scalings scalings, Arns arns) {
             + action.name());
   }
 
-  /// Of something that was made, or done, at that time.
+  /// Derives a stable ID for a resource or activity from its creation time.
   static String id(ProvisionedUnits units, String what, long millis) {
     String all = units.number() + " " + units.writes() + " " + what + " " + millis;
     return UUID.nameUUIDFromBytes(all.getBytes(UTF_8)).toString();

@@ -2,14 +2,14 @@ package dev.evenkeel.api.scaling;
 
 import dev.evenkeel.api.Operation;
 
-/// An operation of Application Auto Scaling.
+/// An Application Auto Scaling operation.
 interface ScalingOperation extends Operation.Blocking {
   @Override
   default String service() {
     return "AnyScaleFrontendService";
   }
 
-  /// DynamoDB has operations of the same names.
+  /// Returns a prefixed name, because DynamoDB has operations with the same names.
   @Override
   default String id() {
     return "AutoScaling." + name();

@@ -7,7 +7,7 @@ import dev.evenkeel.catalogue.Scalings;
 import dev.evenkeel.environment.Environment;
 import java.util.List;
 
-/// All operations on auto scaling, each on virtual threads.
+/// Creates the auto scaling operations, which run on virtual threads.
 public final class ScalingOperations {
   private ScalingOperations() {}
 

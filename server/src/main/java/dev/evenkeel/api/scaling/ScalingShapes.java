@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
 
-/// Shapes that several of the operations share. Enumerations are the service model's, with what
-/// scales in other services.
+/// Shapes shared by the auto scaling operations. The enums follow the service model, so they
+/// include values for other AWS services.
 final class ScalingShapes {
   static final Shape<String> NAMESPACE =
       Shape.enumeration(
@@ -96,7 +96,7 @@ final class ScalingShapes {
 
   private ScalingShapes() {}
 
-  /// A constraint of the model that no shape has.
+  /// Checks a pattern constraint of the service model, which shapes cannot express.
   static void checkPattern(String value, Member<String> member, Pattern pattern) {
     if (!pattern.matcher(value).matches()) {
       throw Wording.ofConstraint(

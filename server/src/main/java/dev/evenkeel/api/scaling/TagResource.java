@@ -7,7 +7,7 @@ import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 import java.util.SequencedMap;
 
-/// Adds tags to a scalable target, in the place of those with the same keys.
+/// Adds tags to a scalable target, replacing existing tags with the same keys.
 final class TagResource implements ScalingOperation {
   private static final Structure.Builder INPUT = Structure.of("TagResourceRequest");
   private static final Member<String> ARN = INPUT.required("ResourceARN", ScalingShapes.ARN);

@@ -4,7 +4,7 @@ import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Limits;
 import java.util.Map;
 
-/// What the tags of a scalable target may be.
+/// Validates the tags of a scalable target.
 final class Tags {
   private Tags() {}
 

@@ -1,18 +1,19 @@
-/// Operations of Application Auto Scaling on tables and global indexes, a service of its own with
-/// the same endpoint: who sets a table up with an AWS tool sets its auto scaling with it.
+/// Application Auto Scaling operations for tables and global indexes. On AWS this is a separate
+/// service. Evenkeel serves it on the same endpoint, because AWS tools configure auto scaling
+/// together with the table.
 ///
 /// ```
-/// RegisterScalableTarget ─▶ bounds of the reads or the writes of a table or index   ┐ catalogue
-///       PutScalingPolicy ─▶ the share of them that is to be consumed                │ .Scalings
-///     PutScheduledAction ─▶ other bounds at certain times                           ┘
-///                                     autoadmin.ScalingLoop changes the table, minute by minute
-/// DescribeScalingActivities ◀─ what was done and why
+/// RegisterScalableTarget ─▶ read or write capacity bounds of a table or index   ┐ stored in
+///       PutScalingPolicy ─▶ target utilization                                  │ the
+///     PutScheduledAction ─▶ scheduled changes to the bounds                     ┘ catalogue
+///                                ScalingLoop adjusts the table every minute
+/// DescribeScalingActivities ◀─ the adjustments and their causes
 /// ```
 ///
-/// [Scalables] knows how requests name what scales. Other services than `dynamodb` have nothing
-/// that scales here: lists of theirs are empty, and nothing of them can be registered.
+/// [Scalables] resolves the targets named in requests. Only the `dynamodb` namespace is supported:
+/// other namespaces return empty lists and cannot be registered.
 ///
-/// Not here: when and how far tables scale (`autoadmin`).
+/// Autoadmin decides when and how far to scale.
 ///
 /// Source: [Application Auto Scaling API
 /// reference](https://docs.aws.amazon.com/autoscaling/application/APIReference/)

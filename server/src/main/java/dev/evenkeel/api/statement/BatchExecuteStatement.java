@@ -29,8 +29,8 @@ import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Runs up to 25 PartiQL statements on one item each, all reads or all writes; each succeeds or
-/// fails alone.
+/// Runs up to 25 single-item PartiQL statements, either all reads or all writes. Each succeeds or
+/// fails independently.
 ///
 /// Source:
 /// [BatchExecuteStatement](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_BatchExecuteStatement.html)
@@ -72,15 +72,15 @@ final class BatchExecuteStatement implements Operation.Gathering {
     return SHAPE;
   }
 
-  /// A statement that is read, or refused.
+  /// A statement that was either parsed or rejected.
   private sealed interface Entry {
-    /// @param in the statement's members of the request
+    /// @param in the request members of this statement
     record Bound(BoundStatement statement, Members in) implements Entry {}
 
     record Refused(ApiException problem) implements Entry {}
   }
 
-  /// A statement that runs, or does not.
+  /// A statement that was either started or rejected.
   private sealed interface Running {
     record Refused(ApiException problem) implements Running {}
 
@@ -95,9 +95,9 @@ final class BatchExecuteStatement implements Operation.Gathering {
         implements Running {}
   }
 
-  /// What came of a statement.
+  /// The result of one statement.
   ///
-  /// @param tableName null where the statement did not get as far as its table
+  /// @param tableName null if the statement was rejected before it started
   private record Result(
       @Nullable String tableName, @Nullable BinaryItem item, @Nullable ApiException problem) {}
 
@@ -125,7 +125,7 @@ final class BatchExecuteStatement implements Operation.Gathering {
     }
   }
 
-  /// @throws ApiException a ValidationException
+  /// @throws ApiException a ValidationException if the batch mixes reads and writes
   private static void refuseMixture(List<Entry> entries) {
     boolean reads = false;
     boolean writes = false;
@@ -241,7 +241,7 @@ final class BatchExecuteStatement implements Operation.Gathering {
     out.end();
   }
 
-  /// The error as one of BatchStatementErrorCodeEnum.
+  /// Maps an error to its BatchStatementErrorCodeEnum value.
   private static String code(ApiException problem) {
     return switch (problem.kind()) {
       case VALIDATION -> "ValidationError";

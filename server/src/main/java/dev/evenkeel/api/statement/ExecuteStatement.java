@@ -23,8 +23,8 @@ import dev.evenkeel.partiql.BoundStatement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Runs one PartiQL statement. Writes and reads of one item take the way of the native operations
-/// and do not block; pages are read on a virtual thread.
+/// Runs one PartiQL statement. Single-item reads and writes use the same path as the native
+/// operations and do not block. Pages are read on a virtual thread.
 ///
 /// Source:
 /// [ExecuteStatement](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_ExecuteStatement.html)
@@ -101,7 +101,7 @@ final class ExecuteStatement implements Operation {
     }
   }
 
-  /// What has no second page has no token.
+  /// Rejects a NextToken on a statement that is not paginated.
   private static void refuseToken(Members in) {
     if (in.has(NEXT_TOKEN)) {
       throw StatementToken.mismatch();

@@ -34,8 +34,8 @@ import java.util.SequencedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs up to 100 PartiQL statements on one item each as one transaction: reads of one moment, or
-/// writes and checks that happen all or not at all.
+/// Runs up to 100 single-item PartiQL statements as one transaction: either an atomic read, or
+/// atomic writes and condition checks.
 ///
 /// Source:
 /// [ExecuteTransaction](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_ExecuteTransaction.html)
@@ -95,12 +95,12 @@ public final class ExecuteTransaction implements Operation.Gathering {
     long reads = statements.stream().filter(BoundStatement.Select.class::isInstance).count();
     if (reads > 0 && reads < statements.size()) {
       throw ApiException.validation(
-          "A transaction consists of reads only, or of writes and EXISTS only");
+          "A transaction must contain either only reads, or only writes and EXISTS checks");
     }
     return reads > 0 ? read(in, statements, room) : write(in, requests, statements);
   }
 
-  /// What is wrong with a statement itself is said of its place.
+  /// Runs a validation step and prefixes any validation error with the statement's position.
   private static <T> T within(int place, Supplier<T> judged) {
     try {
       return judged.get();
@@ -175,7 +175,7 @@ public final class ExecuteTransaction implements Operation.Gathering {
         && write.returned().equals(WriteAnswer.Attributes.NONE)) {
       return write.write();
     }
-    throw ApiException.validation("A statement of a transaction takes no RETURNING");
+    throw ApiException.validation("RETURNING is not supported in a transaction");
   }
 
   private static Response response(

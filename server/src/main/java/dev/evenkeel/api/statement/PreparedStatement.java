@@ -12,18 +12,19 @@ import dev.evenkeel.partiql.Columns;
 import dev.evenkeel.partiql.ReadPlan;
 import org.jspecify.annotations.Nullable;
 
-/// A statement as the request of a native operation: what PutItem, UpdateItem, DeleteItem, GetItem,
-/// Query or Scan would send.
+/// A statement translated into the equivalent PutItem, UpdateItem, DeleteItem, GetItem, Query or
+/// Scan request.
 sealed interface PreparedStatement {
-  /// As the statement names it.
+  /// Returns the table name as written in the statement.
   String tableName();
 
-  /// @param insert whether a failed condition means that the item is there
-  /// @param returned the part of the item that the statement returns
+  /// @param insert whether this is an INSERT, for which a failed condition means that the item
+  ///     already exists
+  /// @param returned selects the attributes that the statement returns
   record Write(String tableName, ItemWrite write, boolean insert, WriteAnswer.Attributes returned)
       implements PreparedStatement {
     /// @param onFailure the request's ReturnValuesOnConditionCheckFailure
-    /// @throws ApiException for every outcome but `Applied`
+    /// @throws ApiException for any outcome other than `Applied`
     WriteOutcome.Applied applied(WriteOutcome outcome, @Nullable String onFailure) {
       if (insert && outcome instanceof WriteOutcome.ConditionFailed) {
         throw ApiException.of(
@@ -32,20 +33,20 @@ sealed interface PreparedStatement {
       return WriteAnswer.applied(outcome, onFailure);
     }
 
-    /// What the statement returns, or null for nothing.
+    /// Returns the attributes for the response, or null if there are none.
     @Nullable BinaryItem returned(WriteOutcome.Applied applied) {
       @Nullable BinaryItem item = returned.of(applied);
       return item == null || item.count() == 0 ? null : item;
     }
   }
 
-  /// The read of one item by its key.
+  /// A read of one item by key.
   record ItemRead(String tableName, TableSchema table, ItemKeys.Key key, Columns columns)
       implements PreparedStatement {}
 
-  /// The read of pages.
+  /// A paginated read.
   ///
-  /// @param range the table or the index
+  /// @param range the table or index to read
   record Search(
       String tableName, TableSchema table, SearchRange range, ReadPlan plan, Columns columns)
       implements PreparedStatement {}

@@ -6,7 +6,7 @@ import dev.evenkeel.environment.Tasks;
 import dev.evenkeel.transaction.Coordinator;
 import java.util.List;
 
-/// The operations that take PartiQL.
+/// Creates the PartiQL operations.
 public final class StatementOperations {
   private StatementOperations() {}
 

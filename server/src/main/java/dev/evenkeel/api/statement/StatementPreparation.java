@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Turns statements into requests of the native operations, once their tables are known.
+/// Resolves a statement against its table and translates it into a native request.
 final class StatementPreparation {
   private final ItemService service;
 
@@ -35,8 +35,8 @@ final class StatementPreparation {
   }
 
   /// @param consistent the request's ConsistentRead
-  /// @throws ApiException a ResourceNotFoundException; a ValidationException, when the statement
-  ///   does not fit the table
+  /// @throws ApiException a ResourceNotFoundException if the table does not exist, or a
+  ///     ValidationException if the statement is invalid for the table
   PreparedStatement prepare(BoundStatement statement, boolean consistent) {
     if (statement instanceof BoundStatement.Insert(String _, BinaryItem item)) {
       ItemWrites.checkSize(item);
@@ -80,12 +80,12 @@ final class StatementPreparation {
   private Table known(String tableName) {
     if (!tableName.startsWith("arn:") && !Shape.isTableName(tableName)) {
       throw ApiException.validation(
-          "A table's name has 3 to 255 letters, digits, '-', '_' and '.': " + tableName);
+          "A table name must have 3 to 255 letters, digits, '-', '_' or '.': " + tableName);
     }
     return service.known(tableName);
   }
 
-  /// @throws ApiException as [#prepare]
+  /// @throws ApiException in the same cases as [#prepare]
   ItemWrite check(BoundStatement.Check check) {
     TableSchema table = known(check.table()).schema();
     BoundStatement.Keyed keyed = check.on(table.keys());
@@ -137,9 +137,10 @@ final class StatementPreparation {
     return new PreparedStatement.Search(select.table(), table, range, plan, select.columns());
   }
 
-  /// A search by an index's key is filtered by what the index holds, unlike one of all of it.
+  /// Checks that a query by index key filters only on projected attributes. A full index scan has
+  /// no such restriction.
   ///
-  /// @param held what it holds besides the table's keys
+  /// @param held the projected attributes other than the table's keys
   private static void requireHeld(
       BoundStatement.Select select, ReadPlan plan, TableSchema table, Set<String> held) {
     List<String> missing =

@@ -25,33 +25,34 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the pages of a SELECT, range after range, as Query and Scan read one.
+/// Reads one page of a SELECT, range by range, in the same way as Query and Scan.
 ///
 /// @param consistent the request's ConsistentRead
-/// @param abandoned whether nobody waits any more
+/// @param abandoned whether the client has disconnected
 record StatementSearch(
     AdmittedRouter router,
     PreparedStatement.Search search,
     boolean consistent,
     BooleanSupplier abandoned) {
-  /// Ranges that one request reads at most: they may be many thousands, with nothing in them.
+  /// The most ranges that one request reads. A plan can have thousands of ranges, all of them
+  /// empty.
   private static final int RANGES_MAX = 200;
 
   /// One range of the plan.
   private record Part(
       @Nullable AttributeValue partition, StoredKeys.Range range, @Nullable Condition filter) {}
 
-  /// What one request found.
+  /// The result of one request.
   ///
-  /// @param next where the next one goes on; null at the end
+  /// @param next where the next request resumes, or null if there are no more results
   record Found(List<BinaryItem> items, ConsumedCapacity consumed, @Nullable StatementToken next) {}
 
-  /// Blocks, so call it from a virtual thread.
+  /// Reads one page. Blocks, so call it from a virtual thread.
   ///
-  /// @param limit how many items are evaluated at most
-  /// @param bytesMax where a page ends
-  /// @param from null: from the beginning
-  /// @throws ApiException a ValidationException, when the token does not fit
+  /// @param limit the maximum number of items to evaluate
+  /// @param bytesMax the page size limit
+  /// @param from where to resume, or null to start at the beginning
+  /// @throws ApiException a ValidationException if the token does not match the statement
   Found run(int limit, long bytesMax, @Nullable StatementToken from) {
     List<Part> parts = parts();
     boolean descending = false;
@@ -97,9 +98,9 @@ record StatementSearch(
     return new Found(items, consumed, null);
   }
 
-  /// @param mayEnd whether ranges before it are read and paid for: then a throttle only ends the
-  ///   page
-  /// @return null where it does
+  /// @param mayEnd whether earlier ranges were already read and charged, in which case throttling
+  ///     only ends the page
+  /// @return null if throttling ended the page
   private @Nullable Page page(Part part, PageRead read, boolean mayEnd) {
     @Nullable AttributeValue key = search.range() instanceof QueryRange ? part.partition : null;
     try {
@@ -117,12 +118,11 @@ record StatementSearch(
       case ReadPlan.Whole(@Nullable Condition filter) ->
           List.of(new Part(null, search.range().segment(0, 1), scalars(filter)));
       case ReadPlan.Ranges ranges -> parts(ranges);
-      case ReadPlan.Item _ -> throw new IllegalStateException("one item is no page");
+      case ReadPlan.Item _ -> throw new IllegalStateException("a single-item read has no pages");
     };
   }
 
-  /// @throws ApiException a ValidationException, when ranges overlap that AWS does not read
-  ///   together
+  /// @throws ApiException a ValidationException if ranges overlap in a way that AWS rejects
   private List<Part> parts(ReadPlan.Ranges plan) {
     List<Part> parts = sorted(plan, plan.ranges());
     if (!overlap(parts)) {
@@ -166,7 +166,7 @@ record StatementSearch(
     };
   }
 
-  /// Whether any two that follow each other do, as all do that overlap at all.
+  /// Whether any ranges overlap. They are sorted, so comparing neighbours is enough.
   private static boolean overlap(List<Part> parts) {
     for (int i = 1; i < parts.size(); i++) {
       StoredKeys.Range a = parts.get(i - 1).range;

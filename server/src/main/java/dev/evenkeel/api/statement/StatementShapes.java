@@ -8,7 +8,7 @@ import dev.evenkeel.model.Limits;
 import java.util.List;
 import tools.jackson.core.JsonParser;
 
-/// Shapes that the operations on statements share.
+/// Shapes shared by the PartiQL operations.
 final class StatementShapes {
   static final Shape<String> STATEMENT = Shape.string(1, Limits.STATEMENT_CHARS_MAX);
   static final Shape<List<AttributeValue>> PARAMETERS =
@@ -17,7 +17,8 @@ final class StatementShapes {
 
   private StatementShapes() {}
 
-  /// What AWS says of an empty number has no end in a statement, and elsewhere a colon.
+  /// Reads a parameter value. For statements, AWS omits the trailing colon from the error about an
+  /// empty number.
   private static AttributeValue parameter(JsonParser parser) {
     try {
       return ItemJson.readValue(parser);

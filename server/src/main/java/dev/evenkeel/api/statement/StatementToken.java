@@ -13,25 +13,26 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Where the next page of a SELECT begins: NextToken, bound to the statement that made it.
+/// The NextToken of a SELECT: the position of the next page, bound to the statement that produced
+/// it.
 ///
 /// ```
-/// token = base64( body ‖ digest of body (8) )      body is a message of codec's parts
+/// token = base64( body ‖ digest of body (8) )      body uses the codec's wire encoding
 /// body  = version (1: 0x01) ‖ statement (bytes: 16) ‖ range (varint) ‖ last (optional item)
 /// ```
 ///
-/// The digests find tokens that were altered, or belong to another statement, by accident. Nobody
-/// gains by forging one: what a statement may read does not depend on its token.
+/// The digests detect tokens that were accidentally altered or used with another statement. Forging
+/// a token gains nothing, because it does not affect what a statement may read.
 ///
-/// @param range the range that goes on, by its place in the plan
-/// @param last the key evaluated last in it; null: it has not begun
+/// @param range the index in the plan of the range to resume
+/// @param last the last key evaluated in that range, or null if the range has not been started
 record StatementToken(int range, @Nullable BinaryItem last) {
   private static final int VERSION = 0x01;
   private static final int BINDING_BYTES = 16;
   private static final int CHECK_BYTES = 8;
   private static final int BYTES_USUAL = 256;
 
-  /// What a token is bound to: the statement, its parameters, and the table that it read.
+  /// Returns the digest that binds a token to its statement, parameters and table.
   static byte[] binding(String statement, List<AttributeValue> parameters, long table) {
     WireWriter out = new WireWriter(BYTES_USUAL);
     out.int64(table).text(statement).varint(parameters.size());
@@ -48,7 +49,8 @@ record StatementToken(int range, @Nullable BinaryItem last) {
     return Base64.getEncoder().encodeToString(token);
   }
 
-  /// @throws ApiException a ValidationException, when it is no token, or that of another statement
+  /// @throws ApiException a ValidationException if the token is malformed or belongs to another
+  ///     statement
   static StatementToken parse(String text, byte[] binding) {
     try {
       byte[] token = Base64.getDecoder().decode(text);
@@ -69,7 +71,7 @@ record StatementToken(int range, @Nullable BinaryItem last) {
       }
       return parsed;
     } catch (IOException | IllegalArgumentException _) {
-      throw ApiException.validation("The NextToken is none of this server's");
+      throw ApiException.validation("The NextToken was not issued by this server");
     }
   }
 

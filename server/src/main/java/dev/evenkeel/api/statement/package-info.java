@@ -1,5 +1,5 @@
-/// Operations that take PartiQL. A statement becomes the request that the operations on items would
-/// send, or the ranges that they would read ([StatementPreparation]); the rest is theirs.
+/// The PartiQL operations. [StatementPreparation] translates a statement into the request or key
+/// ranges of the equivalent item operation, and the item operations' code executes it.
 @NullMarked
 package dev.evenkeel.api.statement;
 

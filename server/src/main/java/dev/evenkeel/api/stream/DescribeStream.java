@@ -15,8 +15,8 @@ import dev.evenkeel.stream.TableStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Describes a stream and, page by page, its shards. A shard lasts as long as its stream, or until
-/// its partition is split: then it has children.
+/// Describes a stream and lists its shards, with pagination. A shard stays open until its stream
+/// ends or its partition splits. A split creates child shards.
 final class DescribeStream implements Operation.Blocking {
   private static final Structure.Builder FILTER_INPUT = Structure.of("ShardFilter");
 

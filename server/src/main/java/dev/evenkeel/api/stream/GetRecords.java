@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Reads records of a shard.
+/// Reads records from a shard.
 final class GetRecords implements Operation.Gathering {
   private static final Structure.Builder INPUT = Structure.of("GetRecordsInput");
   private static final Member<String> ITERATOR =
@@ -123,7 +123,7 @@ final class GetRecords implements Operation.Gathering {
     return record.after() == null ? "REMOVE" : "MODIFY";
   }
 
-  /// The same for each reading of the record, and of no other.
+  /// Returns an ID that is unique to the record and stable across reads.
   private static String eventId(long group, ChangePosition position) {
     ByteBuffer id = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES);
     id.putLong(group).putLong(position.slot()).putInt(position.number());
@@ -133,10 +133,10 @@ final class GetRecords implements Operation.Gathering {
   private static BinaryItem keys(KeySchema schema, ChangeRecord record) {
     BinaryItem item =
         Objects.requireNonNull(
-            record.after() == null ? record.before() : record.after(), "a change of nothing");
+            record.after() == null ? record.before() : record.after(), "change record has no image");
     Map<String, AttributeValue> keys = new LinkedHashMap<>();
     for (KeySchema.KeyAttribute key : schema.attributes()) {
-      keys.put(key.name(), Objects.requireNonNull(item.get(key.name()), "an item without its key"));
+      keys.put(key.name(), Objects.requireNonNull(item.get(key.name()), "missing key attribute"));
     }
     return BinaryItem.of(keys);
   }

@@ -12,7 +12,7 @@ import dev.evenkeel.stream.StreamReader;
 import dev.evenkeel.stream.TableStream;
 import org.jspecify.annotations.Nullable;
 
-/// Tells where in a shard to begin to read.
+/// Returns an iterator for the position in a shard at which to start reading.
 final class GetShardIterator implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("GetShardIteratorInput");
   private static final Member<String> STREAM_ARN =

@@ -12,7 +12,7 @@ import dev.evenkeel.stream.StreamReader;
 import dev.evenkeel.stream.TableStream;
 import java.util.List;
 
-/// Lists streams, page by page: by table, the newest first.
+/// Lists streams with pagination, ordered by table and then newest first.
 final class ListStreams implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("ListStreamsInput");
   private static final Member<String> TABLE_NAME =

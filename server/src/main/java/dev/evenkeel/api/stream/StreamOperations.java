@@ -6,7 +6,7 @@ import dev.evenkeel.environment.Tasks;
 import dev.evenkeel.stream.StreamReader;
 import java.util.List;
 
-/// All operations on streams, each on virtual threads.
+/// Creates the stream operations, which run on virtual threads.
 public final class StreamOperations {
   private StreamOperations() {}
 

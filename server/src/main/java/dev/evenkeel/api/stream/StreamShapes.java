@@ -5,20 +5,20 @@ import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Shape;
 import dev.evenkeel.api.wire.Wording;
 
-/// Shapes that several of the operations on streams share, and the name of their service.
+/// The service name and shapes shared by the stream operations.
 final class StreamShapes {
-  /// As in `X-Amz-Target`.
+  /// The `X-Amz-Target` service prefix.
   static final String SERVICE = "DynamoDBStreams_20120810";
 
   static final Shape<String> STREAM_ARN = Shape.string(37, 1024);
   static final Shape<String> SHARD_ID = Shape.string(28, 65);
 
-  /// The model knows no upper bound of a limit.
+  /// The service model specifies no upper bound for limits.
   static final Shape<Integer> LIMIT = Shape.integer(1, Integer.MAX_VALUE);
 
   private StreamShapes() {}
 
-  /// The limit that a request asks for; where it asks for none, the greatest.
+  /// Validates and returns the requested limit, which defaults to `max`.
   static int limit(Members request, Member<Integer> parameter, int max) {
     int limit = request.get(parameter, max);
     if (limit > max) {

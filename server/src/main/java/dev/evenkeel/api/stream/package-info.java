@@ -1,4 +1,5 @@
-/// Operations of DynamoDB Streams, a service of its own with the same endpoint.
+/// DynamoDB Streams operations. On AWS this is a separate service; Evenkeel serves it on the same
+/// endpoint.
 @NullMarked
 package dev.evenkeel.api.stream;
 

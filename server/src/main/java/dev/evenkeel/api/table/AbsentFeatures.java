@@ -5,8 +5,8 @@ import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.model.ApiException;
 import java.util.List;
 
-/// Refuses parameters of table operations whose feature is not there, rather than accept and ignore
-/// them. Values that say the same as leaving the parameter out pass.
+/// Rejects table parameters for unsupported features instead of silently ignoring them. Values that
+/// are equivalent to omitting the parameter are accepted.
 final class AbsentFeatures {
   private static final String INVALID = "One or more parameter values were invalid: ";
 

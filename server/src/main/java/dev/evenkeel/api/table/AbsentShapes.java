@@ -5,9 +5,9 @@ import dev.evenkeel.api.wire.Shape;
 import dev.evenkeel.api.wire.Structure;
 import java.util.List;
 
-/// Shapes of features that this server does not have: vector indexes, and replicas in other
-/// regions. They are declared in full so that a malformed request is refused as AWS does, before
-/// the feature is.
+/// Shapes of unsupported features: vector indexes and replicas in other regions. They are declared
+/// in full so that a malformed request gets the same error as on AWS before the feature is
+/// rejected.
 final class AbsentShapes {
   private static final Shape<String> REGION = Shape.string();
   private static final Shape<Long> POSITIVE = Shape.number(1);

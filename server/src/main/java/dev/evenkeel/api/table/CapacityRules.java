@@ -12,10 +12,10 @@ import dev.evenkeel.model.TableCapacity.BillingMode;
 import dev.evenkeel.model.TableCapacity.OnDemandMaximum;
 import org.jspecify.annotations.Nullable;
 
-/// What a request may ask of the capacity of a table or of an index, with AWS's texts. A structure
-/// of maxima or of warm throughput that says nothing counts as none.
+/// Validates the requested capacity of a table or index, using AWS's error messages. An empty
+/// OnDemandThroughput or WarmThroughput is treated as absent.
 ///
-/// @param of what it is of, as texts name it: [#TABLE], or `index` and a name
+/// @param of how error messages refer to the resource: [#TABLE], or `index` followed by its name
 /// @param mode BillingMode
 /// @param provisioned ProvisionedThroughput
 /// @param maximum OnDemandThroughput
@@ -49,13 +49,13 @@ record CapacityRules(
     return units == null || units.has(reads) || units.has(writes) ? units : null;
   }
 
-  /// Whether the request says anything about capacity.
+  /// Whether the request specifies any capacity setting.
   boolean given() {
     return mode != null || provisioned != null || maximum != null || warm != null;
   }
 
-  /// The units a second that the request names; where it names none, those of every table on
-  /// demand.
+  /// Returns the requested units per second, or the on-demand default if the request specifies
+  /// none.
   TableCapacity.Warm asked() {
     TableCapacity.Warm units =
         provisioned == null
@@ -68,7 +68,7 @@ record CapacityRules(
             new TableCapacity.Warm(warm.get(Warm.READS, 0L), warm.get(Warm.WRITES, 0L)));
   }
 
-  /// Holds a table's maxima against what AWS gives an account, as [DescribeLimits] tells it.
+  /// Checks a table's on-demand maximums against the account quota that [DescribeLimits] reports.
   void checkQuota(String region) {
     if (maximum != null) {
       checkQuota(maximum.get(OnDemand.READS, 0L), "Read", region);
@@ -89,7 +89,7 @@ record CapacityRules(
     }
   }
 
-  /// The capacity of a new table or index.
+  /// Returns the capacity for a new table or index.
   TableCapacity created() {
     BillingMode chosen = mode == null ? BillingMode.PROVISIONED : BillingMode.valueOf(mode);
     checkNotProvisioned(chosen);
@@ -112,7 +112,7 @@ record CapacityRules(
         "WriteCapacityUnits of ProvisionedThroughput");
   }
 
-  /// What of a change is wrong whatever the table has.
+  /// Performs the checks of an update that do not depend on the table's current capacity.
   void checkChange() {
     if (mode != null && provisioned == null && mode.equals(BillingMode.PROVISIONED.name())) {
       throw ApiException.validation(
@@ -120,7 +120,7 @@ record CapacityRules(
     }
   }
 
-  /// The capacity of a table or an index that has `current`.
+  /// Returns the capacity that results from applying the request to `current`.
   TableCapacity changed(TableCapacity current) {
     BillingMode chosen = mode == null ? current.mode() : BillingMode.valueOf(mode);
     boolean switched = chosen != current.mode();
@@ -170,7 +170,7 @@ record CapacityRules(
     }
   }
 
-  /// @param least the least value but 0: −1 lifts a bound that was set before
+  /// @param least the smallest valid value; 0 is never valid, and −1 removes an existing maximum
   private OnDemandMaximum maximum(OnDemandMaximum before, long least) {
     if (maximum == null) {
       return before;
@@ -202,7 +202,7 @@ record CapacityRules(
     return warm(base, CURRENT_WARM, CURRENT_WARM);
   }
 
-  /// @param readsFloor what `base` is for reads, as texts name it
+  /// @param readsFloor how error messages describe the read units of `base`
   private TableCapacity.Warm warm(TableCapacity.Warm base, String readsFloor, String writesFloor) {
     if (warm == null) {
       return base;

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Adds a table to the catalogue; autoadmin then makes its partition.
+/// Adds a table to the catalogue. Autoadmin then creates its partitions.
 final class CreateTable implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("CreateTableInput");
   private static final Member<List<Members>> DEFINITIONS =
@@ -89,7 +89,7 @@ final class CreateTable implements Operation.Blocking {
     this.ids = service.ids();
   }
 
-  /// What a request asks for, found sound.
+  /// A validated table definition.
   private record Wanted(
       String name,
       KeySchema keys,
@@ -134,7 +134,7 @@ final class CreateTable implements Operation.Blocking {
             written,
             Table.Status.CREATING);
     if (!catalogue.create(table)) {
-      // Who is told that the table exists goes on to use it.
+      // Wait first, because a client that learns that the table exists will use it next.
       settling.awaitRest(wanted.name());
       throw exists(wanted.name());
     }
@@ -202,7 +202,8 @@ final class CreateTable implements Operation.Blocking {
         Map.of());
   }
 
-  /// The model requires neither, because a replica of a global table takes both from its source.
+  /// The service model makes both members optional, because a global table replica inherits them
+  /// from its source.
   private static void checkKeysGiven(Members request) {
     for (Member<?> member : List.of(DEFINITIONS, KEY_SCHEMA)) {
       if (!request.has(member)) {

@@ -11,7 +11,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// How often provisioned throughput may be decreased: a table's, and each index's by itself.
+/// Limits how often provisioned throughput can be decreased. The table and each index are counted
+/// separately.
 final class Decreases {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern(
@@ -20,8 +21,8 @@ final class Decreases {
 
   private Decreases() {}
 
-  /// @param table with what is to come
-  /// @throws ApiException a LimitExceededException where that is a decrease too many
+  /// @param table the table with its pending capacity changes
+  /// @throws ApiException a LimitExceededException if a decrease exceeds the quota
   static void check(Table table, long nowMillis) {
     TableSettings settings = table.settings();
     check(settings.capacity(), settings.pending(), settings.history(), nowMillis);

@@ -9,8 +9,8 @@ import dev.evenkeel.model.ResourcePolicy;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Takes a table's resource policy away, and names the revision that it was; without one it does
-/// nothing.
+/// Deletes a table's resource policy and returns its revision ID. Does nothing if the table has no
+/// policy.
 final class DeleteResourcePolicy implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("DeleteResourcePolicyInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);

@@ -9,7 +9,8 @@ import dev.evenkeel.model.Restoration;
 import dev.evenkeel.model.Table;
 import org.jspecify.annotations.Nullable;
 
-/// Marks a table for deletion; autoadmin then drops its partition and forgets it.
+/// Marks a table for deletion. Autoadmin then drops its partitions and removes it from the
+/// catalogue.
 final class DeleteTable implements Operation.Blocking {
   private static final TableShapes.Named INPUT = new TableShapes.Named("DeleteTableInput");
 
@@ -61,7 +62,8 @@ final class DeleteTable implements Operation.Blocking {
     }
   }
 
-  /// A restoration that cannot go on would else keep its name, and its backup, for ever.
+  /// Abandons a stalled restore, which would otherwise hold on to its table name and backup
+  /// forever.
   private static Table givenUp(Table table) {
     return table
         .withRestoration(null)

@@ -10,7 +10,7 @@ import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.model.TableSettings.Insights;
 import org.jspecify.annotations.Nullable;
 
-/// Tells whether contributor insights are on.
+/// Reports whether Contributor Insights is enabled.
 final class DescribeContributorInsights implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("DescribeContributorInsightsInput");
   private static final Member<String> TABLE_NAME = INPUT.required("TableName", Shape.tableName());

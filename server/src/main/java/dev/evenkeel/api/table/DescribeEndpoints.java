@@ -7,14 +7,14 @@ import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 import java.util.function.Supplier;
 
-/// Tells a client that discovers endpoints to stay with this one.
+/// Returns this server's own address to clients that use endpoint discovery.
 final class DescribeEndpoints implements Operation.Blocking {
   private static final long CACHE_MINUTES = 1_440;
   private static final Structure SHAPE = Structure.of("DescribeEndpointsRequest").build();
 
   private final Supplier<String> address;
 
-  /// @param address host and port of this endpoint, as clients reach it
+  /// @param address the host and port at which clients reach this endpoint
   DescribeEndpoints(Supplier<String> address) {
     this.address = address;
   }

@@ -6,7 +6,7 @@ import dev.evenkeel.api.wire.JsonOut;
 import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 
-/// Tells that a table's changes go to no Kinesis data stream: nothing can send them there yet.
+/// Reports that a table has no Kinesis streaming destinations, which are not supported yet.
 final class DescribeKinesisStreamingDestination implements Operation.Blocking {
   private static final TableShapes.Named INPUT =
       new TableShapes.Named("DescribeKinesisStreamingDestinationInput");

@@ -7,7 +7,7 @@ import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.model.Limits;
 
-/// Tells AWS's default quotas of throughput.
+/// Returns AWS's default throughput quotas.
 ///
 /// Source:
 /// [Quotas](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/ServiceQuotas.html)

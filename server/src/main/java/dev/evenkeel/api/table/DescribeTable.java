@@ -5,8 +5,8 @@ import dev.evenkeel.api.Response;
 import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 
-/// Describes a table; one that is being made, changed or deleted when that is done, as long as that
-/// is soon.
+/// Describes a table. If the table is being created, updated or deleted, first waits briefly for
+/// that to finish.
 final class DescribeTable implements Operation.Blocking {
   private static final TableShapes.Named INPUT = new TableShapes.Named("DescribeTableInput");
 

@@ -7,7 +7,7 @@ import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.model.Expiry;
 
-/// Tells whether items of a table expire, and by which attribute.
+/// Reports a table's Time to Live (TTL) status and attribute.
 final class DescribeTimeToLive implements Operation.Blocking {
   private static final TableShapes.Named INPUT = new TableShapes.Named("DescribeTimeToLiveInput");
 

@@ -9,8 +9,8 @@ import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.TableSettings;
 import org.jspecify.annotations.Nullable;
 
-/// What an SSESpecification may ask for: the key that belongs to the service, as every table has
-/// it, or the one that the key service keeps for tables. Other keys are not there.
+/// Validates an SSESpecification. Only the default AWS owned key and the AWS managed KMS key are
+/// accepted.
 final class EncryptionRules {
   private static final String INVALID = "One or more parameter values were invalid: ";
   private static final String ALIAS = "alias/aws/dynamodb";
@@ -19,8 +19,8 @@ final class EncryptionRules {
 
   private EncryptionRules() {}
 
-  /// Whether the key service's key is asked for. If so, logs a warning, because the table will
-  /// report encryption that Evenkeel does not perform.
+  /// Whether the request specifies the AWS managed KMS key. If so, logs a warning, because the
+  /// table will report encryption that Evenkeel does not perform.
   static boolean keyed(Members request, Member<Members> parameter, Arns arns) {
     if (!request.has(parameter)) {
       return false;
@@ -58,7 +58,7 @@ final class EncryptionRules {
     return enabled;
   }
 
-  /// @throws ApiException a ValidationException where the service's own key is to stay
+  /// @throws ApiException a ValidationException if the default key is requested and already in use
   static TableSettings updated(TableSettings settings, boolean keyed) {
     if (!keyed && !settings.keyed()) {
       throw ApiException.validation(INVALID + "Table is already encrypted by default");

@@ -9,7 +9,7 @@ import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.model.ResourcePolicy;
 import org.jspecify.annotations.Nullable;
 
-/// Shows a table's resource policy.
+/// Returns a table's resource policy.
 final class GetResourcePolicy implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("GetResourcePolicyInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);

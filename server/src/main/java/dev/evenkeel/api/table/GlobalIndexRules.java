@@ -15,20 +15,20 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What global indexes must be, with AWS's texts.
+/// Validates global index definitions, using AWS's error messages.
 ///
-/// @param keys the attributes that are defined
-/// @param table the table's key
+/// @param keys the attribute definitions
+/// @param table the table's key schema
 /// @param mode the table's billing mode
 record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.BillingMode mode) {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
-  /// The id of an index that has none yet; see [#numbered].
+  /// Placeholder until the index is assigned an ID; see [#numbered].
   private static final long NO_ID = 0;
 
-  /// The indexes of a new table.
+  /// Validates and returns the global indexes of a new table.
   ///
-  /// @param requested null when the request names none
+  /// @param requested null if the request specifies none
   /// @param local the table's local indexes
   List<TableIndex> ofNewTable(
       @Nullable List<GlobalIndexShape.Given> requested, List<LocalIndex> local) {
@@ -59,12 +59,12 @@ record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.BillingMod
     return indexes;
   }
 
-  /// An index that is added to a table.
+  /// Validates and returns an index to add to an existing table.
   TableIndex added(GlobalIndexShape.Given given) {
     return TableIndex.creating(definition(given), capacityOfAdded(given));
   }
 
-  /// The same with its number, and divided into so many partitions.
+  /// Returns the index with its ID and partition count assigned.
   static TableIndex numbered(TableIndex index, long id, int partitions) {
     return TableIndex.creating(index.definition().numbered(id, partitions), index.capacity());
   }
@@ -90,7 +90,7 @@ record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.BillingMod
     checkCount(partition, "HASH");
     checkCount(sort, "RANGE");
     Members projection =
-        Objects.requireNonNull(given.projection(), "an index that is made has a projection");
+        Objects.requireNonNull(given.projection(), "a new index must have a projection");
     return new GlobalIndex(
         given.name(),
         NO_ID,
@@ -120,7 +120,7 @@ record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.BillingMod
     }
   }
 
-  /// Of an index that is made with its table.
+  /// Returns the capacity of an index that is created together with its table.
   static TableCapacity capacityOfNew(GlobalIndexShape.Given given, TableCapacity.BillingMode mode) {
     boolean onDemand = mode == TableCapacity.BillingMode.PAY_PER_REQUEST;
     if (onDemand && given.provisioned() != null) {
@@ -145,9 +145,9 @@ record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.BillingMod
     return given.capacity(mode.name()).created();
   }
 
-  /// What an index of a table that has that mode, or gets it, has afterwards.
+  /// Returns an index's capacity after an update, given the table's resulting billing mode.
   ///
-  /// @param given null where the request does not name the index
+  /// @param given null if the request does not mention the index
   TableCapacity changed(TableIndex index, GlobalIndexShape.@Nullable Given given) {
     boolean switched = index.capacity().mode() != mode;
     if (given == null) {
@@ -192,7 +192,7 @@ record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.BillingMod
     return mode == TableCapacity.BillingMode.PAY_PER_REQUEST;
   }
 
-  /// The attributes that the indexes' own keys are made of.
+  /// Returns the names of the indexes' own key attributes.
   static List<String> used(List<TableIndex> indexes) {
     return indexes.stream()
         .flatMap(index -> index.definition().keys().own().stream())

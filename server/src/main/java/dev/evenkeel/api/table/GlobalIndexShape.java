@@ -8,7 +8,7 @@ import dev.evenkeel.api.wire.Structure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A global index as a request describes it: to be created, or to be changed.
+/// The request shape for creating or updating a global index.
 final class GlobalIndexShape {
   private final Member<String> name;
   private final @Nullable Member<List<Members>> keys;
@@ -18,7 +18,7 @@ final class GlobalIndexShape {
   private final Member<Members> warm;
   final Structure structure;
 
-  /// @param defines whether keys and projection belong to it
+  /// @param defines whether the shape includes the key schema and projection
   GlobalIndexShape(String structure, boolean defines) {
     Structure.Builder index = Structure.of(structure);
     name = index.required("IndexName", TableShapes.INDEX_NAME);
@@ -30,10 +30,10 @@ final class GlobalIndexShape {
     this.structure = index.build();
   }
 
-  /// What one request says of one index.
+  /// The parameters that a request gives for one index.
   ///
-  /// @param keys its KeySchema; empty where the structure has none
-  /// @param projection its Projection, or null where the structure has none
+  /// @param keys its KeySchema; empty if the shape has no such member
+  /// @param projection its Projection, or null if the shape has no such member
   record Given(
       String name,
       List<Members> keys,
@@ -41,7 +41,7 @@ final class GlobalIndexShape {
       @Nullable Members provisioned,
       @Nullable Members maximum,
       @Nullable Members warm) {
-    /// @param mode of the table
+    /// @param mode the table's billing mode
     CapacityRules capacity(@Nullable String mode) {
       return new CapacityRules("index " + name, mode, provisioned, maximum, warm);
     }
@@ -57,7 +57,7 @@ final class GlobalIndexShape {
         index.get(warm));
   }
 
-  /// The actions of UpdateTable on global indexes.
+  /// The shapes of UpdateTable's global index actions.
   static final class Updates {
     static final GlobalIndexShape UPDATE =
         new GlobalIndexShape("UpdateGlobalSecondaryIndexAction", false);

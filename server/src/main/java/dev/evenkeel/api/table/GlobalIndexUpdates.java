@@ -18,8 +18,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What one UpdateTable does to a table's global indexes, with AWS's texts: at most one is made or
-/// deleted, any number get another capacity.
+/// Validates and applies the global index changes of one UpdateTable request, using AWS's error
+/// messages. A request can create or delete at most one index, and change the capacity of any
+/// number.
 final class GlobalIndexUpdates {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
@@ -29,8 +30,8 @@ final class GlobalIndexUpdates {
   private final KeyRules definitions;
 
   /// @param updates the request's GlobalSecondaryIndexUpdates
-  /// @param definitions the request's AttributeDefinitions, which have all keys of an index that is
-  ///   made, also those that the table defines already; null: none
+  /// @param definitions the request's AttributeDefinitions, or null; must include every key of a
+  ///     new index, even those that the table already defines
   GlobalIndexUpdates(List<Members> updates, @Nullable List<Members> definitions) {
     Set<String> names = new HashSet<>();
     for (Members update : updates) {
@@ -47,7 +48,7 @@ final class GlobalIndexUpdates {
     if (created.size() + deleted.size() > 1) {
       throw oneAtATime();
     }
-    // Of no use without an index that is made, so nothing can be wrong with them.
+    // The definitions are unused, and therefore not validated, unless an index is created.
     this.definitions =
         new KeyRules(definitions == null || created.isEmpty() ? List.of() : definitions);
   }
@@ -112,16 +113,14 @@ final class GlobalIndexUpdates {
     return !created.isEmpty();
   }
 
-  /// The units a second that the request wants of an index that it makes.
+  /// Returns the units per second requested for a new index.
   TableCapacity.Warm wantedOfNew() {
     return created.isEmpty()
         ? TableCapacity.Warm.ON_DEMAND
         : created.getFirst().capacity(null).asked();
   }
 
-  /// Where an index that is made is stored.
-  ///
-  /// @param id its number
+  /// The ID and partition count allocated for a new index.
   record Place(long id, int partitions) {}
 
   boolean changesCapacity() {
@@ -133,9 +132,10 @@ final class GlobalIndexUpdates {
     return !created.isEmpty() || !deleted.isEmpty();
   }
 
-  /// Whether another index is made or deleted at this time; checked before the table's own state.
+  /// Checks that no other index is being created or deleted. Runs before the table's own state is
+  /// checked.
   ///
-  /// @throws ApiException a LimitExceededException
+  /// @throws ApiException a LimitExceededException if one is
   void checkOneAtATime(Table table) {
     for (TableIndex index : table.derivation().globalIndexes()) {
       boolean changes =
@@ -148,8 +148,8 @@ final class GlobalIndexUpdates {
     }
   }
 
-  /// @param capacity the table's after this request
-  /// @param place of an index that is made
+  /// @param capacity the table's capacity after this request
+  /// @param place the allocation for a new index
   Table applied(Table table, TableCapacity capacity, Place place) {
     Table next = table;
     for (String name : deleted) {
@@ -203,8 +203,8 @@ final class GlobalIndexUpdates {
     return new GlobalIndexRules(KeyRules.of(defined), table.schema().keys(), capacity.mode());
   }
 
-  /// What the table defines, then what the request adds. A type that the table gives otherwise is
-  /// passed over, unless the index that is made has a key of it.
+  /// Returns the table's attribute definitions, followed by those that the request adds. A
+  /// conflicting type is ignored unless the attribute is a key of the new index.
   private List<KeyAttribute> defined(Table table, GlobalIndexShape.Given index) {
     Map<String, KeyAttribute> before = byName(table.definitions());
     List<KeyAttribute> given = definitions.definitions();
@@ -234,7 +234,7 @@ final class GlobalIndexUpdates {
     return byName;
   }
 
-  /// Keys with their types as AWS shows them.
+  /// Formats keys and their types as in AWS's error messages.
   private static String schema(
       List<Members> keys, Map<String, KeyAttribute> types, Map<String, KeyAttribute> otherTypes) {
     List<String> elements = new ArrayList<>();
@@ -259,7 +259,7 @@ final class GlobalIndexUpdates {
     return table.schema().localIndexes().stream().anyMatch(each -> each.name().equals(index));
   }
 
-  /// @param action for which the table has to have the index
+  /// @param action the action that requires the index, for the error message
   private static void need(Table table, String index, String action) {
     if (isLocal(table, index)) {
       throw ApiException.validation(

@@ -3,22 +3,23 @@ package dev.evenkeel.api.table;
 import dev.evenkeel.model.Partitioning;
 import dev.evenkeel.model.TableCapacity.Warm;
 
-/// How many partitions a new table or global index begins with.
+/// Computes the initial partition count of a new table or global index.
 ///
 /// Source: [Partitions and data
 /// distribution](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/HowItWorks.Partitions.html)
 ///
-/// @param least however little it is to carry
+/// @param least the minimum count, regardless of capacity
 record InitialPartitions(int least) {
-  /// What one partition carries a second.
+  /// The throughput of one partition, per second.
   private static final long READ_UNITS = 3_000;
 
   private static final long WRITE_UNITS = 1_000;
 
-  /// Capacity alone asks for no more; AWS lets a table have less unless asked for more.
+  /// The most partitions that capacity alone can require. AWS's default quota keeps a table below
+  /// this.
   private static final long BY_CAPACITY_MAX = 100;
 
-  /// @param wanted units a second; what every table on demand has asks for nothing
+  /// @param wanted the units per second; the on-demand default requires no extra partitions
   int count(Warm wanted) {
     long asked =
         wanted.equals(Warm.ON_DEMAND)

@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What contributor insights are asked for: a table, or one of its global indexes.
+/// The table or global index that a Contributor Insights request refers to.
 ///
-/// They tell which keys are used and throttled most. The server counts that always, and `evenkeel
-/// hot` shows it; so here it is only kept what was asked for.
+/// Contributor Insights reports the most used and most throttled keys. The server always tracks
+/// these and `evenkeel hot` shows them, so the operations only store the setting.
 ///
 /// @param index null for the table itself
 record InsightsTarget(Table table, @Nullable TableIndex index) {
-  /// @param index its name, or null
-  /// @throws ApiException a ResourceNotFoundException where the table has no such global index
+  /// @param index the index name, or null
+  /// @throws ApiException a ResourceNotFoundException if the table has no such global index
   static InsightsTarget of(Table table, @Nullable String index) {
     @Nullable TableIndex found = index == null ? null : table.derivation().index(index);
     if (index != null && found == null) {
@@ -31,7 +31,7 @@ record InsightsTarget(Table table, @Nullable TableIndex index) {
     return new InsightsTarget(table, found);
   }
 
-  /// Those of a table for which insights are on.
+  /// Returns the table and those of its indexes that have Contributor Insights enabled.
   static List<InsightsTarget> on(Table table) {
     List<InsightsTarget> all = new ArrayList<>(List.of(new InsightsTarget(table, null)));
     table.derivation().globalIndexes().forEach(index -> all.add(new InsightsTarget(table, index)));
@@ -46,12 +46,12 @@ record InsightsTarget(Table table, @Nullable TableIndex index) {
     return table.settings().insights().get(number());
   }
 
-  /// In the order of names; an index after its table.
+  /// Returns a key that sorts by name, with each index after its table.
   String place() {
     return index == null ? table.name() : table.name() + "/" + index.name();
   }
 
-  /// The members that all answers have.
+  /// Writes the members common to all responses.
   JsonOut write(JsonOut out) {
     return out.string("TableName", table.name())
         .string("IndexName", index == null ? null : index.name());

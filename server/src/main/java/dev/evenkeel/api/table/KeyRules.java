@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 
-/// What the attributes that a request defines must be, and the keys that are made of them, in AWS's
-/// order of checks and with its texts.
+/// Validates attribute definitions and key schemas, with the same order of checks and error
+/// messages as AWS.
 final class KeyRules {
   private static final String INVALID = "One or more parameter values were invalid: ";
   private static final int KEY_ATTRIBUTES_MAX = 2;
@@ -45,7 +45,7 @@ final class KeyRules {
     this.defined = defined;
   }
 
-  /// Over attributes that are known already.
+  /// Creates rules for existing attribute definitions.
   static KeyRules of(List<KeySchema.KeyAttribute> definitions) {
     return new KeyRules(
         definitions, definitions.stream().map(KeySchema.KeyAttribute::name).toList());
@@ -55,7 +55,7 @@ final class KeyRules {
     return definitions;
   }
 
-  /// The key of a table.
+  /// Validates and returns a table's key schema.
   KeySchema tableKeys(List<Members> elements) {
     checkLength(elements, "KeySchema");
     if (defined.size() < elements.size()) {
@@ -65,15 +65,15 @@ final class KeyRules {
     return keys(elements);
   }
 
-  /// A name that comes a second time.
+  /// Returns the first duplicate name, if any.
   static Optional<String> repeated(List<String> names) {
     Set<String> seen = new HashSet<>();
     return names.stream().filter(name -> !seen.add(name)).findFirst();
   }
 
-  /// Every attribute of a key has to be defined.
+  /// Checks that every key attribute is defined.
   ///
-  /// @return their names
+  /// @return the attribute names
   SequencedSet<String> checkDefined(List<Members> elements) {
     SequencedSet<String> names = new LinkedHashSet<>();
     elements.forEach(element -> names.add(element.need(KeyElement.NAME)));
@@ -88,7 +88,7 @@ final class KeyRules {
     return names;
   }
 
-  /// A key of one or two attributes.
+  /// Validates and returns a key schema of one or two attributes.
   KeySchema keys(List<Members> elements) {
     SequencedSet<String> names = checkDefined(elements);
     if (!elements.getFirst().need(KeyElement.TYPE).equals("HASH")) {
@@ -113,7 +113,8 @@ final class KeyRules {
     return definitions.get(defined.indexOf(element.need(KeyElement.NAME)));
   }
 
-  /// The service's bound; the model's is that of global indexes.
+  /// Enforces the limit of two key attributes. The service model's limit is higher, to allow for
+  /// global indexes.
   static void checkLength(List<Members> elements, String path) {
     if (elements.size() > KEY_ATTRIBUTES_MAX) {
       throw Wording.ofConstraint(
@@ -123,7 +124,7 @@ final class KeyRules {
     }
   }
 
-  /// Every attribute that is defined has to be part of a key.
+  /// Checks that every defined attribute is part of a key.
   void checkAllUsed(KeySchema table, List<LocalIndex> indexes, List<TableIndex> global) {
     SequencedSet<String> used = new LinkedHashSet<>();
     table.attributes().forEach(attribute -> used.add(attribute.name()));

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Lists for which tables and global indexes contributor insights are on.
+/// Lists the tables and global indexes that have Contributor Insights enabled.
 final class ListContributorInsights implements Operation.Blocking {
   private static final int LISTED_MAX = 100;
   private static final Structure.Builder INPUT = Structure.of("ListContributorInsightsInput");

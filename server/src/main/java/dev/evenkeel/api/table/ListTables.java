@@ -13,7 +13,7 @@ import dev.evenkeel.model.Table;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Lists the names of all tables, page by page, in order.
+/// Lists table names in order, with pagination.
 final class ListTables implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("ListTablesInput");
   private static final Member<String> START =

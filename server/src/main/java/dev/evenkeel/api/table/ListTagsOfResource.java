@@ -11,8 +11,9 @@ import dev.evenkeel.model.Table;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Lists a table's tags by key, all at once: there are few, and some tools read one page only.
-/// Tokens are last keys, though none is given out.
+/// Lists all of a table's tags in one page, ordered by key. There are few tags, and some tools read
+/// only the first page. A NextToken is interpreted as the last key seen, although none is ever
+/// returned.
 final class ListTagsOfResource implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("ListTagsOfResourceInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
@@ -40,7 +41,7 @@ final class ListTagsOfResource implements Operation.Blocking {
     tables.arns().resource(request.need(ARN));
     Table table = TagRules.tagged(tables, request.need(ARN));
     @Nullable String token = request.get(TOKEN);
-    // The least string above the token.
+    // Appending NUL gives the smallest string greater than the token.
     SortedMap<String, String> rest =
         token == null ? table.tags() : table.tags().tailMap(token + "\0");
     JsonOut out = JsonOut.start().array("Tags");

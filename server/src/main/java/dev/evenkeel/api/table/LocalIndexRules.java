@@ -14,10 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What local indexes must be, in AWS's order of checks and with its texts.
+/// Validates local index definitions, with the same order of checks and error messages as AWS.
 ///
-/// @param keys the attributes that are defined
-/// @param table the table's key
+/// @param keys the attribute definitions
+/// @param table the table's key schema
 record LocalIndexRules(KeyRules keys, KeySchema table) {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
@@ -27,9 +27,9 @@ record LocalIndexRules(KeyRules keys, KeySchema table) {
   static final Member<Members> PROJECTION = INPUT.required("Projection", Projection.SHAPE);
   static final Shape<List<Members>> LIST = Shape.list(INPUT.build());
 
-  /// The local indexes of a new table.
+  /// Validates and returns the local indexes of a new table.
   ///
-  /// @param requested null when the request names none
+  /// @param requested null if the request specifies none
   List<LocalIndex> ofNewTable(@Nullable List<Members> requested) {
     if (requested == null) {
       return List.of();

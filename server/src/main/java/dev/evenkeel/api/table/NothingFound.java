@@ -7,9 +7,10 @@ import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.model.ApiException;
 import java.util.function.Function;
 
-/// Asks for one of what nobody can make here yet: it is not there.
+/// An operation that always fails with "not found", because its kind of resource cannot be created
+/// yet.
 ///
-/// @param refusal that says so
+/// @param refusal builds the error
 record NothingFound(String name, Structure input, Function<Members, ApiException> refusal)
     implements Operation.Blocking {
   @Override

@@ -6,9 +6,10 @@ import dev.evenkeel.api.wire.JsonOut;
 import dev.evenkeel.api.wire.Members;
 import dev.evenkeel.api.wire.Structure;
 
-/// Lists what nobody can make here yet: there is none, as on AWS where a feature is not used.
+/// An operation that always returns an empty list, because its kind of resource cannot be created
+/// yet. AWS responds the same way when a feature is unused.
 ///
-/// @param list the member of the answer that is the list
+/// @param list the name of the response member that holds the list
 record NothingListed(String name, Structure input, String list) implements Operation.Blocking {
   @Override
   public Response run(Members request) {

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
-/// A resource policy in the one form in which AWS shows it: no whitespace, members in their order,
-/// a list of one as its element, an account as its root user. So a tool that writes what is there
-/// changes nothing.
+/// Normalizes a resource policy to the form that AWS returns: no whitespace, members in a fixed
+/// order, single-element lists unwrapped, and account IDs expanded to root user ARNs. Rewriting an
+/// equivalent policy therefore changes nothing.
 final class PolicyDocument {
   private static final int BYTES_MAX = 20_480;
   private static final String INVALID = "One or more parameter values were invalid: ";
@@ -27,8 +27,8 @@ final class PolicyDocument {
   private static final String EVERYBODY = "*";
   private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");
 
-  /// Members of a statement in the order in which they are shown. What has to be there has to be
-  /// there in one of its two forms.
+  /// The members of a statement, in output order. A required member must be present in one of its
+  /// forms.
   private static final List<List<String>> STATEMENT_MEMBERS =
       List.of(
           List.of("Sid"),
@@ -42,9 +42,10 @@ final class PolicyDocument {
 
   private PolicyDocument() {}
 
-  /// The form of a document.
+  /// Returns the canonical form of a document.
   ///
-  /// @throws ApiException a ValidationException for what is no policy, or is for everybody
+  /// @throws ApiException a ValidationException if the policy is invalid or grants access to
+  ///     everyone
   static String canonical(String given) {
     if (given.getBytes(UTF_8).length > BYTES_MAX) {
       throw ApiException.validation(
@@ -169,7 +170,7 @@ final class PolicyDocument {
     };
   }
 
-  /// A list of one, however deep, as its element.
+  /// Unwraps single-element lists, including those in nested objects.
   private static @Nullable Object alone(@Nullable Object value) {
     return switch (value) {
       case List<?> list when list.size() == 1 -> list.getFirst();

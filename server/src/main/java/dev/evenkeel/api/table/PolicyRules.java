@@ -11,23 +11,25 @@ import dev.evenkeel.model.Table;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What the operations that deal with resource policies share. A policy is kept, not enforced:
-/// without access keys anybody may do everything, and beside them one is refused, not passed over.
+/// Validation shared by the resource policy operations. Policies are stored but not enforced.
+/// Without access keys, all requests are allowed. With access keys, a policy is rejected instead of
+/// being silently ignored.
 ///
-/// @param guarded whether requests need an access key at this time
+/// @param guarded whether requests currently require an access key
 record PolicyRules(BooleanSupplier guarded) {
   static final Shape<String> REVISION_ID = Shape.string(1, 255);
   private static final String NOT_FOUND =
       "Resource-based policy not found for the provided ResourceArn: ";
 
-  /// A policy of that text.
+  /// Validates a policy document and returns the policy to store.
   ///
-  /// @param before the one in whose place it comes, which stays where both say the same
-  /// @throws ApiException a ValidationException where it is none, or could not be kept to
+  /// @param before the policy being replaced, which is kept if it is equivalent
+  /// @throws ApiException a ValidationException if the document is invalid or access keys are in
+  ///     use
   ResourcePolicy written(String text, @Nullable ResourcePolicy before, long nowMillis) {
     String document = PolicyDocument.canonical(text);
     if (guarded.getAsBoolean()) {
-      throw ApiException.notSupported("A resource policy beside access keys");
+      throw ApiException.notSupported("A resource policy combined with access keys");
     }
     if (before != null && before.document().equals(document)) {
       return before;
@@ -36,7 +38,7 @@ record PolicyRules(BooleanSupplier guarded) {
     return new ResourcePolicy(document, revision);
   }
 
-  /// Holds the revision that a request expects against that of the table's policy.
+  /// Checks the request's expected revision against the table's current policy.
   static void checkExpected(Members request, Member<String> parameter, Table table) {
     @Nullable String expected = request.get(parameter);
     @Nullable ResourcePolicy policy = table.policy();
@@ -62,7 +64,7 @@ record PolicyRules(BooleanSupplier guarded) {
     return Long.toString(policy.revision());
   }
 
-  /// An answer that names a policy's revision, where there is one.
+  /// Returns a response with the policy's revision ID, if there is a policy.
   static Response revision(@Nullable ResourcePolicy policy) {
     return Response.ok(
         JsonOut.start().string("RevisionId", policy == null ? null : revisionId(policy)));

@@ -9,7 +9,7 @@ import dev.evenkeel.model.TableIndex;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an index may hold besides keys, local or global, with AWS's texts.
+/// Validates the projections of local and global indexes, using AWS's error messages.
 final class ProjectionRules {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
@@ -32,7 +32,7 @@ final class ProjectionRules {
     return LocalIndex.Projection.valueOf(type);
   }
 
-  /// The names of a projection.
+  /// Validates and returns a projection's non-key attribute names.
   static List<String> attributes(Members projection) {
     List<String> attributes = projection.get(Projection.ATTRIBUTES, List.of());
     KeyRules.repeated(attributes)
@@ -42,7 +42,7 @@ final class ProjectionRules {
     return attributes;
   }
 
-  /// What all indexes of a table hold besides keys is bounded together.
+  /// Checks the limit on projected non-key attributes across all indexes of a table.
   static void checkProjected(List<LocalIndex> local, List<TableIndex> global) {
     int attributes =
         local.stream().mapToInt(index -> index.nonKeyAttributes().size()).sum()

@@ -8,7 +8,7 @@ import dev.evenkeel.api.wire.Shape;
 import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.environment.Clock;
 
-/// Gives a table a resource policy, in place of the one that it may have.
+/// Sets a table's resource policy, replacing any existing one.
 final class PutResourcePolicy implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("PutResourcePolicyInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
@@ -17,7 +17,7 @@ final class PutResourcePolicy implements Operation.Blocking {
       INPUT.optional("ExpectedRevisionId", PolicyRules.REVISION_ID);
 
   static {
-    // Nobody is locked out by what is not enforced.
+    // Ignored: policies are not enforced, so they cannot lock anyone out.
     INPUT.optional("ConfirmRemoveSelfResourceAccess", Shape.bool());
   }
 

@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 
-/// Draws the ids that the API gives tables and backups. Any thread.
+/// Generates random IDs for tables and backups. Thread-safe.
 public final class ResourceIds {
   private final RandomGenerator random;
 

@@ -19,24 +19,24 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The indexes of one table that is restored: those of its source, or those of them that the
-/// request lists, where they may have other names and throughput.
+/// Determines the indexes of a restored table: all of the source's indexes, or the subset that the
+/// request lists. Listed indexes may have a different name and throughput.
 final class RestoredIndexes {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
   private final Table source;
   private final TableCapacity capacity;
 
-  /// Of the indexes so far, of either kind.
+  /// The names of the local and global indexes chosen so far.
   private final Set<String> names = new HashSet<>();
 
-  /// @param capacity of the new table
+  /// @param capacity the new table's capacity
   RestoredIndexes(Table source, TableCapacity capacity) {
     this.source = source;
     this.capacity = capacity;
   }
 
-  /// @param wanted null for all that the source had
+  /// @param wanted the requested indexes, or null for all of the source's
   List<LocalIndex> local(@Nullable List<Members> wanted) {
     List<LocalIndex> left = new ArrayList<>(source.schema().localIndexes());
     if (wanted == null) {
@@ -54,7 +54,7 @@ final class RestoredIndexes {
     return kept;
   }
 
-  /// @param wanted null for all that the source had
+  /// @param wanted the requested indexes, or null for all of the source's
   List<TableIndex> global(@Nullable List<GlobalIndexShape.Given> wanted) {
     List<TableIndex> left = new ArrayList<>(source.derivation().globalIndexes());
     left.removeIf(index -> index.status() == TableIndex.Status.DELETING);
@@ -79,12 +79,13 @@ final class RestoredIndexes {
     return kept;
   }
 
-  /// Indexes are paid for as their table is.
+  /// Returns the index's capacity, or the table's if the billing mode has changed. An index always
+  /// uses its table's billing mode.
   private TableCapacity inherited(TableIndex index) {
     return index.capacity().mode() == capacity.mode() ? index.capacity() : capacity;
   }
 
-  /// Takes out the index that is meant: of several that fit, the one that has the name.
+  /// Removes and returns the matching source index, preferring one with the same name.
   private <I> I take(List<I> left, String name, Function<I, String> nameOf, Predicate<I> fits) {
     claim(name);
     I found =
@@ -114,7 +115,7 @@ final class RestoredIndexes {
         && isProjection(given.projection(), index.projection(), index.nonKeyAttributes());
   }
 
-  /// @param hashed so many of the first keys make the partition key
+  /// @param hashed the number of leading keys that form the partition key
   private static boolean areKeys(List<Members> elements, List<KeyAttribute> keys, int hashed) {
     boolean areSame = elements.size() == keys.size();
     for (int i = 0; areSame && i < keys.size(); i++) {

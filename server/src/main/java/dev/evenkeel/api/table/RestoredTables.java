@@ -23,8 +23,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Adds tables to the catalogue that are to get the items of a backup. Like AWS it keeps keys,
-/// indexes, capacity and encryption, and neither stream, time to live, tags, policy nor protection.
+/// Adds the target table of a restore to the catalogue. As on AWS, the table keeps the source's
+/// keys, indexes, capacity and encryption, but not its stream, TTL, tags, policy or deletion
+/// protection.
 public final class RestoredTables {
   private static final GlobalIndexShape GLOBAL_INDEX =
       new GlobalIndexShape("GlobalSecondaryIndex", true);
@@ -36,11 +37,11 @@ public final class RestoredTables {
   private final InitialPartitions partitions;
   private final ResourceIds ids;
 
-  /// Of a table that is made.
+  /// The shape of a new table's name.
   public static final Shape<String> NAME =
       Shape.name(Limits.TABLE_NAME_CHARS_MIN, Limits.TABLE_NAME_CHARS_MAX);
 
-  /// What requests say of the new table.
+  /// The request members that describe the new table.
   public static final class Shapes {
     private final Member<String> target;
     private final Member<String> billingMode;
@@ -51,7 +52,7 @@ public final class RestoredTables {
     private final Member<Members> encryption;
     private final Member<List<Members>> vectorIndexes;
 
-    /// @param target the name of the new table, which comes before these
+    /// @param target the member for the new table's name, which must be declared before these
     public Shapes(Structure.Builder input, Member<String> target) {
       this.target = target;
       billingMode = input.optional("BillingModeOverride", TableShapes.BILLING_MODE);
@@ -74,11 +75,11 @@ public final class RestoredTables {
     this.ids = service.ids();
   }
 
-  /// A table like another.
+  /// Builds the new table from the source table and the request's overrides.
   ///
-  /// @param source as it was
-  /// @throws ApiException where there is one of that name, or the request asks for what the source
-  ///   did not have
+  /// @param source the source table at the time of the backup
+  /// @throws ApiException if the name is taken, or the request specifies an index that the source
+  ///     did not have
   public Table of(Members request, Shapes shapes, Table source, Restoration restoration) {
     AbsentFeatures.refuseIndexes(request, shapes.vectorIndexes);
     TableCapacity capacity = capacity(request, shapes, source.settings().capacity());
@@ -112,7 +113,7 @@ public final class RestoredTables {
         .withOnlyUsedDefinitions();
   }
 
-  /// @throws ApiException where there is one of that name
+  /// @throws ApiException if a table with that name already exists
   public Response create(Table table) {
     if (!tables.catalogue().create(table)) {
       throw exists(table.name());
@@ -121,7 +122,8 @@ public final class RestoredTables {
     return json.answer("TableDescription", table);
   }
 
-  /// As many as the source had, so that each begins as large as they were.
+  /// Returns at least as many partitions as the source had, so that the new ones start no larger
+  /// than the source's.
   private int count(TableCapacity capacity, Partitioning source) {
     return Math.max(
         partitions.count(capacity.warm()), Math.min(source.count(), Partitioning.COUNT_MAX));

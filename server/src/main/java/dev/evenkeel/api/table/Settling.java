@@ -11,57 +11,57 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// Holds requests back while autoadmin takes the steps that follow from a change of a table, which
-/// takes milliseconds here.
+/// Delays requests while autoadmin completes a table change, which usually takes milliseconds.
 ///
-/// The waiters of AWS's clients ask at once and then sleep for 20 s: one that asks too early makes
-/// a person wait for nothing. And who meets a table that another client has just asked for, changed
-/// or deleted would be refused for a moment only.
+/// The waiters in AWS's SDKs poll immediately and then sleep for 20 s, so a poll that comes
+/// slightly too early causes a long, needless wait. Waiting also avoids transient errors on a table
+/// that another client has just created, updated or deleted.
 interface Settling {
-  /// Who has changed a table waits for what follows from it.
+  /// How long a request waits for its own change to complete.
   Duration AFTER_CHANGE = Duration.ofSeconds(1);
 
-  /// Who meets a table in change is told so if this is not enough.
+  /// How long a request waits for an earlier change before it sees the table's transitional state.
   Duration BEFORE_REQUEST = Duration.ofMillis(500);
 
   int ATTEMPTS_MAX = 10;
 
-  /// Returns when the table that is shown under that name or ARN is no longer pending, or there is
-  /// none, or the time is over. Blocks.
+  /// Blocks until the table with this name or ARN is no longer pending, does not exist, or the
+  /// timeout expires.
   ///
-  /// @return false when the time is over
+  /// @return false on timeout
   boolean await(String nameOrArn, Predicate<Table> pending, Duration atMost);
 
-  /// Returns when the table is no longer pending, or is gone. Blocks.
+  /// Blocks until the table is no longer pending or is deleted, for at most [#AFTER_CHANGE].
   default void await(Table changed, Predicate<Table> pending) {
     await(changed.name(), now -> now.id() == changed.id() && pending.test(now), AFTER_CHANGE);
   }
 
-  /// Returns when the table is no longer in the status that `changed` shows, or is gone. Blocks.
+  /// Blocks until the table leaves the transitional status that `changed` has, or is deleted.
   default void await(Table changed) {
     await(
         changed,
         now -> now.status() == changed.status() && changed.status() != Table.Status.ACTIVE);
   }
 
-  /// Returns when nobody makes, changes or deletes the table. Blocks, but not where that is so.
+  /// Blocks while the table is being created, updated or deleted.
   ///
-  /// @return false when that takes too long
+  /// @return false on timeout
   default boolean awaitRest(String nameOrArn) {
     return await(nameOrArn, table -> table.status() != Table.Status.ACTIVE, BEFORE_REQUEST);
   }
 
-  /// Changes the table when nobody else does.
+  /// Waits for other changes to finish, then applies a change to the table.
   ///
-  /// @param change refuses a table that is in change, as [TableStates#checkChangeable] does
-  /// @return the table after the change
+  /// @param change must reject a table in a transitional state, as [TableStates#checkChangeable]
+  ///     does
+  /// @return the changed table
   default Table change(Tables tables, String nameOrArn, UnaryOperator<Table> change) {
     for (int attempt = 1; ; attempt++) {
       boolean rests = awaitRest(nameOrArn);
       try {
         return tables.change(nameOrArn, change);
       } catch (ApiException e) {
-        // Of several who waited one is first, and the others wait again.
+        // If several requests were waiting, one wins and the others wait again.
         boolean again = rests && attempt < ATTEMPTS_MAX;
         if (e.kind() != ApiException.Kind.RESOURCE_IN_USE || !again) {
           throw e;
@@ -70,7 +70,7 @@ interface Settling {
     }
   }
 
-  /// Holds nothing back.
+  /// Returns an instance that never waits.
   static Settling none() {
     return (nameOrArn, pending, atMost) -> false;
   }
@@ -80,7 +80,7 @@ interface Settling {
         new AtomicReference<>(new CompletableFuture<>());
     catalogue.onChange(() -> change.getAndSet(new CompletableFuture<>()).complete(null));
     return (nameOrArn, pending, atMost) -> {
-      // Taken before the look, so that no change is missed.
+      // Get the future before checking, so that no change is missed.
       CompletableFuture<Void> next = change.get();
       if (!isPending(catalogue, nameOrArn, pending)) {
         return true;
@@ -97,7 +97,7 @@ interface Settling {
         } while (!over.isDone());
         return false;
       } catch (InterruptedException e) {
-        // The node stops; the answer is true all the same.
+        // The node is shutting down. The response is still correct.
         Thread.currentThread().interrupt();
         return false;
       } catch (ExecutionException e) {

@@ -8,14 +8,14 @@ import dev.evenkeel.model.Derivation;
 import dev.evenkeel.model.StreamSettings;
 import org.jspecify.annotations.Nullable;
 
-/// What a StreamSpecification may say, and what follows from it.
+/// Validates and applies a StreamSpecification.
 ///
-/// @param given whether there is one
-/// @param view of the stream that is wanted; null: none
+/// @param given whether the request has a StreamSpecification
+/// @param view the requested view type, or null for no stream
 record StreamRules(boolean given, StreamSettings.@Nullable View view) {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
-  /// For a new table.
+  /// Parses the specification in a CreateTable request.
   static StreamRules ofCreation(Members request, Member<Members> parameter) {
     return of(
         request,
@@ -24,7 +24,7 @@ record StreamRules(boolean given, StreamSettings.@Nullable View view) {
         "Table is being created with a stream disabled, UpdateViewType should not be specified");
   }
 
-  /// For a table that is there.
+  /// Parses the specification in an UpdateTable request.
   static StreamRules ofUpdate(Members request, Member<Members> parameter) {
     return of(
         request,
@@ -33,7 +33,7 @@ record StreamRules(boolean given, StreamSettings.@Nullable View view) {
         "If stream is being disabled, then UpdateViewType must not be specified");
   }
 
-  /// @throws ApiException a ValidationException where it contradicts itself
+  /// @throws ApiException a ValidationException if the specification is inconsistent
   private static StreamRules of(
       Members request, Member<Members> parameter, String onWithoutView, String offWithView) {
     if (!request.has(parameter)) {
@@ -51,14 +51,14 @@ record StreamRules(boolean given, StreamSettings.@Nullable View view) {
     return new StreamRules(true, view == null ? null : StreamSettings.View.valueOf(view));
   }
 
-  /// A new table's.
+  /// Applies the specification to a new table.
   Derivation created(Derivation derivation, long nowMillis) {
     return view == null
         ? derivation
         : derivation.withStreams(derivation.streams().with(view, nowMillis));
   }
 
-  /// @throws ApiException a ValidationException where the table has what is wanted already
+  /// @throws ApiException a ValidationException if the stream is already in the requested state
   Derivation updated(Derivation derivation, String table, long nowMillis) {
     if (!given) {
       return derivation;

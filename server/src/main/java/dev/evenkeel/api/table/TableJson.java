@@ -20,7 +20,7 @@ import dev.evenkeel.stream.TableStream;
 import java.util.Comparator;
 import java.util.List;
 
-/// Writes the description of a table.
+/// Writes table descriptions as JSON.
 public final class TableJson {
   private final TableStatistics statistics;
   private final Clock clock;
@@ -32,15 +32,14 @@ public final class TableJson {
     this.arns = arns;
   }
 
-  /// An answer that is the description of one table, under that name.
+  /// Returns a response with the table's description in the member `name`.
   Response answer(String name, Table table) {
     JsonOut out = JsonOut.start();
     write(name, table, out);
     return Response.ok(out);
   }
 
-  /// What is said of a table whose deletion was asked for: nothing of its keys, its indexes and its
-  /// past.
+  /// Returns the DeleteTable response, which omits the table's keys, indexes and creation time.
   Response deleted(Table table) {
     JsonOut out = JsonOut.start().object("TableDescription");
     out.string("TableName", table.name()).string("TableStatus", table.status().name());

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// All operations on tables, tags, policies and the service itself, each on virtual threads.
+/// Creates the table, tag, policy and service operations, which run on virtual threads.
 public final class TableOperations {
   private TableOperations() {}
 
-  /// What clients meet.
+  /// The client-facing properties of this server.
   ///
-  /// @param address host and port, as clients reach it
-  /// @param guarded whether requests need an access key at this time
+  /// @param address the host and port at which clients reach it
+  /// @param guarded whether requests currently require an access key
   public record Endpoint(Supplier<String> address, BooleanSupplier guarded) {}
 
-  /// @param enforces whether tables are held to their throughput
+  /// @param enforces whether throughput limits are enforced
   public static List<Operation> of(TableService service, Endpoint endpoint, boolean enforces) {
     Environment environment = service.environment();
     Tables tables = service.tables();

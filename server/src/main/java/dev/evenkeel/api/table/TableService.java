@@ -5,7 +5,7 @@ import dev.evenkeel.catalogue.Catalogue;
 import dev.evenkeel.catalogue.TableStatistics;
 import dev.evenkeel.environment.Environment;
 
-/// What the operations on tables, and on their backups, share.
+/// Dependencies shared by the table and backup operations.
 public final class TableService {
   private final Environment environment;
   private final Tables tables;
@@ -28,16 +28,16 @@ public final class TableService {
     this.ids = new ResourceIds(environment);
   }
 
-  /// For operations that answer as soon as the catalogue has changed.
+  /// Creates a service whose operations respond as soon as the catalogue is updated.
   public static TableService of(
       Environment environment, Catalogue catalogue, TableStatistics statistics, Arns arns) {
     return new TableService(
         environment, new Tables(catalogue, arns), statistics, Settling.none(), 1);
   }
 
-  /// For operations that answer when autoadmin has taken its step too, as long as that is soon.
+  /// Creates a service whose operations also wait briefly for autoadmin to complete the change.
   ///
-  /// @param partitions that new tables and indexes have at least
+  /// @param partitions the minimum partition count of new tables and indexes
   public static TableService settled(
       Environment environment,
       Catalogue catalogue,

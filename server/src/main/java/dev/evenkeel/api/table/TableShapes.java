@@ -7,8 +7,8 @@ import dev.evenkeel.api.wire.Structure;
 import dev.evenkeel.model.Limits;
 import java.util.List;
 
-/// Shapes that several of the table operations share. Enumerations are in the order in which AWS's
-/// error texts list them.
+/// Shapes shared by the table operations. Enum values are in the order in which AWS's error
+/// messages list them.
 final class TableShapes {
   static final int UNBOUNDED = Integer.MAX_VALUE;
   static final Shape<String> INDEX_NAME = Shape.name(3, 255);
@@ -22,7 +22,7 @@ final class TableShapes {
 
   private TableShapes() {}
 
-  /// An attribute of a key, and its type.
+  /// The name and type of a key attribute.
   static final class Definition {
     private static final Structure.Builder INPUT = Structure.of("AttributeDefinition");
     static final Member<String> NAME = INPUT.required("AttributeName", KEY_NAME);
@@ -33,7 +33,7 @@ final class TableShapes {
     private Definition() {}
   }
 
-  /// One attribute of a key.
+  /// One element of a key schema.
   static final class KeyElement {
     private static final Structure.Builder INPUT = Structure.of("KeySchemaElement");
     static final Member<String> NAME = INPUT.required("AttributeName", KEY_NAME);
@@ -41,13 +41,14 @@ final class TableShapes {
         INPUT.required("KeyType", Shape.enumeration("HASH", "RANGE"));
     static final Structure SHAPE = INPUT.build();
 
-    /// The model's bound is that of global indexes.
+    /// Unbounded here, because the service model has to allow for global indexes with
+    /// multi-attribute keys.
     static final Shape<List<Members>> LIST = Shape.list(SHAPE, 1, UNBOUNDED);
 
     private KeyElement() {}
   }
 
-  /// What an index holds besides keys.
+  /// The non-key attributes that an index projects.
   static final class Projection {
     private static final Structure.Builder INPUT = Structure.of("Projection");
     static final Member<String> TYPE =
@@ -60,7 +61,7 @@ final class TableShapes {
     private Projection() {}
   }
 
-  /// Provisioned units a second.
+  /// Provisioned capacity units per second.
   static final class Throughput {
     private static final Structure.Builder INPUT = Structure.of("ProvisionedThroughput");
     static final Member<Long> READS = INPUT.required("ReadCapacityUnits", Shape.number(1));
@@ -70,7 +71,7 @@ final class TableShapes {
     private Throughput() {}
   }
 
-  /// Bounds of a table on demand.
+  /// The maximum throughput of an on-demand table.
   static final class OnDemand {
     private static final Structure.Builder INPUT = Structure.of("OnDemandThroughput");
     static final Member<Long> READS = INPUT.optional("MaxReadRequestUnits", Shape.number());
@@ -80,7 +81,7 @@ final class TableShapes {
     private OnDemand() {}
   }
 
-  /// Throughput that needs no time to be reached.
+  /// Warm throughput, which is available instantly without scaling.
   static final class Warm {
     private static final Structure.Builder INPUT = Structure.of("WarmThroughput");
     static final Member<Long> READS = INPUT.optional("ReadUnitsPerSecond", Shape.number());
@@ -90,7 +91,7 @@ final class TableShapes {
     private Warm() {}
   }
 
-  /// The stream of changes.
+  /// A table's stream settings.
   static final class Stream {
     private static final Structure.Builder INPUT = Structure.of("StreamSpecification");
     static final Member<Boolean> ENABLED = INPUT.required("StreamEnabled", Shape.bool());
@@ -115,7 +116,7 @@ final class TableShapes {
     private Encryption() {}
   }
 
-  /// A label of a table, of which [TagRules] judge what the model does.
+  /// A table tag. Its service model constraints are checked by [TagRules].
   static final class Tag {
     static final Shape<String> KEY_SHAPE = Shape.string();
     private static final Structure.Builder INPUT = Structure.of("Tag");
@@ -126,7 +127,7 @@ final class TableShapes {
     private Tag() {}
   }
 
-  /// Inputs that are the name of a table and nothing else.
+  /// An input that consists of only a table name.
   static final class Named {
     final Member<String> tableName;
     final Structure shape;

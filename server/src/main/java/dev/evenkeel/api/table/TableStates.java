@@ -4,7 +4,7 @@ import dev.evenkeel.model.ApiException;
 import dev.evenkeel.model.Table;
 import dev.evenkeel.model.TableIndex;
 
-/// Which states of a table let it be changed.
+/// Checks whether a table's status allows a change.
 final class TableStates {
   private static final String IN_USE =
       "Attempt to change a resource which is still in use: Table is being ";
@@ -21,14 +21,14 @@ final class TableStates {
     }
   }
 
-  /// @throws ApiException a ResourceInUseException for a table that is on its way out
+  /// @throws ApiException a ResourceInUseException if the table is being deleted
   static void checkNotDeleted(Table table) {
     if (table.status() == Table.Status.DELETING) {
       throw inUse("deleted", table);
     }
   }
 
-  /// @throws ApiException a ResourceInUseException while a global index is made
+  /// @throws ApiException a ResourceInUseException if a global index is being created
   static void checkNoIndexInTheMaking(Table table) {
     for (TableIndex index : table.derivation().globalIndexes()) {
       if (index.status() == TableIndex.Status.CREATING) {

@@ -8,10 +8,10 @@ import dev.evenkeel.model.Table;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The tables of this region, as requests on themselves name them: by name or by ARN, tags and
-/// policies by ARN only. What is no name of a table of this region is refused as AWS does.
+/// Resolves the tables named in control-plane requests, by name or ARN. Tag and policy requests
+/// accept only ARNs. Invalid names and ARNs are rejected as on AWS.
 public record Tables(Catalogue catalogue, Arns arns) {
-  /// @throws ApiException a ResourceNotFoundException where there is none
+  /// @throws ApiException a ResourceNotFoundException if the table does not exist
   public Table named(String nameOrArn) {
     return catalogue.named(arns.tableName(nameOrArn));
   }
@@ -20,7 +20,7 @@ public record Tables(Catalogue catalogue, Arns arns) {
     return catalogue.find(arns.tableName(nameOrArn));
   }
 
-  /// @throws ApiException a LimitExceededException where there may be no more
+  /// @throws ApiException a LimitExceededException if the table quota has been reached
   void checkRoom() {
     if (catalogue.tables().size() >= Limits.TABLES_MAX) {
       throw ApiException.of(

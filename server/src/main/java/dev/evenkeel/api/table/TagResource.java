@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Adds tags to a table; a tag of a key that is there gets the new value. Answers with no body.
+/// Adds tags to a table, overwriting existing tags with the same keys. The response has no body.
 final class TagResource implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("TagResourceInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);

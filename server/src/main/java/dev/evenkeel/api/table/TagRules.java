@@ -11,17 +11,17 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What tags may be, and whose. The service judges them itself, not by the constraints of its
-/// model.
+/// Validates tags and resolves the tagged table. AWS checks tags in the service itself instead of
+/// through the service model's constraints.
 final class TagRules {
   private static final String RESERVED = "aws:";
 
-  /// Letters, digits and whitespace of any script.
+  /// Letters, digits and whitespace in any script, plus some punctuation.
   private static final Pattern ALLOWED = Pattern.compile("[\\p{L}\\p{N}\\p{Z}\\s+=._:/@-]*");
 
   private TagRules() {}
 
-  /// The tags of a request, by key.
+  /// Validates a request's tags and returns them by key.
   static SortedMap<String, String> tags(List<Members> requested) {
     SortedMap<String, String> tags = new TreeMap<>();
     for (Members tag : requested) {
@@ -38,7 +38,7 @@ final class TagRules {
     return tags;
   }
 
-  /// A key that a tag may have.
+  /// Validates and returns a tag key.
   static String key(@Nullable String key) {
     if (key == null || key.isEmpty() || !isAllowed(key, Limits.TAG_KEY_CHARS_MAX)) {
       throw ApiException.validation("The Tag Key provided is invalid, Key: " + key);
@@ -57,7 +57,7 @@ final class TagRules {
     return text.length() <= charsMax && ALLOWED.matcher(text).matches();
   }
 
-  /// How many there are in a request, or on a table.
+  /// Checks the number of tags in a request or on a table.
   static void checkCount(int tags) {
     if (tags > Limits.TAGS_MAX) {
       throw ApiException.validation(
@@ -65,9 +65,10 @@ final class TagRules {
     }
   }
 
-  /// The table that an ARN names.
+  /// Returns the table with this ARN.
   ///
-  /// @throws ApiException a ResourceNotFoundException where there is none
+  /// @throws ApiException a ResourceNotFoundException if the table does not exist or is being
+  ///     deleted
   static Table tagged(Tables tables, String arn) {
     @Nullable Table table = tables.find(arn);
     if (table == null || table.status() == Table.Status.DELETING) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// Removes tags from a table; keys that it does not have are passed over. Answers with no body.
+/// Removes tags from a table, ignoring keys that are not present. The response has no body.
 final class UntagResource implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("UntagResourceInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);

@@ -10,8 +10,8 @@ import dev.evenkeel.model.Limits;
 import java.util.List;
 import java.util.Locale;
 
-/// Operations that read what nobody can make here yet: exports, imports, global tables and the
-/// like. They answer as AWS does where nobody has made any, so that tools which ask for everything
+/// Read operations for resources that cannot be created yet, such as exports, imports and global
+/// tables. They respond as AWS does when none exist, so that tools that enumerate all resources can
 /// finish.
 final class UnusedFeatures {
   private static final Shape<String> ARN = Shape.string(37, 1024);
@@ -56,7 +56,7 @@ final class UnusedFeatures {
     return new NothingListed("ListGlobalTables", input.build(), "GlobalTables");
   }
 
-  /// @param what it is, as texts and the ARN have it
+  /// @param what the resource type, as it appears in messages and ARNs
   private static Operation.Blocking ofOne(String operation, String what, Kind notFound) {
     Structure.Builder input = Structure.of(operation + "Input");
     Member<String> arn = input.required(what + "Arn", ARN);

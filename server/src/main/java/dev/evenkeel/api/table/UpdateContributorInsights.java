@@ -11,7 +11,7 @@ import dev.evenkeel.environment.Clock;
 import dev.evenkeel.model.TableSettings.Insights;
 import org.jspecify.annotations.Nullable;
 
-/// Turns contributor insights on or off.
+/// Enables or disables Contributor Insights.
 final class UpdateContributorInsights implements Operation.Blocking {
   private static final String THROTTLED = "THROTTLED_KEYS";
   private static final Structure.Builder INPUT = Structure.of("UpdateContributorInsightsInput");

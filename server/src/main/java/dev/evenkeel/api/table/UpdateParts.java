@@ -4,13 +4,13 @@ import dev.evenkeel.model.ApiException;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What one UpdateTable asks to change. It makes one kind of change; few go together, and AWS has a
-/// text for each that does not.
+/// The kinds of change in one UpdateTable request. Only a few can be combined, and AWS has a
+/// specific error message for each invalid combination.
 final class UpdateParts {
   private static final String INVALID = "One or more parameter values were invalid: ";
   private static final String ALONE = " must be the only operation in the request";
 
-  /// Parts that go with no other, in the order in which AWS names them, then the others.
+  /// The kinds of change. The exclusive ones come first, in the order in which AWS reports them.
   enum Part {
     ENCRYPTION,
     TABLE_CLASS,
@@ -19,7 +19,7 @@ final class UpdateParts {
     WARM_THROUGHPUT,
     STREAM,
 
-    /// Provisioned units, or the mode that needs them.
+    /// Provisioned capacity, or a switch to provisioned mode.
     UNITS,
     ON_DEMAND,
     INDEX_CAPACITY,
@@ -39,7 +39,7 @@ final class UpdateParts {
     return given.isEmpty();
   }
 
-  /// @throws ApiException a ValidationException where two do not go together
+  /// @throws ApiException a ValidationException if the changes cannot be combined
   void checkTogether() {
     if (given.size() < 2) {
       return;

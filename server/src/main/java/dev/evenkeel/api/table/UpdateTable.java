@@ -16,11 +16,11 @@ import dev.evenkeel.model.TableSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Changes one of a table's settings. A change of capacity is in force when autoadmin has made the
-/// table ACTIVE again; maxima on demand, deletion protection, class and encryption are so at once.
-/// Global indexes are made, filled and removed while the table serves.
+/// Changes a table's settings. A capacity change takes effect when autoadmin makes the table ACTIVE
+/// again. On-demand maximums, deletion protection, table class and encryption take effect
+/// immediately. Global indexes are created, backfilled and deleted while the table stays available.
 ///
-/// Attribute definitions are of no use without an index to be created; AWS drops them, too.
+/// As on AWS, attribute definitions are ignored unless an index is created.
 final class UpdateTable implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("UpdateTableInput");
   private static final Member<List<Members>> DEFINITIONS =
@@ -147,7 +147,8 @@ final class UpdateTable implements Operation.Blocking {
         .with(Part.INDEX_SET, indexes.createsOrDeletes());
   }
 
-  /// An index that the update makes is part of it until it can be read.
+  /// Whether the update is still in progress, which includes the time until a new index becomes
+  /// readable.
   private static boolean isUnderWay(Table table, long newIndex) {
     return table.status() == Table.Status.UPDATING
         || table.derivation().globalIndexes().stream()

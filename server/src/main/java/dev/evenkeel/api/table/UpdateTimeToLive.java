@@ -13,7 +13,7 @@ import dev.evenkeel.model.Expiry;
 import dev.evenkeel.model.Table;
 import org.jspecify.annotations.Nullable;
 
-/// Turns the expiry of a table's items on or off.
+/// Enables or disables Time to Live (TTL) for a table.
 final class UpdateTimeToLive implements Operation.Blocking {
   private static final Structure.Builder SPECIFICATION = Structure.of("TimeToLiveSpecification");
   private static final Member<Boolean> ENABLED = SPECIFICATION.required("Enabled", Shape.bool());
@@ -66,7 +66,7 @@ final class UpdateTimeToLive implements Operation.Blocking {
             .end());
   }
 
-  /// What is in force or about to be; null: nothing.
+  /// Returns the active or pending TTL setting, or null if there is none.
   static @Nullable Expiry expiry(Table table) {
     return expiry(table.derivation());
   }

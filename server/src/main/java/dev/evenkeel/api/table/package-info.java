@@ -1,9 +1,11 @@
-/// Operations on tables and what belongs to them: indexes, capacity, tags, policies, expiry.
+/// Operations on tables and their indexes, capacity, tags, policies and Time to Live (TTL).
 ///
-/// Rules of what a table may be stand apart from the operations: [Tables], [KeyRules],
-/// [LocalIndexRules], [GlobalIndexRules], [ProjectionRules], [CapacityRules], [StreamRules],
-/// [EncryptionRules], [TagRules], [PolicyRules]; of changes [UpdateParts] and [GlobalIndexUpdates].
-/// Operations of features that this server lacks answer as DynamoDB does where a feature is off.
+/// Validation is separate from the operations. Table definitions are checked by [Tables],
+/// [KeyRules], [LocalIndexRules], [GlobalIndexRules], [ProjectionRules], [CapacityRules],
+/// [StreamRules], [EncryptionRules], [TagRules] and [PolicyRules]. Updates are checked by
+/// [UpdateParts] and [GlobalIndexUpdates].
+///
+/// Operations for unsupported features respond as DynamoDB does when the feature is disabled.
 @NullMarked
 package dev.evenkeel.api.table;
 

@@ -5,34 +5,35 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// The bytes of one answer: written from first to last, then read and given back array by array.
+/// The body of one response. It is written sequentially, then read and released one array at a
+/// time.
 ///
 /// ```
-/// up to 128 KB    one array, which grows
-/// above           ├── 128 KB ──┼── 128 KB ──┼── 128 KB … the last one in part ──┤
+/// up to 128 KB    a single growing array
+/// above           ├── 128 KB ──┼── 128 KB ──┼── 128 KB … last array partly filled ──┤
 /// ```
 ///
-/// So a large answer is never copied in order to grow, and its memory is free again piece by piece
-/// while it is compressed or sent. One thread at a time.
+/// A large response is therefore never copied in order to grow, and its memory is released
+/// incrementally while it is compressed or sent. Not thread-safe.
 public final class AnswerBytes extends OutputStream {
-  /// Of each array but the last.
+  /// The size of every array except the last.
   private static final int ARRAY_BYTES = AnswerMemory.ARRAY_BYTES;
 
   private final AnswerRoom room;
 
-  /// The arrays are this answer's alone, and may become others' when it was sent.
+  /// Whether this buffer owns its arrays and may return them to the pool after sending.
   private final boolean reusable;
 
-  /// Those before the last.
+  /// All arrays except the last.
   private List<byte[]> full = List.of();
 
-  /// The last array, and how much of it is written.
+  /// The last array, and the number of bytes written to it.
   private byte[] bytes;
 
   private int length;
 
-  /// @param bytes how many there will be, as far as is known
-  /// @param room to be asked before the second array and every other
+  /// @param bytes the expected size
+  /// @param room the budget to reserve from before each array after the first
   public AnswerBytes(int bytes, AnswerRoom room) {
     this.bytes = AnswerMemory.take(Math.min(bytes, ARRAY_BYTES));
     this.room = room;
@@ -46,7 +47,7 @@ public final class AnswerBytes extends OutputStream {
     this.reusable = false;
   }
 
-  /// An answer that is there already, in an array of any size that others may read too.
+  /// Wraps an existing body. The array may be of any size and may be shared with other readers.
   public static AnswerBytes of(byte[] body, int length) {
     return new AnswerBytes(body, length);
   }
@@ -55,35 +56,35 @@ public final class AnswerBytes extends OutputStream {
     return full.size() * ARRAY_BYTES + length;
   }
 
-  /// How many arrays there are.
+  /// Returns the number of arrays.
   public int arrays() {
     return full.size() + 1;
   }
 
-  /// An array that was not given back; bytes beyond [#lengthOf] do not count.
+  /// Returns an array that has not been released. Only the first [#lengthOf] bytes are valid.
   public byte[] array(int number) {
     return number < full.size() ? full.get(number) : bytes;
   }
 
-  /// How many bytes of the answer that array holds.
+  /// Returns the number of valid bytes in an array.
   public int lengthOf(int number) {
     return number < full.size() ? ARRAY_BYTES : length;
   }
 
-  /// Memory that it takes.
+  /// Returns the number of bytes allocated.
   public long held() {
     return (long) full.size() * ARRAY_BYTES + bytes.length;
   }
 
-  /// Leaves an array to other answers: nobody may look at it any more. Once at most; whoever does
-  /// not call this leaves it to the garbage collector.
+  /// Returns an array to the pool; it must not be accessed afterwards. Call at most once per array.
+  /// Arrays that are never released are garbage collected.
   public void giveBack(int number) {
     if (reusable) {
       AnswerMemory.giveBack(array(number));
     }
   }
 
-  /// All in one array, for those who want to look at it.
+  /// Returns a copy of the whole body in one array.
   public byte[] copy() {
     byte[] all = new byte[length()];
     for (int i = 0; i < arrays(); i++) {
@@ -120,7 +121,7 @@ public final class AnswerBytes extends OutputStream {
     length += count - done;
   }
 
-  /// Writes as much as the last array takes, and makes room for more.
+  /// Fills the last array and allocates space for more. Returns the number of bytes written.
   private int fill(byte[] from, int offset, int count) {
     int fits = Math.min(count, bytes.length - length);
     System.arraycopy(from, offset, bytes, length, fits);
@@ -129,9 +130,9 @@ public final class AnswerBytes extends OutputStream {
     return fits;
   }
 
-  /// Writes text of which JSON wants nothing escaped; else nothing.
+  /// Writes the text if it needs no JSON escaping; otherwise writes nothing.
   ///
-  /// @return whether it wrote
+  /// @return whether the text was written
   boolean writePlain(byte[] utf8, int offset, int count) {
     int start = length();
     int done = 0;
@@ -150,12 +151,13 @@ public final class AnswerBytes extends OutputStream {
     }
   }
 
-  /// Puts another byte in the place of one that was written.
+  /// Overwrites a previously written byte.
   void set(int at, char one) {
     array(at / ARRAY_BYTES)[at % ARRAY_BYTES] = (byte) one;
   }
 
-  /// Makes room for at least one byte, and for `count` where an array may be that large.
+  /// Allocates space for at least one more byte, and for `count` bytes if the maximum array size
+  /// allows.
   private void extend(int count) {
     if (bytes.length < ARRAY_BYTES) {
       int wanted = (int) Math.min(ARRAY_BYTES, Math.max(2L * bytes.length, (long) length + count));

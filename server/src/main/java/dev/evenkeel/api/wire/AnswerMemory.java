@@ -3,13 +3,13 @@ package dev.evenkeel.api.wire;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// Arrays of large answers that were sent, for others to be written into: what is new is zeroed
-/// first, and comes into the processor's caches at the cost of all else. Any thread.
+/// A pool of arrays for large responses. Reuse avoids zeroing new memory and evicting other data
+/// from the CPU caches. Thread-safe.
 final class AnswerMemory {
-  /// Of an array that is kept.
+  /// The size of a pooled array.
   static final int ARRAY_BYTES = 128 << 10;
 
-  /// A smaller answer takes memory of its own: an array kept for it would do little.
+  /// Smaller responses allocate their own arrays, because pooling would gain little.
   private static final int ANSWER_BYTES_MIN = 16 << 10;
 
   private static final int KEPT_MAX = 16;
@@ -19,7 +19,7 @@ final class AnswerMemory {
 
   private AnswerMemory() {}
 
-  /// At least that many bytes, which may hold anything.
+  /// Returns an array of at least this size, with arbitrary contents.
   static byte[] take(int bytes) {
     if (bytes < ANSWER_BYTES_MIN || bytes > ARRAY_BYTES) {
       return new byte[bytes];
@@ -33,7 +33,7 @@ final class AnswerMemory {
     return new byte[ARRAY_BYTES];
   }
 
-  /// Takes an array back that nobody looks at any more. Those of another size are not kept.
+  /// Returns an unused array to the pool. Arrays of other sizes are ignored.
   static void giveBack(byte[] array) {
     if (array.length != ARRAY_BYTES) {
       return;

@@ -2,34 +2,34 @@ package dev.evenkeel.api.wire;
 
 import dev.evenkeel.model.ApiException;
 
-/// The memory that one answer may take while it is gathered, written and sent. Any thread.
+/// The memory budget of one response while it is collected, serialized and sent. Thread-safe.
 ///
-/// An answer that fits one array ([#FREE_BYTES]) is not counted: those are bounded by the number of
-/// requests in flight.
+/// Responses that fit in one array ([#FREE_BYTES]) are not counted, because the number of in-flight
+/// requests already bounds them.
 @FunctionalInterface
 public interface AnswerRoom {
-  /// For answers that stay within the process.
+  /// For responses that stay within the process.
   AnswerRoom UNBOUNDED = _ -> true;
 
-  /// What an answer may always hold.
+  /// The size that a response may always use.
   int FREE_BYTES = AnswerMemory.ARRAY_BYTES;
 
-  /// Sees to it that the answer may hold that many bytes in all. Whoever gave the room takes all of
-  /// it back when the answer was sent.
+  /// Raises the response's reservation to this total. The budget's owner releases the whole
+  /// reservation after the response is sent.
   ///
-  /// @return false where there is no memory for them, or nobody waits for the answer any more; what
-  ///   was held before still is
+  /// @return false if memory is short or the client has disconnected; the existing reservation is
+  ///     kept
   boolean hold(long bytes);
 
-  /// The same for items of that many bytes, with the text that is made of them.
+  /// Reserves memory for items of this size and for their JSON.
   default boolean holdItems(long bytes) {
     return hold(2 * bytes + bytes / 2);
   }
 
-  /// Holds room for a page of items, which is shorter where memory is short.
+  /// Reserves memory for a page of items, shrinking the page if memory is short.
   ///
-  /// @param bytes of a whole page
-  /// @return the bytes at which the page is to end
+  /// @param bytes the size of a full page
+  /// @return the page size to use
   default long holdPage(long bytes) {
     long page = bytes;
     while (page > FREE_BYTES / 4 && !holdItems(page)) {
@@ -38,18 +38,18 @@ public interface AnswerRoom {
     return page;
   }
 
-  /// The same as [#hold] for an answer that cannot be made shorter.
+  /// Like [#hold], but throws on failure. For responses that cannot be shortened.
   ///
-  /// @throws ApiException a ServiceUnavailable, which clients answer by trying again
+  /// @throws ApiException a ServiceUnavailable, which clients retry
   default void require(long bytes) {
     if (!hold(bytes)) {
       throw busy();
     }
   }
 
-  /// What is answered where there is no room.
+  /// Returns the error for an exhausted budget.
   static ApiException busy() {
     return ApiException.of(
-        ApiException.Kind.SERVICE_UNAVAILABLE, "Too many large answers at once. Try again later.");
+        ApiException.Kind.SERVICE_UNAVAILABLE, "Too many concurrent large responses. Try again later.");
   }
 }

@@ -9,14 +9,14 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
 
-/// How an attribute begins, up to its value's text or elements: as it is stored and as it goes into
-/// an answer. A table's items repeat a few, so the newest ones are kept. Immutable.
+/// The prefix of an attribute, up to its value's content, in both stored and JSON form. Recently
+/// used prefixes are cached, because a table's items repeat the same few. Immutable.
 ///
 /// ```
 /// stored  = name length ‖ name ‖ tag        written = ,"name":{"S":"
 /// ```
 final class AttributeHead {
-  /// A power of two.
+  /// The cache size; must be a power of two.
   private static final int KEPT_MAX = 1 << 10;
 
   private static final int KEPT_BYTES_MAX = 64;
@@ -42,7 +42,7 @@ final class AttributeHead {
             .array();
   }
 
-  /// Takes what the reader stands before. Any thread.
+  /// Consumes the head at the reader's position. Thread-safe.
   static AttributeHead next(ItemReader in) {
     int from = in.position();
     int length = in.varint();
@@ -65,12 +65,12 @@ final class AttributeHead {
     return new AttributeHead(Arrays.copyOfRange(in.array(), from, in.position()), name, value);
   }
 
-  /// Moves the reader behind this head if it stands before it; says whether it did.
+  /// Consumes this head if it is at the reader's position. Returns whether it was.
   boolean skip(ItemReader in) {
     byte[] bytes = in.array();
     int from = in.position();
     int length = stored.length;
-    // An attribute's value may be shorter than a head is.
+    // The remaining input may be shorter than this head.
     if (length > bytes.length - from
         || !Arrays.equals(stored, 0, length, bytes, from, from + length)) {
       return false;
@@ -79,17 +79,17 @@ final class AttributeHead {
     return true;
   }
 
-  /// With the comma before it: read only.
+  /// Returns the JSON form, including the leading comma. Do not modify the array.
   byte[] written() {
     return written;
   }
 
-  /// What is to follow.
+  /// Returns the kind of value that follows.
   ValueHead value() {
     return value;
   }
 
-  /// Of the name and of the tag behind it.
+  /// Hashes the name and the tag that follows it.
   private static int hash(byte[] bytes, int from, int length) {
     int hash = length;
     for (int i = from; i <= from + length; i++) {

@@ -6,8 +6,8 @@ import dev.evenkeel.model.ApiException;
 import java.util.Arrays;
 import java.util.Base64;
 
-/// Binary values as JSON has them: Base64, as strict as AWS is. Java's decoder lets bits pass that
-/// are no part of any byte, so that two texts would be one value.
+/// Decodes Base64 binary values as strictly as AWS does. Java's decoder accepts non-zero padding
+/// bits, so two different strings could decode to the same value.
 ///
 /// Source: [RFC 4648](https://www.rfc-editor.org/rfc/rfc4648), sections 3.5 and 4
 final class Blobs {
@@ -21,7 +21,7 @@ final class Blobs {
 
   private Blobs() {}
 
-  /// @throws ApiException a SerializationException, when the text is no Base64
+  /// @throws ApiException a SerializationException if the text is not valid Base64
   static byte[] read(String text) {
     int length = text.length();
     if (length % GROUP_CHARS != 0) {
@@ -41,7 +41,7 @@ final class Blobs {
         throw ApiException.serialization("Invalid Base64 character: '" + each + "'");
       }
     }
-    // A pad stands for two bits that the character before it has left over.
+    // Each padding character leaves two unused bits in the last digit.
     int spareBits = 2 * padding;
     if (last % (1 << spareBits) != 0) {
       throw ApiException.serialization("Invalid last non-pad Base64 character dectected");

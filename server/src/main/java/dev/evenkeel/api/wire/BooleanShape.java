@@ -4,7 +4,7 @@ import dev.evenkeel.model.ApiException;
 import java.util.List;
 import tools.jackson.core.JsonParser;
 
-/// True or false.
+/// A Boolean value.
 final class BooleanShape extends Shape<Boolean> {
   static final BooleanShape INSTANCE = new BooleanShape();
 

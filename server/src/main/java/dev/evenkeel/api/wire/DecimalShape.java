@@ -3,7 +3,7 @@ package dev.evenkeel.api.wire;
 import java.util.List;
 import tools.jackson.core.JsonParser;
 
-/// A number with a fraction, as a double.
+/// A floating-point number, read as a double.
 final class DecimalShape extends Shape<Double> {
   static final DecimalShape INSTANCE = new DecimalShape();
 

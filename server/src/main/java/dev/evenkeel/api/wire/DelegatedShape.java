@@ -4,12 +4,13 @@ import dev.evenkeel.model.ApiException;
 import java.util.List;
 import tools.jackson.core.JsonParser;
 
-/// A value that is read by a [ValueReader]: an object, or a list.
+/// An object or list that is parsed by a custom [ValueReader].
 final class DelegatedShape<T> extends Shape<T> {
   final String model;
   private final ValueReader<T> reader;
 
-  /// What stands in for a value whose reader refused it, until constraints are checked.
+  /// A placeholder for a value that its reader rejected. Holds the error until constraints are
+  /// checked.
   private record Refused(ApiException problem) {}
 
   DelegatedShape(String model, ValueReader<T> reader) {
@@ -61,7 +62,7 @@ final class DelegatedShape<T> extends Shape<T> {
     return model;
   }
 
-  /// Reads on until the structure or list whose inside has that depth is closed.
+  /// Skips tokens until the object or list at this depth is closed.
   private static void skipTo(JsonParser parser, int depth) {
     while (parser.streamReadContext().getNestingDepth() >= depth) {
       if (parser.nextToken() == null) {
@@ -70,7 +71,8 @@ final class DelegatedShape<T> extends Shape<T> {
     }
   }
 
-  /// Nobody sees the stand-in: [Members] throw its problem instead.
+  /// The unchecked cast is safe because [Members] throws the error instead of returning the
+  /// placeholder.
   @SuppressWarnings("unchecked")
   private T refused(ApiException problem) {
     return (T) new Refused(problem);

@@ -4,8 +4,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/// Tells text that goes into JSON as it is from text of which something must be escaped: eight
-/// bytes at a time, since most of what a page of items answers is plain text.
+/// Detects whether text needs JSON escaping, eight bytes at a time. This is a hot path, because a
+/// page of items is mostly plain text.
 final class Escapes {
   private static final VarHandle WORDS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
@@ -15,10 +15,10 @@ final class Escapes {
 
   private Escapes() {}
 
-  /// Copies text of which JSON wants nothing escaped, where it stands in UTF-8: no control
-  /// character below U+0020, no quotation mark, no backslash.
+  /// Copies UTF-8 text that needs no JSON escaping, meaning it has no quotation marks, backslashes
+  /// or control characters below U+0020.
   ///
-  /// @return false when something has to be escaped: what was copied is then of no use
+  /// @return false if the text needs escaping; the copied bytes must then be discarded
   static boolean copyPlain(byte[] text, int from, int length, byte[] into, int at) {
     if (length < Long.BYTES) {
       return copyShort(text, from, length, into, at);
@@ -30,7 +30,7 @@ final class Escapes {
       WORDS.set(into, at + i, word);
       found |= found(word);
     }
-    // The last word may be one of which some bytes were copied already.
+    // The last word may overlap bytes that were already copied.
     long word = (long) WORDS.get(text, from + last);
     WORDS.set(into, at + last, word);
     return ((found | found(word)) & HIGH_BITS) == 0;
@@ -47,11 +47,12 @@ final class Escapes {
     return true;
   }
 
-  /// The high bit of some byte is set if and only if one of the word's bytes wants to be escaped.
+  /// Returns a word in which some byte has its high bit set if and only if a byte of the input
+  /// needs escaping.
   ///
-  /// With its second lowest bit turned over, the quotation mark stands right above the control
-  /// characters, which stay among themselves: one comparison finds both, another the backslash. To
-  /// be below a bound is to borrow from the high bit, which text above ASCII has set, as before.
+  /// Flipping bit 1 maps the quotation mark to 0x20 and keeps control characters below it, so one
+  /// subtraction detects both. A second one detects the backslash. A byte below the bound borrows
+  /// into its high bit. Non-ASCII bytes, whose high bit was already set, are masked out.
   private static long found(long word) {
     long quotes = (word ^ ONES * ('"' ^ FIRST_PLAIN)) - ONES * (FIRST_PLAIN + 1);
     long backslashes = (word ^ ONES * '\\') - ONES;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/// Reads items from JSON into their stored form, in one pass, without a tree in between.
+/// Parses JSON items directly into their stored form, in one pass and without an intermediate tree.
 public final class ItemJson {
   private static final String NO_TYPE =
       "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes";
@@ -21,22 +21,22 @@ public final class ItemJson {
       "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the"
           + " supported datatypes";
 
-  /// Names the only attribute of an item that is there to hold one value.
+  /// The attribute name of a temporary item that wraps a single value.
   private static final String ONLY = "value";
 
   private ItemJson() {}
 
-  /// Reads a map of attribute values; the parser stands at its first token.
+  /// Reads a map of attribute values. The parser must be at its first token.
   public static BinaryItem read(JsonParser parser) {
     JudgedItem item = new JudgedItem();
     map(parser, item);
     return item.finish();
   }
 
-  /// A key, and its numbers as they are written.
+  /// A key, with its numbers as spelled in the request.
   public record WrittenKey(BinaryItem key, List<String> numbers) {}
 
-  /// Reads a key of which it matters how it is written.
+  /// Reads a key and records the spelling of its numbers.
   public static WrittenKey readWritten(JsonParser parser) {
     List<String> numbers = new ArrayList<>();
     JudgedItem key = new JudgedItem(numbers);
@@ -44,7 +44,7 @@ public final class ItemJson {
     return new WrittenKey(key.finish(), numbers);
   }
 
-  /// Reads ExpressionAttributeValues, whose names are the keys of values.
+  /// Reads ExpressionAttributeValues, whose names are value placeholders.
   public static BinaryItem readSubstitutions(JsonParser parser) {
     JudgedItem item = new JudgedItem();
     expectMap(parser);
@@ -69,14 +69,14 @@ public final class ItemJson {
     return item.finish();
   }
 
-  /// Reads one attribute value; the parser stands at its first token.
+  /// Reads one attribute value. The parser must be at its first token.
   public static AttributeValue readValue(JsonParser parser) {
     JudgedItem item = new JudgedItem();
     item.name(ONLY);
     value(parser, item);
     AttributeValue value = item.finish().get(ONLY);
     if (value == null) {
-      throw new IllegalStateException("the value just written is not there");
+      throw new IllegalStateException("the value just written is missing");
     }
     return value;
   }
@@ -122,8 +122,8 @@ public final class ItemJson {
     }
   }
 
-  /// The next known type descriptor of the object, or null at its end; the parser stands at the
-  /// descriptor's value.
+  /// Advances to the value of the object's next known type descriptor and returns the descriptor,
+  /// or null at the end of the object.
   private static @Nullable String nextType(JsonParser parser) {
     for (@Nullable String name = parser.nextName(); name != null; name = parser.nextName()) {
       JsonToken token = parser.nextToken();
@@ -173,7 +173,7 @@ public final class ItemJson {
     return Blobs.read(text(parser, "java.nio.ByteBuffer"));
   }
 
-  /// Whether there is null in the place of a value.
+  /// Whether the attribute value is JSON null.
   private static boolean isNull(JsonParser parser) {
     return switch (parser.currentToken()) {
       case START_OBJECT -> false;

@@ -15,19 +15,19 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
 
-/// Writes the items of one answer as JSON straight from their stored form. Most of what a page of
-/// items costs lies here, so that nothing stands between the two but copies of bytes.
+/// Writes the items of one response as JSON, directly from their stored form. This dominates the
+/// cost of returning a page, so it does little more than copy bytes.
 ///
 /// ```
 /// item  = {"name":value,…}     value = {"S":"text"} | {"N":"text"} | {"B":"Base64"}
-///         | {"BOOL":bool} | {"NULL":true} | {"SS":[…]} | {"NS":[…]} | {"BS":[…]}
-///         | {"L":[value,…]} | {"M":item}
+///       | {"BOOL":bool} | {"NULL":true} | {"SS":[…]} | {"NS":[…]} | {"BS":[…]}
+///       | {"L":[value,…]} | {"M":item}
 /// ```
 ///
-/// Items of one answer mostly have the same attributes: what stood in a place of the item before is
-/// the first guess at what stands there now.
+/// Items in a response usually have the same attributes, so the attribute at each position is first
+/// guessed from the previous item.
 final class ItemText {
-  /// Places of an item, those of its maps among them, for which there is a guess.
+  /// The number of attribute positions that have a guess, including those in nested maps.
   private static final int GUESSES_MAX = 32;
 
   private static final Map<ValueHead, byte[]> HEADS = new EnumMap<>(ValueHead.class);
@@ -38,13 +38,13 @@ final class ItemText {
     }
   }
 
-  /// Names the only attribute of an item that is there to hold one value.
+  /// The attribute name of a temporary item that wraps a single value.
   private static final String ONLY = "value";
 
   private final AnswerBytes out;
   private final @Nullable AttributeHead[] guesses = new @Nullable AttributeHead[GUESSES_MAX];
 
-  /// The next attribute's.
+  /// The position of the next attribute.
   private int place;
 
   ItemText(AnswerBytes out) {
@@ -66,7 +66,8 @@ final class ItemText {
     value(reader);
   }
 
-  /// Each attribute begins with a comma, of which the first then becomes the brace.
+  /// Writes each attribute with a leading comma, then overwrites the first comma with the opening
+  /// brace.
   private void map(ItemReader in) {
     int start = out.length();
     int count = in.varint();
@@ -129,7 +130,7 @@ final class ItemText {
     }
   }
 
-  /// Writes what the reader stands before, and moves it behind.
+  /// Writes the element at the reader's position and advances past it.
   @FunctionalInterface
   private interface ElementWriter {
     void write(ItemText text, ItemReader in);
@@ -170,7 +171,7 @@ final class ItemText {
     in.skipBytes(length);
   }
 
-  /// Digits, of which none is escaped.
+  /// Copies a number's characters, which never need escaping.
   private void plain(ItemReader in) {
     int length = in.varint();
     out.write(in.array(), in.position(), length);

@@ -15,12 +15,11 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
-/// Parsers and generators with this server's bounds, and the texts of what can be wrong with JSON.
-///
-/// Texts are AWS's, as recorded from the service; they show the types of its own implementation.
+/// Creates JSON parsers and generators with this server's limits, and builds serialization errors.
+/// The messages were recorded from AWS, so they mention the Java types of AWS's implementation.
 public final class Json {
-  /// Levels of arrays and objects in a body. An attribute value of 32 levels needs about 70; deeper
-  /// ones must still be read so far that they can be refused as AWS does.
+  /// The maximum nesting of arrays and objects in a body. A 32-level attribute value needs about
+  /// 70. Deeper values must still parse, so that they get the same error as on AWS.
   public static final int NESTING_MAX = 500;
 
   private static final String MODEL = "com.amazonaws.dynamodb.v20120810.";
@@ -39,9 +38,9 @@ public final class Json {
 
   private Json() {}
 
-  /// A parser that stands before the first token.
+  /// Returns a parser positioned before the first token.
   ///
-  /// @throws ApiException a SerializationException when the text is not UTF-8
+  /// @throws ApiException a SerializationException if the body is not valid UTF-8
   static JsonParser parser(byte[] body) {
     if (looksLikeUtf16(body) || !UnicodeText.isWellFormed(body)) {
       throw malformed();
@@ -53,7 +52,7 @@ public final class Json {
     return FACTORY.createGenerator(ObjectWriteContext.empty(), out, JsonEncoding.UTF8);
   }
 
-  /// A member of a body that was read before, as compact JSON.
+  /// Extracts a member from an already parsed body, as compact JSON.
   static String member(byte[] body, String name) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try (JsonParser parser = parser(body);
@@ -69,7 +68,7 @@ public final class Json {
     return text.toString(UTF_8);
   }
 
-  /// JSON that is no JSON: AWS says no more than the name of the error.
+  /// Returns the error for invalid JSON. As on AWS, it has no message.
   static ApiException malformed() {
     return ApiException.of(ApiException.Kind.SERIALIZATION, null);
   }
@@ -82,18 +81,18 @@ public final class Json {
     return ApiException.serialization("Start of structure or map found where not expected");
   }
 
-  /// A list where a value of that Java type belongs.
+  /// Returns the error for a list where a value of this Java type was expected.
   static ApiException unexpectedList(String javaType) {
     return ApiException.serialization("Unrecognized collection type " + javaType);
   }
 
-  /// A scalar where a list, a map or a structure belongs.
+  /// Returns the error for a scalar where a list, map or structure was expected.
   static ApiException unexpectedScalar(boolean element) {
     return ApiException.serialization(
         element ? "Unexpected value type in payload" : "Unexpected field type");
   }
 
-  /// A token that does not convert to a scalar of that Java type.
+  /// Returns the error for a token that cannot be converted to this scalar Java type.
   static ApiException unexpected(JsonParser parser, String javaClass) {
     String simple = javaClass.substring(javaClass.lastIndexOf('.') + 1);
     return switch (parser.currentToken()) {
@@ -112,7 +111,7 @@ public final class Json {
     return MODEL + shape;
   }
 
-  /// `TableName` as error texts name it: `tableName`.
+  /// Converts a member name to the form used in error messages: `TableName` becomes `tableName`.
   static String lowerCamel(@Nullable String name) {
     if (name == null || name.isEmpty()) {
       return "";
@@ -124,8 +123,8 @@ public final class Json {
     return ApiException.serialization(token + " cannot be converted to " + simple);
   }
 
-  /// The parser would recognise UTF-16 and UTF-32 by their zero bytes or marks; the protocol knows
-  /// UTF-8 only.
+  /// Detects UTF-16 and UTF-32 by their zero bytes or byte order marks. The parser would accept
+  /// them, but the protocol allows only UTF-8.
   private static boolean looksLikeUtf16(byte[] body) {
     if (body.length < 2) {
       return false;

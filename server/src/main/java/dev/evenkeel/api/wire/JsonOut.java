@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/// Writes the body of one answer. Members whose value is null are left out.
+/// Writes the JSON body of one response. Members with null values are omitted.
 ///
 /// ```
 /// JsonOut out = JsonOut.start();
@@ -15,7 +15,7 @@ import tools.jackson.core.JsonGenerator;
 /// reply.send(Response.ok(out));
 /// ```
 ///
-/// One thread, one answer; the buffer is handed over with the response.
+/// Not thread-safe and not reusable: the response takes ownership of the buffer.
 public final class JsonOut {
   private static final int BYTES_USUAL = 1024;
 
@@ -30,27 +30,27 @@ public final class JsonOut {
     generator.writeStartObject();
   }
 
-  /// An answer whose top-level object is open.
+  /// Starts a response and opens its top-level object.
   public static JsonOut start() {
     return start(BYTES_USUAL);
   }
 
-  /// An answer of about that many bytes whose top-level object is open.
+  /// Starts a response of about this size and opens its top-level object.
   public static JsonOut start(int bytes) {
     return start(bytes, AnswerRoom.UNBOUNDED);
   }
 
-  /// The same of an answer that may be large, and takes its memory from `room`.
+  /// Starts a potentially large response that reserves its memory from `budget`.
   public static JsonOut start(int bytes, AnswerRoom room) {
     return new JsonOut(bytes, room);
   }
 
-  /// The generator beneath, for values that are written in a way of their own.
+  /// Returns the underlying generator, for values that need custom serialization.
   public JsonGenerator generator() {
     return generator;
   }
 
-  /// The name of a member whose value is written next.
+  /// Writes a member name. Its value must be written next.
   public JsonOut name(String name) {
     generator.writeName(name);
     return this;
@@ -86,7 +86,7 @@ public final class JsonOut {
     return this;
   }
 
-  /// A timestamp: seconds since 1970 with a fraction.
+  /// Writes a timestamp as fractional epoch seconds.
   public JsonOut seconds(String name, long millis) {
     generator.writeName(name);
     generator.writeNumber(BigDecimal.valueOf(millis, 3));
@@ -99,53 +99,54 @@ public final class JsonOut {
     return endArray();
   }
 
-  /// A map of attribute values: the value of a member whose name was written, or an element.
+  /// Writes a map of attribute values, after a member name or as an array element.
   public JsonOut item(BinaryItem item) {
     separate();
     items.write(item);
     return this;
   }
 
-  /// One attribute value, likewise.
+  /// Writes one attribute value, after a member name or as an array element.
   public JsonOut value(AttributeValue value) {
     separate();
     items.write(value);
     return this;
   }
 
-  /// Has the generator write all that comes before a value, which then is written past it.
+  /// Flushes the generator, including any separator, so that the next value can be written directly
+  /// to the buffer.
   private void separate() {
     generator.writeRawValue("");
     generator.flush();
   }
 
-  /// Opens the object that is the value of a member.
+  /// Opens an object as a member's value.
   public JsonOut object(String name) {
     generator.writeName(name);
     generator.writeStartObject();
     return this;
   }
 
-  /// Opens an object that is an element of an array.
+  /// Opens an object as an array element.
   public JsonOut object() {
     generator.writeStartObject();
     return this;
   }
 
-  /// Closes the object opened last.
+  /// Closes the current object.
   public JsonOut end() {
     generator.writeEndObject();
     return this;
   }
 
-  /// Opens the array that is the value of a member.
+  /// Opens an array as a member's value.
   public JsonOut array(String name) {
     generator.writeName(name);
     generator.writeStartArray();
     return this;
   }
 
-  /// Closes the array opened last.
+  /// Closes the current array.
   public JsonOut endArray() {
     generator.writeEndArray();
     return this;
@@ -158,7 +159,7 @@ public final class JsonOut {
     return this;
   }
 
-  /// What was written, complete after [#finish].
+  /// Returns the body, which is complete after [#finish].
   public AnswerBytes body() {
     return body;
   }

@@ -18,8 +18,8 @@ import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 
-/// A small JSON text within a request as a value: a `Map`, a `List`, a `String`, a `BigDecimal`, a
-/// `Boolean` or null.
+/// Converts a small JSON document embedded in a request to and from a tree of `Map`, `List`,
+/// `String`, `BigDecimal`, `Boolean` and null.
 public final class JsonTree {
   private static final int NESTING_MAX = 20;
   private static final JsonFactory FACTORY =
@@ -31,7 +31,8 @@ public final class JsonTree {
 
   private JsonTree() {}
 
-  /// @throws JacksonException where the text is no JSON, names a member twice, or is too deep
+  /// @throws JacksonException if the text is invalid JSON, has a duplicate member or is nested too
+  ///     deeply
   public static @Nullable Object read(String text) {
     try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
       @Nullable JsonToken first = parser.nextToken();
@@ -46,7 +47,7 @@ public final class JsonTree {
     }
   }
 
-  /// Without whitespace.
+  /// Serializes a value without whitespace.
   public static String write(@Nullable Object value) {
     StringWriter text = new StringWriter();
     try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
@@ -55,7 +56,7 @@ public final class JsonTree {
     return text.toString();
   }
 
-  /// The value whose first token the parser stands at.
+  /// Reads the value that starts at the parser's current token.
   public static @Nullable Object value(JsonParser parser) {
     return switch (parser.currentToken()) {
       case START_OBJECT -> {

@@ -21,28 +21,28 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
 
-/// An item while it is read: written until the first thing that is wrong with it. That is kept, and
-/// what follows is no longer written, so that the rest can still be read for its JSON types: these
-/// count before what an item may not hold.
+/// Builds an item during parsing, and stops writing at the first validation error. The error is
+/// deferred so that the rest of the input can still be checked for JSON type errors, which take
+/// precedence.
 final class JudgedItem {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
   private final ItemWriter writer = new ItemWriter();
   private @Nullable ApiException problem;
 
-  /// Numbers as they are written, where that is wanted.
+  /// Collects numbers as spelled in the request; null if not needed.
   private final @Nullable List<String> numbers;
 
   JudgedItem() {
     this(null);
   }
 
-  /// @param numbers takes the numbers, as they are written
+  /// @param numbers receives the numbers as spelled in the request
   JudgedItem(@Nullable List<String> numbers) {
     this.numbers = numbers;
   }
 
-  /// @param found a ValidationException; the first one counts
+  /// @param found a ValidationException; only the first is kept
   void refuse(ApiException found) {
     if (found.kind() != ApiException.Kind.VALIDATION) {
       throw found;
@@ -56,15 +56,15 @@ final class JudgedItem {
     refuse(ApiException.validation(text));
   }
 
-  /// Says of what the problem is.
+  /// Prefixes the error message, if there is one, with context.
   void explain(String before) {
     if (problem != null) {
       problem = ApiException.validation(before + problem.getMessage());
     }
   }
 
-  /// @throws ApiException a ValidationException, when anything was wrong; a SerializationException,
-  ///   when a name came twice
+  /// @throws ApiException a ValidationException if the item is invalid, or a SerializationException
+  ///     if it has a duplicate name
   BinaryItem finish() {
     if (problem != null) {
       throw problem;
@@ -159,8 +159,8 @@ final class JudgedItem {
     end();
   }
 
-  /// The elements of a set, one of which comes twice, as AWS shows them: what comes before it for
-  /// the second time is sorted, the rest is as it came.
+  /// Orders the elements of a set with a duplicate as AWS's error message does: sorted up to the
+  /// first repetition, then in their original order.
   private static <T> List<T> repeating(List<T> elements, Comparator<T> order) {
     Set<T> sorted = new TreeSet<>(order);
     int repeated = 0;

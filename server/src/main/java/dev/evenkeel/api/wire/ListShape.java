@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/// A list of one shape, with a range of lengths. An element that is JSON null violates it.
+/// A list with one element shape and a length range. JSON null elements are invalid.
 final class ListShape<E> extends Shape<List<E>> {
-  /// How many elements of a list an error's text shows.
+  /// The maximum number of elements shown in an error message.
   private static final int SHOWN_MAX = 100;
 
   final Shape<E> element;
@@ -48,7 +48,8 @@ final class ListShape<E> extends Shape<List<E>> {
     return Violations.ofLength(value.size(), min, max);
   }
 
-  /// What an element violates is said of the list; what lies within an element, of its own path.
+  /// Reports an element's own violations at the list's path, and nested violations at the element's
+  /// path.
   @Override
   void checkWithin(List<E> value, Violations violations) {
     boolean told = false;
@@ -83,7 +84,7 @@ final class ListShape<E> extends Shape<List<E>> {
     return text.append(']').toString();
   }
 
-  /// Nobody sees it: the list violates its shape.
+  /// The null never reaches an operation, because the list fails validation.
   @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
   private static <T> T absent() {
     return null;

@@ -9,10 +9,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/// A map of one shape, with a range of sizes, in the order of the body. An entry whose value is
-/// JSON null violates it.
+/// A map with one value shape and a size range, in request order. JSON null values are invalid.
 final class MapShape<V> extends Shape<SequencedMap<String, V>> {
-  /// How many entries of a map an error's text shows.
+  /// The maximum number of entries shown in an error message.
   private static final int SHOWN_MAX = 100;
 
   final Shape<String> key;
@@ -56,7 +55,7 @@ final class MapShape<V> extends Shape<SequencedMap<String, V>> {
     return Violations.ofLength(entries.size(), min, max);
   }
 
-  /// What a key violates is said of the map, what a value violates of its own path.
+  /// Reports a key's violations at the map's path, and a value's violations at the entry's path.
   @Override
   void checkWithin(SequencedMap<String, V> entries, Violations violations) {
     boolean told = false;
@@ -101,7 +100,7 @@ final class MapShape<V> extends Shape<SequencedMap<String, V>> {
     return text.append('}').toString();
   }
 
-  /// Nobody sees it: the map violates its shape.
+  /// The null never reaches an operation, because the map fails validation.
   @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
   private static <T> T absent() {
     return null;

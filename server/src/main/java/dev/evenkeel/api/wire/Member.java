@@ -1,7 +1,7 @@
 package dev.evenkeel.api.wire;
 
-/// A member of a [Structure]: its name, its shape, and the key under which [Members] holds its
-/// value.
+/// A member of a [Structure], with its name and shape. Also serves as the key for looking up its
+/// value in [Members].
 ///
 /// @param <T> the Java type of its value
 public final class Member<T> {
@@ -9,7 +9,7 @@ public final class Member<T> {
   private final Shape<T> shape;
   private final boolean required;
 
-  /// Its place in the structure, from 0.
+  /// The member's zero-based position in the structure.
   final int ordinal;
 
   Member(String name, Shape<T> shape, boolean required, int ordinal) {

@@ -3,18 +3,17 @@ package dev.evenkeel.api.wire;
 import dev.evenkeel.model.ApiException;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a structure as one request gave them. Immutable once read.
+/// The member values of a structure, parsed from one request. Immutable after parsing.
 ///
-/// A member of which a delegated value is wrong in itself (an item, say) throws that when it is
-/// asked for: so the order in which an operation asks is the order in which mistakes count.
+/// An error inside a delegated value, such as an item, is thrown when its member is read. The order
+/// in which an operation reads members therefore determines which error the client sees.
 public final class Members {
   private final Structure structure;
 
-  /// By ordinal; null where absent.
+  /// Indexed by ordinal; null for absent members.
   private final @Nullable Object[] values;
 
-  /// By ordinal: what a delegated value within the member found wrong in itself. Null while nothing
-  /// is wrong.
+  /// The deferred errors of delegated values, indexed by ordinal. Null if there are none.
   private @Nullable ApiException @Nullable [] problems;
 
   Members(Structure structure, int size) {
@@ -22,17 +21,17 @@ public final class Members {
     this.values = new @Nullable Object[size];
   }
 
-  /// The member's value, or null when the request does not have it.
+  /// Returns the member's value, or null if it is absent.
   ///
-  /// @throws ApiException a ValidationException, when a delegated value in it is wrong in itself
+  /// @throws ApiException a ValidationException if the member contains an invalid delegated value
   public <T> @Nullable T get(Member<T> member) {
     requireSound(member);
     return raw(member);
   }
 
-  /// Judges a member whose value is of no use yet.
+  /// Validates a member whose value is not needed yet.
   ///
-  /// @throws ApiException as [#get]
+  /// @throws ApiException in the same cases as [#get]
   public void requireSound(Member<?> member) {
     checkOwner(member);
     @Nullable ApiException problem = problems == null ? null : problems[member.ordinal];
@@ -41,13 +40,13 @@ public final class Members {
     }
   }
 
-  /// The member's value, or `absent` when the request does not have it.
+  /// Returns the member's value, or `absent` if the request omits it.
   public <T> T get(Member<T> member, T absent) {
     @Nullable T value = get(member);
     return value == null ? absent : value;
   }
 
-  /// The value of a member that is required, or was found present.
+  /// Returns the value of a member that is required or known to be present.
   public <T> T need(Member<T> member) {
     @Nullable T value = get(member);
     if (value == null) {
@@ -65,7 +64,7 @@ public final class Members {
     values[member.ordinal] = value;
   }
 
-  /// The member's value, whatever is wrong with it.
+  /// Returns the member's value without checking for deferred errors.
   @SuppressWarnings("unchecked")
   <T> @Nullable T raw(Member<T> member) {
     return (T) values[member.ordinal];

@@ -5,9 +5,8 @@ import java.util.function.LongFunction;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.exc.InputCoercionException;
 
-/// A whole number with a range. As AWS does, a fraction is cut off; a number beyond the type's
-/// range becomes the nearest that the type has, so that it fails the range or is absurd in its own
-/// right.
+/// An integer with a range. As on AWS, fractions are truncated. A number outside the type's range
+/// is clamped to it, so it either fails the range check or remains an extreme value.
 ///
 /// @param <T> Integer or Long
 public final class NumberShape<T extends Number> extends Shape<T> {

@@ -4,35 +4,36 @@ import java.util.List;
 import java.util.SequencedMap;
 import tools.jackson.core.JsonParser;
 
-/// What a member's value must look like: its JSON type, and the constraints of the service model.
+/// Describes a member's value: its JSON type and its constraints in the service model.
 ///
-/// @param <T> the Java type of a value that was read
+/// @param <T> the Java type of the parsed value
 public abstract class Shape<T> {
   /// No upper bound.
   static final int UNBOUNDED = Integer.MAX_VALUE;
 
   Shape() {}
 
-  /// Reads the value that starts at the parser's current token, which is never null or JSON null,
-  /// and leaves the parser at its last token.
+  /// Reads the value that starts at the parser's current token and leaves the parser at its last
+  /// token. The current token is never null or JSON null.
   ///
-  /// @param element the value is an element of a list or map, not a member of a structure
+  /// @param element whether the value is an element of a list or map, as opposed to a structure
+  ///     member
   /// @throws dev.evenkeel.model.ApiException a SerializationException for a wrong JSON type
   abstract T read(JsonParser parser, boolean element);
 
-  /// The constraints of a value itself, in the order in which AWS's texts list them together.
+  /// Returns the shape's own constraints, in the order in which AWS's messages list them.
   abstract List<String> constraints();
 
-  /// Those of its own constraints that a value violates, in the order in which texts name them one
-  /// by one.
+  /// Returns the shape's own constraints that a value violates, in the order in which they are
+  /// reported.
   abstract List<String> violated(T value);
 
-  /// Adds what is wrong with the parts of a value.
+  /// Adds the violations in a value's elements or members.
   void checkWithin(T value, Violations violations) {
-    // Most have none.
+    // Most shapes have no nested values.
   }
 
-  /// Adds what is wrong with a value by the constraints of this shape.
+  /// Adds all violations of this shape's constraints, including nested ones.
   final void check(T value, Violations violations) {
     List<String> violated = violated(value);
     if (!violated.isEmpty()) {
@@ -41,15 +42,15 @@ public abstract class Shape<T> {
     checkWithin(value, violations);
   }
 
-  /// A value as error texts show it.
+  /// Formats a value for an error message.
   public String shown(T value) {
     return String.valueOf(value);
   }
 
-  /// The Java type by which AWS's texts name this shape.
+  /// Returns the Java type name that AWS's messages use for this shape.
   abstract String javaType();
 
-  /// A string without bounds.
+  /// A string of any length.
   public static StringShape string() {
     return string(0, UNBOUNDED);
   }
@@ -64,22 +65,22 @@ public abstract class Shape<T> {
     return new StringShape(min, max, true, List.of());
   }
 
-  /// One of these values, in the order in which AWS's error texts list them.
+  /// One of these values, given in the order in which AWS's error messages list them.
   public static StringShape enumeration(String... values) {
     return new StringShape(0, UNBOUNDED, false, List.of(values));
   }
 
-  /// The name or the ARN of a table, in an operation on tables.
+  /// A table name or ARN in a table operation.
   public static Shape<String> tableName() {
     return TableNameShape.OF_TABLES;
   }
 
-  /// The name or the ARN of a table, in an operation on items.
+  /// A table name or ARN in an item operation.
   public static Shape<String> itemsTableName() {
     return TableNameShape.OF_ITEMS;
   }
 
-  /// Whether a table may have that name.
+  /// Whether this is a valid table name.
   public static boolean isTableName(String name) {
     return TableNameShape.isName(name);
   }
@@ -99,12 +100,12 @@ public abstract class Shape<T> {
     return number(Long.MIN_VALUE);
   }
 
-  /// A time in seconds since 1970.
+  /// A timestamp in epoch seconds.
   public static Shape<Long> timestamp() {
     return TimestampShape.INSTANCE;
   }
 
-  /// A number with a fraction.
+  /// A floating-point number.
   public static Shape<Double> decimal() {
     return DecimalShape.INSTANCE;
   }
@@ -132,9 +133,9 @@ public abstract class Shape<T> {
     return new MapShape<>(key, value, min, max);
   }
 
-  /// A value that `reader` reads on its own, such as an item.
+  /// A value with a custom reader, such as an item.
   ///
-  /// @param model the shape in the service model that this stands for
+  /// @param model the name of the corresponding shape in the service model
   public static <T> Shape<T> delegated(String model, ValueReader<T> reader) {
     return new DelegatedShape<>(model, reader);
   }

@@ -5,9 +5,9 @@ import java.util.List;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/// A string with a range of lengths, the pattern of names, or a set of values.
+/// A string constrained by a length range, the name pattern or a set of enum values.
 public final class StringShape extends Shape<String> {
-  /// The only pattern that the implemented part of the model has.
+  /// The only pattern that shapes enforce.
   static final String NAME_PATTERN = "[a-zA-Z0-9_.-]+";
 
   final int min;
@@ -53,7 +53,7 @@ public final class StringShape extends Shape<String> {
     return name ? withPattern(ofLength, value) : ofLength;
   }
 
-  /// What a name violates: its length, then the pattern.
+  /// Returns the constraints that a name violates: first its length, then the pattern.
   static List<String> withPattern(List<String> ofLength, String name) {
     if (isName(name)) {
       return ofLength;
@@ -79,7 +79,7 @@ public final class StringShape extends Shape<String> {
     return "Member must satisfy regular expression pattern: " + NAME_PATTERN;
   }
 
-  /// Whether it has characters, and all are those of names.
+  /// Whether the value is non-empty and contains only characters that are valid in names.
   static boolean isName(String value) {
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);

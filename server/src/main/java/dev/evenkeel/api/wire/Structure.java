@@ -10,23 +10,23 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/// A structure of named members: the input of an operation, or a part of one. Declared once, as a
-/// constant, in the order of the service model.
+/// A structure of named members: an operation's input or a part of it. Declare it once, as a
+/// constant, with its members in service model order.
 public final class Structure extends Shape<Members> {
-  /// How the model names the input of an operation: by the operation, and this.
+  /// The suffix that the service model appends to an operation's name to name its input.
   private static final String INPUT = "Input";
 
   private final String name;
   private final List<Member<?>> members;
   private final Map<String, Member<?>> byName;
 
-  /// In the order in which they are checked and named: that of a Java `HashMap` of their names in
-  /// camelCase, which is what AWS walks through.
+  /// The members in validation order. To match AWS, this is the iteration order of a Java `HashMap`
+  /// of their camelCase names.
   private final List<Member<?>> checked;
 
   private final Wording wording;
 
-  /// Shared by all that have no member, so that a body of millions of `{}` stays small in memory.
+  /// Shared by all empty objects, so that a body with millions of `{}` uses little memory.
   private final Members none;
 
   private Structure(String name, List<Member<?>> members) {
@@ -46,7 +46,7 @@ public final class Structure extends Shape<Members> {
         Wording.of(name.endsWith(INPUT) ? name.substring(0, name.length() - INPUT.length()) : name);
   }
 
-  /// @param name its name in the service model
+  /// @param name the structure's name in the service model
   public static Builder of(String name) {
     return new Builder(name);
   }
@@ -56,14 +56,15 @@ public final class Structure extends Shape<Members> {
     return name;
   }
 
-  /// In the order of declaration.
+  /// Returns the members in declaration order.
   public List<Member<?>> members() {
     return members;
   }
 
-  /// Reads and checks the body of a request.
+  /// Parses and validates a request body.
   ///
-  /// @throws ApiException a SerializationException or a ValidationException, see the package
+  /// @throws ApiException a SerializationException or ValidationException, as described in the
+  ///     package documentation
   public Members read(byte[] body) {
     Members read = parse(body);
     Violations violations = new Violations(wording, body);
@@ -184,7 +185,7 @@ public final class Structure extends Shape<Members> {
 
   /// Collects the members of a structure.
   public static final class Builder {
-    /// Members seen are bits of a long.
+    /// Limited because the members already seen are tracked in a 64-bit mask.
     private static final int MEMBERS_MAX = Long.SIZE;
 
     private final String name;
@@ -194,12 +195,12 @@ public final class Structure extends Shape<Members> {
       this.name = name;
     }
 
-    /// Declares a member that every request must have.
+    /// Declares a required member.
     public <T> Member<T> required(String member, Shape<T> shape) {
       return add(member, shape, true);
     }
 
-    /// Declares a member that a request may have.
+    /// Declares an optional member.
     public <T> Member<T> optional(String member, Shape<T> shape) {
       return add(member, shape, false);
     }

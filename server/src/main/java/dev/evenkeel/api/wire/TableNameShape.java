@@ -4,11 +4,11 @@ import dev.evenkeel.model.Limits;
 import java.util.List;
 import tools.jackson.core.JsonParser;
 
-/// The name of a table, or its ARN. The model bounds both by one shape of 1–1024 characters; the
-/// service then holds what is no ARN against the rules of names.
+/// A table name or ARN. The service model only limits it to 1–1024 characters. AWS additionally
+/// applies the naming rules to any value that is not an ARN.
 ///
-/// Operations on tables measure a name in UTF-16 units, those on items in characters, which see
-/// first whether there is a name at all.
+/// Table operations measure the length in UTF-16 units. Item operations measure it in code points,
+/// and check for an empty name first.
 final class TableNameShape extends Shape<String> {
   static final TableNameShape OF_TABLES = new TableNameShape(false);
   static final TableNameShape OF_ITEMS = new TableNameShape(true);

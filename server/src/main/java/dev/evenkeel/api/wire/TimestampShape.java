@@ -3,7 +3,7 @@ package dev.evenkeel.api.wire;
 import java.util.List;
 import tools.jackson.core.JsonParser;
 
-/// A time as a number of seconds since 1970, fractions allowed; read as milliseconds.
+/// A timestamp in fractional epoch seconds, parsed into milliseconds.
 final class TimestampShape extends Shape<Long> {
   static final TimestampShape INSTANCE = new TimestampShape();
   private static final double MILLIS = 1_000;

@@ -4,11 +4,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/// Tells JSON that Unicode can hold from JSON that only looks like it. The parser lets two things
-/// pass that would come back changed, or make two keys one: bytes that spell a character longer
-/// than UTF-8 does, and the escape of one half of a surrogate pair.
+/// Checks that a JSON body is well-formed Unicode. The parser accepts overlong UTF-8 encodings and
+/// escapes of unpaired surrogates. Either would be returned altered, or would make two different
+/// keys collide.
 ///
-/// One pass, before the parser's. Source: RFC 3629, section 4; RFC 8259, section 7.
+/// Runs as a separate pass before parsing. Source: RFC 3629, section 4; RFC 8259, section 7.
 final class UnicodeText {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
@@ -16,14 +16,14 @@ final class UnicodeText {
   private static final long HIGH_BITS = 0x8080808080808080L;
   private static final long BACKSLASHES = ONES * '\\';
 
-  /// `\\uXXXX`.
+  /// The length of a Unicode escape: a backslash, `u` and four hex digits.
   private static final int UNIT_ESCAPE_BYTES = 6;
 
   private static final int MALFORMED = -1;
 
   private UnicodeText() {}
 
-  /// Whether the bytes are UTF-8 and each escaped surrogate has its other half.
+  /// Whether the bytes are valid UTF-8 and every escaped surrogate is paired.
   static boolean isWellFormed(byte[] json) {
     int at = afterPlain(json, 0);
     while (at < json.length) {
@@ -63,7 +63,7 @@ final class UnicodeText {
   private static int afterEscape(byte[] json, int at) {
     int unit = escapedUnit(json, at);
     if (unit < 0) {
-      // Another escape, or one that the parser will refuse.
+      // A different kind of escape, or an invalid one that the parser will reject.
       return at + 1 < json.length && json[at + 1] >= 0 ? at + 2 : at + 1;
     }
     int next = at + UNIT_ESCAPE_BYTES;
@@ -78,7 +78,7 @@ final class UnicodeText {
     return pair ? next + UNIT_ESCAPE_BYTES : MALFORMED;
   }
 
-  /// The UTF-16 unit whose escape begins there, or a negative number.
+  /// Returns the UTF-16 unit escaped at this position, or a negative number if there is none.
   private static int escapedUnit(byte[] json, int at) {
     if (at + UNIT_ESCAPE_BYTES > json.length || json[at] != '\\' || json[at + 1] != 'u') {
       return -1;
@@ -94,7 +94,7 @@ final class UnicodeText {
     return unit;
   }
 
-  /// Skips characters of two bytes, which most scripts have that are neither Latin nor of Asia.
+  /// Skips two-byte characters, which are used by most scripts other than Latin and Asian ones.
   private static int afterPair(byte[] json, int from) {
     int at = from;
     while (at + 1 < json.length && isPair(json[at], json[at + 1])) {
@@ -103,7 +103,8 @@ final class UnicodeText {
     return at;
   }
 
-  /// Whether the two bytes, `11000010` at least and `10……`, are a character.
+  /// Whether the bytes form a valid two-byte character: a lead byte from 0xc2 to 0xdf and a
+  /// continuation byte.
   private static boolean isPair(byte first, byte second) {
     return first >= (byte) 0xc2 && first < (byte) 0xe0 && second < (byte) 0xc0;
   }
@@ -126,7 +127,8 @@ final class UnicodeText {
     return at + length;
   }
 
-  /// Bytes of a character that begins with that byte above 0x7f; 0 where none does.
+  /// Returns the length of the character that starts with this non-ASCII byte, or 0 if the byte is
+  /// not a valid lead byte.
   private static int length(int first) {
     if (first < 0xc2 || first > 0xf4) {
       return 0;

@@ -2,7 +2,7 @@ package dev.evenkeel.api.wire;
 
 import dev.evenkeel.codec.ItemReader;
 
-/// How an attribute value begins: all of it where its type says all.
+/// The JSON prefix of an attribute value. For Booleans and null, this is the whole value.
 enum ValueHead {
   S("{\"S\":\""),
   N("{\"N\":\""),
@@ -22,12 +22,12 @@ enum ValueHead {
     this.json = json;
   }
 
-  /// As it goes into an answer: ASCII.
+  /// Returns the prefix as ASCII JSON.
   String json() {
     return json;
   }
 
-  /// That of the value which the reader stands before, whose tag it then has behind it.
+  /// Consumes the tag at the reader's position and returns its head.
   static ValueHead next(ItemReader in) {
     ValueHead head =
         switch (in.type()) {

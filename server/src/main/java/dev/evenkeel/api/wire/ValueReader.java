@@ -2,18 +2,18 @@ package dev.evenkeel.api.wire;
 
 import tools.jackson.core.JsonParser;
 
-/// Reads a value from JSON in a way of its own.
+/// A custom parser for a JSON value.
 ///
-/// @param <T> the type of what is read
+/// @param <T> the type of the parsed value
 @FunctionalInterface
 public interface ValueReader<T> {
-  /// Reads the value that starts at the parser's current token, an object's or a list's first, and
-  /// leaves the parser at its last token.
+  /// Reads the object or list that starts at the parser's current token and leaves the parser at
+  /// its last token.
   ///
-  /// A ValidationException is kept until somebody asks for the value, see [Members]; the parser may
-  /// then stand anywhere within it.
+  /// A ValidationException is deferred until the value is accessed; see [Members]. When throwing
+  /// one, the reader may leave the parser anywhere inside the value.
   ///
-  /// @throws dev.evenkeel.model.ApiException a SerializationException for a wrong JSON type, a
-  ///   ValidationException for what the value may not hold
+  /// @throws dev.evenkeel.model.ApiException a SerializationException for a wrong JSON type, or a
+  ///     ValidationException for invalid content
   T read(JsonParser parser);
 }

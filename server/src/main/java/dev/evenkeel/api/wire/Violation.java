@@ -5,12 +5,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A constraint that a value of a request does not satisfy.
+/// A constraint that a request value violates.
 ///
-/// @param path from the input down to the value: a [Member], or the index or key of an element and
-///   the word `member`
-/// @param value as texts show it; null where there is none
-/// @param constraint as texts name it
+/// @param path the steps from the input to the value; each is a [Member], or an element's index or
+///     key followed by the word `member`
+/// @param value the value as shown in the message, or null if it is absent
+/// @param constraint the constraint as worded in the message
 record Violation(List<Object> path, @Nullable String value, String constraint) {
   static final String ABSENT = "Member must not be null";
 
@@ -22,7 +22,7 @@ record Violation(List<Object> path, @Nullable String value, String constraint) {
     return constraint.equals(ABSENT);
   }
 
-  /// Whether the value is too short or too long, too small or too large.
+  /// Whether the value violates a length or range constraint.
   boolean isOfBounds() {
     return constraint.startsWith("Member must have ");
   }
@@ -32,7 +32,7 @@ record Violation(List<Object> path, @Nullable String value, String constraint) {
     return isOfBounds() && constraint.contains(" greater than ");
   }
 
-  /// The member that has the value, itself or in an element.
+  /// Returns the name of the innermost member that contains the value.
   String member() {
     for (Object step : path.reversed()) {
       if (step instanceof Member<?> member) {
@@ -42,7 +42,8 @@ record Violation(List<Object> path, @Nullable String value, String constraint) {
     throw new IllegalStateException("an input has no constraints of its own");
   }
 
-  /// With the member in camelCase and its value: `Value 'ab' at 'tableName' failed to satisfy …`.
+  /// Formats the message with the value and camelCase member names: `Value 'ab' at 'tableName'
+  /// failed to satisfy …`.
   String text() {
     return text(value, at(member -> Json.lowerCamel(member.name())), constraint);
   }
@@ -51,7 +52,8 @@ record Violation(List<Object> path, @Nullable String value, String constraint) {
     return failed(value == null ? "Value null" : "Value '" + value + "'", at, constraint);
   }
 
-  /// With the member as on the wire and no value: `Value at 'TableName' failed to satisfy …`.
+  /// Formats the message with wire member names and no value: `Value at 'TableName' failed to
+  /// satisfy …`.
   String bareText() {
     return failed("Value", at(Member::name), constraint);
   }

@@ -6,27 +6,28 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Where the check of one request stands, and the constraints that the request violates.
+/// Collects the constraint violations of one request, and tracks the path currently being
+/// validated.
 public final class Violations {
   private static final int PATH_MAX = 64;
 
-  /// As many are named; what follows is not looked for.
+  /// Validation stops after this many violations.
   static final int NAMED_MAX = 10;
 
-  /// Characters of a value that are shown, so that an answer stays small.
+  /// The maximum number of characters shown for a value, to keep the response small.
   static final int SHOWN_MAX = 2_048;
 
   private final Wording wording;
   private final byte[] body;
 
-  /// From the request down to what is being checked, as in [Violation#path].
+  /// The path from the request to the value being checked, as in [Violation#path].
   private final Object[] path = new Object[PATH_MAX];
 
   private int depth;
   private @Nullable List<Violation> found;
   private @Nullable ApiException postponed;
 
-  /// @param body of the request, as it came
+  /// @param body the raw request body
   Violations(Wording wording, byte[] body) {
     this.wording = wording;
     this.body = body;
@@ -40,7 +41,7 @@ public final class Violations {
     return "Member must have length less than or equal to " + max;
   }
 
-  /// The bound that a length violates, if it does.
+  /// Returns the bound that a length violates, if any.
   static List<String> ofLength(int length, int min, int max) {
     if (length < min) {
       return List.of(lengthAtLeast(min));
@@ -48,7 +49,7 @@ public final class Violations {
     return length > max ? List.of(lengthAtMost(max)) : List.of();
   }
 
-  /// The bounds of a length that the model has, as a list that may grow.
+  /// Returns a mutable list of the length constraints for these bounds.
   static List<String> lengthBetween(int min, int max) {
     List<String> constraints = new ArrayList<>();
     if (max < Shape.UNBOUNDED) {
@@ -60,12 +61,12 @@ public final class Violations {
     return constraints;
   }
 
-  /// What follows is about that member of what it was about.
+  /// Descends into a member of the current value.
   void enter(Member<?> member) {
     path[depth++] = member;
   }
 
-  /// What follows is about that element of what it was about.
+  /// Descends into an element of the current value.
   void enterElement(String indexOrKey) {
     path[depth++] = indexOrKey;
     path[depth++] = "member";
@@ -79,20 +80,20 @@ public final class Violations {
     depth -= 2;
   }
 
-  /// A required member has no value.
+  /// Records that a required value is missing.
   void addAbsent() {
     add(null, Violation.ABSENT);
   }
 
-  /// Adds what one value violates.
+  /// Records the violations of one value.
   ///
-  /// @param constraints in the order in which they are named; not empty
+  /// @param constraints the violated constraints in reporting order; not empty
   void add(String value, List<String> constraints) {
     int named = wording.namesAllOfOneValue() ? constraints.size() : 1;
     constraints.subList(0, named).forEach(constraint -> add(value, constraint));
   }
 
-  /// Part of a value violates one of several constraints, which the text lists all.
+  /// Records that an element or key is invalid. The message lists all of its constraints.
   void addOfPart(String value, String what, List<String> constraints) {
     add(value, what + " must satisfy constraint: [" + String.join(", ", constraints) + "]");
   }
@@ -107,31 +108,32 @@ public final class Violations {
     }
   }
 
-  /// The member of the request that is being checked, as it came.
+  /// Returns the top-level member being checked, as JSON from the request.
   String asGiven() {
     return Json.member(body, path[0].toString());
   }
 
-  /// Keeps what a delegated value found wrong in itself, until it is taken; the first one counts.
+  /// Defers an error from a delegated value until [#takePostponed] is called. Only the first error
+  /// is kept.
   void postpone(ApiException problem) {
     if (postponed == null) {
       postponed = problem;
     }
   }
 
-  /// What was postponed since the last call, or null.
+  /// Returns and clears the deferred error, or returns null if there is none.
   @Nullable ApiException takePostponed() {
     @Nullable ApiException taken = postponed;
     postponed = null;
     return taken;
   }
 
-  /// Whether no other would be named.
+  /// Whether the limit on reported violations has been reached.
   boolean isFull() {
     return found != null && found.size() == NAMED_MAX;
   }
 
-  /// @throws ApiException a ValidationException, when anything was added
+  /// @throws ApiException a ValidationException if any violation was recorded
   void throwAny() {
     if (found != null) {
       throw wording.ofConstraints(found);

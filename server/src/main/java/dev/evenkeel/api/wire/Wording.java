@@ -6,17 +6,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// How AWS words what is wrong with a request of an operation. The one place that knows which
-/// operation puts `1 validation error detected: ` before which kind of error, which of several
-/// violated constraints it names, and how it spells their members.
+/// Formats validation errors as AWS does for each operation. This class alone decides which errors
+/// get the prefix `1 validation error detected: `, which violated constraints are reported, and how
+/// member names are spelled.
 ///
-/// | kind of error                               | counted as `1 validation error detected` |
-/// |---------------------------------------------|------------------------------------------|
-/// | a member violates a constraint              | by every operation                       |
-/// | anything else that the request alone shows  | by PutItem, UpdateItem, DeleteItem       |
-/// | what needs the table to be seen, or an item | by none                                  |
+/// ```
+/// kind of error                            operations that add the prefix
+/// a member violates a constraint           all
+/// other errors in the request itself       PutItem, UpdateItem, DeleteItem
+/// errors that depend on a table or item    none
+/// ```
 public final class Wording {
-  /// What UpdateItem lists where it has a value for `ReturnValues` that it does not know.
+  /// The values that UpdateItem lists when `ReturnValues` is invalid.
   private static final List<String> UPDATE_RETURN_VALUES =
       List.of("ALL_OLD", "UPDATED_OLD", "ALL_NEW", "UPDATED_NEW", "NONE");
 
@@ -34,12 +35,12 @@ public final class Wording {
         };
   }
 
-  /// @param operation as in `X-Amz-Target`, behind the dot
+  /// @param operation the part of `X-Amz-Target` after the dot
   public static Wording of(String operation) {
     return new Wording(operation);
   }
 
-  /// An error that the request alone shows, as the operation tells it.
+  /// Formats an error that was detected from the request alone.
   public ApiException ofRequest(ApiException error) {
     return switch (operation) {
       case "PutItem", "UpdateItem", "DeleteItem" -> error.counted();
@@ -47,25 +48,25 @@ public final class Wording {
     };
   }
 
-  /// A constraint that the service holds a member to and the model does not.
+  /// Returns the error for a constraint that AWS enforces but the service model does not declare.
   ///
-  /// @param value as the text shows it; null where there is none
-  /// @param path of the member, as on the wire
+  /// @param value the value as shown in the message, or null if it is absent
+  /// @param path the member's path, using wire names
   public static ApiException ofConstraint(@Nullable String value, String path, String constraint) {
     String at =
         Arrays.stream(path.split("\\.")).map(Json::lowerCamel).collect(Collectors.joining("."));
     return ApiException.counted(List.of(Violation.text(value, at, constraint)));
   }
 
-  /// Whether all constraints are named that one value violates, or the first only.
+  /// Whether all constraints that a value violates are reported, instead of only the first.
   boolean namesAllOfOneValue() {
     return !ofItems;
   }
 
-  /// The violated constraints of a request, at least one.
+  /// Returns the error for one or more violations.
   ///
-  /// Operations on items see to some members before the model's constraints are checked: such a
-  /// mistake is told alone. Only that a required member is absent is seen earlier still.
+  /// Item operations check some members before the service model's constraints, and report such an
+  /// error on its own. Only a missing required member takes precedence over it.
   ApiException ofConstraints(List<Violation> violations) {
     if (ofItems && violations.stream().noneMatch(Violation::isAbsence)) {
       for (Violation violation : violations) {
@@ -78,7 +79,8 @@ public final class Wording {
     return ApiException.counted(violations.stream().map(Violation::text).toList());
   }
 
-  /// What is said of a mistake that is seen before the model's constraints are checked, or null.
+  /// Returns the message for a violation that AWS checks before the service model's constraints, or
+  /// null for any other violation.
   private @Nullable String seenFirst(Violation violation) {
     boolean seenFirst =
         switch (violation.member()) {

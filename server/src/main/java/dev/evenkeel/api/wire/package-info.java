@@ -1,6 +1,6 @@
-/// The wire: from the bytes of a request to its checked members, and from an answer to bytes.
+/// The JSON wire format: parses request bodies into validated members and serializes responses.
 ///
-/// Every operation declares its input once, as a [Structure] of [Member]s with a [Shape] each:
+/// Each operation declares its input once, as a [Structure] of [Member]s that each have a [Shape]:
 ///
 /// ```
 /// static final Structure.Builder INPUT = Structure.of("DescribeTableInput");
@@ -10,27 +10,28 @@
 /// String name = SHAPE.read(body).need(TABLE_NAME);
 /// ```
 ///
-/// A test holds all declarations against the service model, member by member.
+/// A test compares every declaration with the AWS service model, member by member.
 ///
-/// Reading is one pass of a streaming parser over the body; no tree is built. Unknown members are
-/// skipped, JSON null means absent. Problems are reported in AWS's order:
+/// A streaming parser reads the body in one pass, without building a tree. Unknown members are
+/// skipped, and JSON null means absent. Errors are reported in the same order as on AWS:
 ///
-/// 1. The JSON: malformed or truncated text, bytes that are not UTF-8, nesting beyond
-///    [Json#NESTING_MAX], a value of the wrong JSON type, and a member or key given twice, are a
-///    SerializationException. A duplicate is refused rather than one of the two being chosen.
-/// 2. The shapes: required members, lengths, patterns, ranges and enumerations are checked when the
-///    whole text was read; [Violations] collects what does not fit, and [Wording] makes of it the
-///    ValidationException that AWS answers with.
-/// 3. What a delegated value (an item) found wrong in itself while it was read: kept until the
-///    operation asks for the member, see [Members]. An operation asks for all that it was given.
+/// 1. JSON errors cause a SerializationException: malformed or truncated text, invalid UTF-8,
+///    nesting beyond [Json#NESTING_MAX], a value of the wrong JSON type, or a duplicate member or
+///    key. Duplicates are rejected instead of letting one of them win.
+/// 2. Shape constraints (required members, lengths, patterns, ranges and enums) are checked after
+///    the whole body is read. [Violations] collects the failures, and [Wording] formats them as
+///    AWS's ValidationException.
+/// 3. An error inside a delegated value, such as an item, is deferred until the operation reads
+///    that member; see [Members]. An operation reads every member that is present.
 ///
-/// Values that are items are read by a [ValueReader] straight into their binary form.
+/// A [ValueReader] parses items directly into their binary form.
 ///
-/// Answers are written by [JsonOut] into growing [AnswerBytes] that become their body; items go
-/// there past its generator, straight from their stored form ([ItemText]). What may become large
-/// asks for room first ([AnswerRoom]).
+/// [JsonOut] writes a response into a growing [AnswerBytes] that becomes its body. Items bypass the
+/// JSON generator and are written directly from their stored form by [ItemText]. Potentially large
+/// responses first reserve memory from an [AnswerRoom].
 ///
-/// Not here: what members mean together (the operations), what an attribute value may hold.
+/// Rules that span several members belong to the operations. The rules for attribute values are
+/// also defined elsewhere.
 @NullMarked
 package dev.evenkeel.api.wire;
 

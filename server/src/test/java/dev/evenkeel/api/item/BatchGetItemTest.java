@@ -71,7 +71,7 @@ final class BatchGetItemTest {
         .isEqualTo("ValidationException: Provided list of item keys contains duplicates");
   }
 
-  /// Another way to write a number makes no repetition, and no second item.
+  /// Two spellings of one number are not rejected as duplicates, and the item is returned once.
   @Test
   void aNumberWrittenInTwoWaysIsReadOnce() {
     database.create("Numbers", "n:N");

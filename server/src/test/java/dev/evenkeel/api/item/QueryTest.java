@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Queries on a table; of indexes see [QueryIndexTest].
+/// Tests queries on a table. [QueryIndexTest] covers local indexes.
 final class QueryTest {
   private static final String OF_A = "'ExpressionAttributeValues':{':h':{'S':'a'}}";
   private static final String ALL = "'KeyConditionExpression':'h = :h'," + OF_A;

@@ -29,7 +29,7 @@ final class ScanTest {
     }
   }
 
-  /// All partition keys of a scan, page by page.
+  /// Scans all pages and returns the partition keys.
   private List<Integer> scan(String members) {
     List<Integer> keys = new ArrayList<>();
     String start = "";

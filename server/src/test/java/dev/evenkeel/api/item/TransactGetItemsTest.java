@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// TransactGetItems as a caller sees it.
+/// Tests TransactGetItems through the API.
 class TransactGetItemsTest {
   @RegisterExtension final TestDatabase database = new TestDatabase();
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// TransactWriteItems as a caller sees it.
+/// Tests TransactWriteItems through the API.
 class TransactWriteItemsTest {
   private static final String FAILED =
       "{'Code':'ConditionalCheckFailed','Message':'The conditional request failed'";
@@ -321,7 +321,7 @@ class TransactWriteItemsTest {
     assertThat(value("k5")).hasSize(300_000);
   }
 
-  /// SDKs try again after that, which they do not after a cancellation.
+  /// SDKs retry a throttling exception, but not a cancelled transaction.
   @Test
   void whereCapacityIsOnlyCountedAnIndexThatIsFarBehindRefusesWithAnException() {
     database.overload(

@@ -20,6 +20,6 @@ class WriteFailuresTest {
   void anUnknownOutcomeIsNotTakenForAFailure() {
     ApiException error = WriteFailures.error(new WriteOutcome.Unknown("the log failed"));
     assertThat(error.kind()).isEqualTo(ApiException.Kind.INTERNAL);
-    assertThat(error).hasMessageContaining("may have happened: the log failed");
+    assertThat(error).hasMessageContaining("may have been applied: the log failed");
   }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What a client sets and sees of the auto scaling of a table of 5 units with an index of 5.
+/// Tests the auto scaling API on a table and a global index, each provisioned with 5 units.
 class ScalingOperationsTest {
   private static final String WRITES =
       "'ServiceNamespace':'dynamodb','ResourceId':'table/Tab',"
@@ -264,7 +264,7 @@ class ScalingOperationsTest {
                 WRITES
                     + ",'PolicyName':'p','PolicyType':'StepScaling',"
                     + "'StepScalingPolicyConfiguration':{'Cooldown':60,'StepAdjustments':[{}]}"))
-        .contains("TargetTrackingScaling only");
+        .contains("support only the policy type TargetTrackingScaling");
     assertThat(refused("PutScalingPolicy", WRITES + ",'PolicyName':'p'"))
         .contains("TargetTrackingScalingPolicyConfiguration is required");
     assertThat(refused("PutScalingPolicy", WRITES + "," + policy("p", "70", "Read")))

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Statements that happen together.
+/// Tests PartiQL transactions.
 final class ExecuteTransactionTest {
   @RegisterExtension final TestDatabase database = new TestDatabase();
 
@@ -76,13 +76,13 @@ final class ExecuteTransactionTest {
     String read = "SELECT * FROM Other WHERE k = 'o'";
     String write = "DELETE FROM Tab WHERE h = 'a' AND r = 1";
     assertThat(database.refusal("ExecuteTransaction", request(read, write)))
-        .endsWith("A transaction consists of reads only, or of writes and EXISTS only");
+        .endsWith("A transaction must contain either only reads, or only writes and EXISTS checks");
     assertThat(database.refusal("ExecuteTransaction", request("SELECT * FROM Other")))
         .endsWith(
             "Validation failed in TransactStatements[0]: Select statements within ExecuteTransaction must specify the primary key in the where clause.");
     assertThat(database.refusal("ExecuteTransaction", request(write, write)))
         .endsWith("Transaction request cannot include multiple operations on one item");
     assertThat(database.refusal("ExecuteTransaction", request(write + " RETURNING ALL OLD *")))
-        .endsWith("A statement of a transaction takes no RETURNING");
+        .endsWith("RETURNING is not supported in a transaction");
   }
 }

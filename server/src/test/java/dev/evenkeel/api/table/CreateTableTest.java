@@ -20,7 +20,8 @@ final class CreateTableTest {
     tables.environment.close();
   }
 
-  /// A request in short: keys and definitions such as `a:HASH b:RANGE` and `a:S b:N`.
+  /// Builds a request from shorthand, such as `a:S b:N` for the definitions and `a:HASH b:RANGE`
+  /// for the keys.
   private static String request(String definitions, String keys, String rest) {
     return "{\"TableName\":\"abc\",\"AttributeDefinitions\":"
         + list(definitions, "AttributeType")

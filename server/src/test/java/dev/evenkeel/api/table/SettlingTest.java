@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 final class SettlingTest {
   private final Catalogue catalogue = Catalogue.open(new InMemorySystemTable());
 
-  /// Completed with what ends the wait when somebody waits.
+  /// Completed with the timeout task once a request starts waiting.
   private final CompletableFuture<Runnable> waiting = new CompletableFuture<>();
 
   private final Settling settling = Settling.of(new Timers(), catalogue);
@@ -63,7 +63,7 @@ final class SettlingTest {
     request.get(20, TimeUnit.SECONDS);
   }
 
-  /// Timers that the test fires.
+  /// Timers that the test fires manually.
   private final class Timers implements Tasks {
     @Override
     public Timer after(Duration delay, Runnable task) {

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What nobody can make or turn on yet is not there, and a tool that asks for it goes on.
+/// Checks that unsupported resources are reported as absent, so that tools that query them keep
+/// working.
 final class UnusedFeaturesTest {
   private static final String ARN = "arn:aws:dynamodb:local:000000000000:table/abc";
 

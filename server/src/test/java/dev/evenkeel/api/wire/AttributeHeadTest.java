@@ -69,7 +69,7 @@ class AttributeHeadTest {
     return AttributeHead.next(reader(name, value));
   }
 
-  /// Stands before the only attribute of an item.
+  /// Returns a reader positioned at the only attribute of an item.
   private static ItemReader reader(String name, AttributeValue value) {
     ItemReader reader = BinaryItem.of(Map.of(name, value)).reader();
     reader.varint();

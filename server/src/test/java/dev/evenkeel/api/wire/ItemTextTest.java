@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JsonParser;
 
-/// What is written is what was read, byte for byte where it is in the order of the stored form.
+/// Checks that items round-trip through JSON, byte for byte if the input is already in stored
+/// order.
 @Tag("seeded")
 class ItemTextTest {
   private static final long SEED = TestSeed.VALUE;
@@ -72,7 +73,7 @@ class ItemTextTest {
     assertThat(written(out)).isEqualTo("{\"Items\":[" + all + "," + all + "]}");
   }
 
-  /// An item of that many attributes.
+  /// Returns an item with the given number of attributes.
   private static String many(int attributes) {
     StringJoiner item = new StringJoiner(",", "{", "}");
     for (int i = 100; i < 100 + attributes; i++) {

@@ -11,36 +11,37 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Requests that each break one rule of the published service model and no other, made from the
-/// model itself: for every member, however deep, each of its constraints and each wrong JSON type.
+/// Generates requests from the published service model that each violate exactly one rule. Covers
+/// every constraint and every wrong JSON type of every nested member.
 ///
-/// A value of the model is a `Map`, a `List`, a `String`, a `Number` or a `Boolean`.
+/// Values are represented as `Map`, `List`, `String`, `Number` or `Boolean`.
 public final class ModelCases {
-  /// A request with one mistake.
+  /// A request with one error.
   ///
-  /// @param path of the member that has it
-  /// @param request the members of the input
-  /// @param problem what is said of it, whole, or the end, from where the value has been shown
-  /// @param alone nothing else is said when it is, unless a member is absent
+  /// @param path the path of the invalid member
+  /// @param request the input's members
+  /// @param problem the expected message, or the part of it that follows the value
+  /// @param alone whether this error is reported alone, unless a required member is missing
   public record Case(
       String operation, String path, Map<?, ?> request, String problem, boolean alone) {
     public String body() {
       return json(request);
     }
 
-    /// The member of the input that the mistake is in.
+    /// Returns the top-level member that contains the error.
     public String member() {
       return path.split("[. ]", 2)[0];
     }
 
-    /// The body of the same request with the mistake of another one too, in another member.
+    /// Returns the request body with another case's error added. That error must be in a different
+    /// member.
     public String bodyWith(Case other) {
       Map<Object, @Nullable Object> both = new LinkedHashMap<>(request);
       both.put(other.member(), other.request.get(other.member()));
       return json(both);
     }
 
-    /// How many constraints are violated.
+    /// Returns the number of violated constraints.
     public int errors() {
       return problem.split("; Value ", -1).length;
     }
@@ -61,13 +62,12 @@ public final class ModelCases {
   private static final String ATTRIBUTE_VALUE = "AttributeValue";
   private static final String TABLE = "TableArn";
 
-  /// What the service holds the name of a table to, which the model does not.
+  /// The table name constraints that AWS enforces but the service model does not declare.
   private static final String TABLE_TEXTS =
       "[Member must have length less than or equal to 255, Member must have length greater than or"
           + " equal to 3, Member must satisfy regular expression pattern: [a-zA-Z0-9_.-]+]";
 
-  /// Members of operations on items of which too short and too long, too small and too large is
-  /// said without the value.
+  /// The members of item operations whose length and range errors omit the value.
   private static final Pattern WITHOUT_VALUE =
       Pattern.compile(
           "TransactItems|ClientRequestToken|RequestItems(\\.[^.]+\\.member(\\.Keys)?)?");
@@ -75,7 +75,8 @@ public final class ModelCases {
   private static final Pattern ITEM_OPERATION =
       Pattern.compile("(Get|Put|Update|Delete|Batch.*)Item|Transact.*|Query|Scan|.*Execute.*");
 
-  /// What values of expressions are named by begins with a colon, which the model does not say.
+  /// The shape of expression value placeholders. They must start with a colon, which the model does
+  /// not declare.
   private static final String VALUE_KEY = "ExpressionAttributeValueVariable";
 
   private static final String CLASS = "com.amazonaws.dynamodb.v20120810.";
@@ -97,22 +98,22 @@ public final class ModelCases {
     return new ModelCases(model, operation);
   }
 
-  /// Constraints, each violated once.
+  /// Returns one case per constraint.
   public List<Case> constraints() {
     return constraints;
   }
 
-  /// Members of a wrong JSON type.
+  /// Returns the cases with a wrong JSON type.
   public List<Case> types() {
     return types;
   }
 
-  /// Attribute values that hold nothing.
+  /// Returns the cases with an empty attribute value.
   public List<Case> values() {
     return values;
   }
 
-  /// How a value sits in what holds it: where its own violations are reported, and in which words.
+  /// A value's position in its container, which determines the path and wording of its violations.
   private record Place(String at, String own, boolean element, boolean listed) {
     static Place member(String at) {
       return new Place(at, at, false, false);
@@ -180,7 +181,7 @@ public final class ModelCases {
         false);
   }
 
-  /// Each constraint of a shape itself.
+  /// Adds a case for each of the shape's own constraints.
   private void ownConstraints(String shape, Place place, UnaryOperator<Object> embed) {
     broken(shape).forEach((constraint, value) -> own(shape, place, constraint, value, embed));
   }
@@ -223,7 +224,8 @@ public final class ModelCases {
     return ITEM_OPERATION.matcher(operation).matches();
   }
 
-  /// A path as texts spell it; keys of maps are `a` in these requests.
+  /// Converts a path to the camelCase used in messages. Map keys are unaffected, because they are
+  /// lower case in these requests.
   private static String camel(String path) {
     return Arrays.stream(path.split("\\.")).map(Json::lowerCamel).collect(Collectors.joining("."));
   }
@@ -242,7 +244,7 @@ public final class ModelCases {
                 false));
   }
 
-  /// A value that violates it, by the text of the constraint.
+  /// Returns a violating value for each constraint, keyed by the constraint's text.
   private Map<String, Object> broken(String shape) {
     Map<String, Object> broken = new LinkedHashMap<>();
     String type = model.type(shape);
@@ -299,7 +301,7 @@ public final class ModelCases {
     return broken;
   }
 
-  /// All constraints of a shape, as texts list them.
+  /// Formats all constraints of a shape as messages list them.
   private String texts(String shape) {
     List<String> texts = new ArrayList<>();
     if (!model.values(shape).isEmpty()) {
@@ -382,7 +384,7 @@ public final class ModelCases {
     constraints.add(new Case(operation, path, (Map<?, ?>) request, problem, alone));
   }
 
-  /// The smallest structure that satisfies the model, but for one member.
+  /// Returns the smallest valid structure, with one member set to the given value.
   private Map<String, @Nullable Object> with(
       String structure, String name, @Nullable Object value) {
     Map<String, @Nullable Object> members = new LinkedHashMap<>();
@@ -405,7 +407,7 @@ public final class ModelCases {
     return map;
   }
 
-  /// The smallest value that satisfies a shape.
+  /// Returns the smallest value that satisfies a shape.
   private Object minimal(@Nullable String shape) {
     if (shape == null) {
       throw new IllegalStateException("a required member is not in the model");

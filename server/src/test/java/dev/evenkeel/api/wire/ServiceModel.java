@@ -16,7 +16,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// The published model of the service, and how declared structures differ from it.
+/// Loads a published AWS service model and compares declared structures with it.
 public final class ServiceModel {
   private final Map<String, Object> operations;
   private final Map<String, Object> shapes;
@@ -26,17 +26,17 @@ public final class ServiceModel {
     shapes = map(model, "shapes");
   }
 
-  /// The model of the tables' and items' service.
+  /// Loads the DynamoDB model.
   public static ServiceModel load() {
     return load("/model/dynamodb-service.json");
   }
 
-  /// The model of the streams' service.
+  /// Loads the DynamoDB Streams model.
   public static ServiceModel streams() {
     return load("/model/dynamodb-streams-service.json");
   }
 
-  /// The model of the service that scales tables.
+  /// Loads the Application Auto Scaling model.
   public static ServiceModel scaling() {
     return load("/model/application-autoscaling-service.json");
   }
@@ -51,24 +51,24 @@ public final class ServiceModel {
     }
   }
 
-  /// All operations of the service, by name.
+  /// Returns the names of all operations.
   public Set<String> operations() {
     return operations.keySet();
   }
 
-  /// The name of the shape of an operation's input.
+  /// Returns the name of an operation's input shape.
   public String input(String operation) {
     return shapeOf(map(operations, operation), "input");
   }
 
-  /// Errors that are declared for an operation, by name.
+  /// Returns the names of an operation's declared errors.
   public Set<String> errors(String operation) {
     return elements(map(operations, operation).get("errors")).stream()
         .map(error -> (String) Objects.requireNonNull(error.get("shape")))
         .collect(Collectors.toSet());
   }
 
-  /// The members that an operation's answer may have.
+  /// Returns the members that an operation's response may have.
   public Set<String> answers(String operation) {
     Map<String, Object> described = map(operations, operation);
     return described.containsKey("output")
@@ -76,12 +76,12 @@ public final class ServiceModel {
         : Set.of();
   }
 
-  /// The kind of a shape, as the model names it: `structure`, `list`, `map`, `string`, …
+  /// Returns a shape's type, such as `structure`, `list`, `map` or `string`.
   public String type(String shape) {
     return (String) Objects.requireNonNull(map(shapes, shape).get("type"));
   }
 
-  /// The members of a structure, each with the name of its shape.
+  /// Maps each member of a structure to the name of its shape.
   public Map<String, String> members(String structure) {
     Map<String, Object> declared = map(map(shapes, structure), "members");
     Map<String, String> members = new LinkedHashMap<>();
@@ -89,33 +89,33 @@ public final class ServiceModel {
     return members;
   }
 
-  /// The members that a structure must have.
+  /// Returns a structure's required members.
   public List<String> required(String structure) {
     return strings(map(shapes, structure).get("required"));
   }
 
-  /// The shape of the elements of a list (`member`), of the keys or the values of a map (`key`,
-  /// `value`).
+  /// Returns the shape of a list's elements (`member`), or of a map's keys (`key`) or values
+  /// (`value`).
   public String part(String shape, String part) {
     return shapeOf(map(shapes, shape), part);
   }
 
-  /// The values of an enumeration; empty for any other shape.
+  /// Returns an enum's values, or an empty list for any other shape.
   public List<String> values(String shape) {
     return strings(map(shapes, shape).get("enum"));
   }
 
-  /// The regular expression of a shape, or null.
+  /// Returns a shape's regular expression, or null if it has none.
   public @Nullable String pattern(String shape) {
     return (String) map(shapes, shape).get("pattern");
   }
 
-  /// A bound (`min`, `max`) of a shape.
+  /// Returns a shape's `min` or `max` bound, or `otherwise` if it has none.
   public long bound(String shape, String bound, long otherwise) {
     return map(shapes, shape).get(bound) instanceof Long number ? number : otherwise;
   }
 
-  /// What differs between the input of an operation and its declaration; empty when nothing does.
+  /// Returns the differences between an operation's input in the model and its declaration.
   public List<String> differences(String operation, Structure declared) {
     List<String> found = new ArrayList<>();
     String input = (String) map(map(operations, operation), "input").get("shape");

@@ -222,7 +222,7 @@ final class StructureTest {
     assertThat(refused.getMessage()).isEqualTo("1 validation error detected: " + message);
   }
 
-  /// The order is that of a hash map, as on AWS.
+  /// As on AWS, violations are listed in `HashMap` iteration order.
   @Test
   void everyViolationIsNamed() {
     assertThat(refusal("{\"KeySchema\":[{}],\"Limit\":0}"))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What operations on items say of their members, which differs from what those on tables say.
+/// Tests the validation messages of item operations, which differ from those of table operations.
 final class WordingTest {
   private static Structure input(String operation) {
     Structure.Builder entry = Structure.of("KeysAndAttributes");

@@ -10,9 +10,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Runs seeds, and says of one that fails how to repeat it and which faults it needs.
+/// Runs the simulation for a range of seeds. For a failing seed, reports how to reproduce it and
+/// which faults it needs.
 final class Campaign {
-  /// What must have happened in a few hundred seeds, else they test too little.
+  /// Events that must occur within a few hundred seeds; otherwise the simulation's coverage is too
+  /// low.
   static final List<String> RARE_EVENTS =
       List.of(
           "paxos.candidacy-cancelled-by-hearsay",
@@ -27,7 +29,7 @@ final class Campaign {
 
   private Campaign() {}
 
-  /// Runs seeds from that one on.
+  /// Runs `seeds` consecutive seeds, starting at `first`.
   ///
   /// @return the rare events that occurred
   /// @throws AssertionError for the first seed that fails
@@ -35,9 +37,9 @@ final class Campaign {
     return run(first, seeds, EnumSet.allOf(FaultKind.class), Long.MAX_VALUE, new Pace());
   }
 
-  /// @param faults kinds that may be drawn
-  /// @param untilMillis nothing goes wrong from this time on
-  /// @param pace told how long each run took in the simulation
+  /// @param faults the kinds of fault that may be injected
+  /// @param untilMillis no faults are injected after this time
+  /// @param pace receives the simulated duration of each run
   static Set<String> run(
       long first, int seeds, Set<FaultKind> faults, long untilMillis, Pace pace) {
     Set<String> events = new TreeSet<>();
@@ -69,7 +71,7 @@ final class Campaign {
     return verdict(world) != null;
   }
 
-  /// The least with which the seed fails.
+  /// Shrinks a failing seed to a minimal set of faults and returns the command that reproduces it.
   static String report(long seed, Shrinking.Strikes failing, Predicate<World> fails) {
     Shrinking.Strikes least =
         Shrinking.least(
@@ -88,7 +90,7 @@ final class Campaign {
     return kinds.stream().map(FaultKind::name).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /// @param names with commas between them; empty for all
+  /// @param names comma-separated fault names; empty for all
   static Set<FaultKind> kinds(String names) {
     if (names.isEmpty()) {
       return EnumSet.allOf(FaultKind.class);

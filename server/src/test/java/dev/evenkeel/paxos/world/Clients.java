@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// Clients that propose commands, each once, and read consistently.
+/// Simulated clients that propose unique commands and perform consistent reads.
 final class Clients {
   private static final long PAUSE_NANOS = 60_000_000;
   private static final long LONG_READ_NANOS = 3_000_000_000L;
@@ -71,7 +71,7 @@ final class Clients {
         });
   }
 
-  /// Mostly one that leads.
+  /// Picks a random process that hosts the group, usually its leader.
   private @Nullable NodeProcess any(long group) {
     int from = random.nextInt(world.machines.length);
     boolean wantsLeader = random.nextInt(4) != 0;
@@ -94,8 +94,8 @@ final class Clients {
     }
   }
 
-  /// The lease is looked at, then the state, then the lease again: as by a thread of its own, which
-  /// may be kept waiting in between.
+  /// Starts a read that checks the lease, reads the state and checks the lease again. Delays
+  /// between the steps simulate a reader thread that is descheduled.
   void beginRead(Host host) {
     NodeProcess process = host.process;
     Lease lease = host.participant.lease();

@@ -1,7 +1,7 @@
 package dev.evenkeel.paxos.world;
 
-/// What may go wrong or change. A failing seed is run again without one kind after the other, to
-/// see which ones it needs.
+/// The faults and changes that the simulation can inject. A failing seed is rerun with each kind
+/// removed in turn, to find out which ones it needs.
 enum FaultKind {
   LOSS,
   DELAYS,

@@ -21,26 +21,27 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// What one group does, as actions of the specification: [AbstractState] refuses what
-/// `spec/GroupLog.tla` does not allow.
+/// Translates one group's steps into actions of the specification. [AbstractState] rejects any
+/// action that `spec/GroupLog.tla` does not allow.
 ///
-/// What an acceptor does takes effect when its record is durable; what it says of that afterwards
-/// is an [AbstractAction.Affirm]. Time is no action: before each event everything is looked at that
-/// may have run out.
+/// An acceptor's action takes effect when its record is durable, and the later message that reports
+/// it is an [AbstractAction.Affirm]. The passage of time is not an action, so leases and support
+/// are checked for expiry before each event.
 final class GroupTrace {
-  /// So often all nodes are looked at: to do it before each event would cost more than the events.
+  /// How often all nodes are checked. Doing so before every event would cost more than the events
+  /// themselves.
   private static final long LOOK_NANOS = 5_000_000;
 
   private final World world;
   private final GroupTruth truth;
   private final AbstractState state;
 
-  /// Node → what it has appended and is not durable.
+  /// The records that are appended but not yet durable, by node.
   private final Map<Long, Deque<Appended>> appended = new HashMap<>();
 
   private long lookedAt;
 
-  /// @param from the first slot that the node did not know as chosen when it appended the record
+  /// @param from the first slot that the node did not know to be chosen when it appended the record
   private record Appended(AcceptorRecord record, long from) {}
 
   GroupTrace(World world, GroupTruth truth, Configuration first) {
@@ -62,7 +63,7 @@ final class GroupTrace {
     return new AbstractBallot(ballot.round(), ballot.node());
   }
 
-  /// Entries of different content have different digests.
+  /// Returns a digest that differs for different values.
   private static long digest(Value value) {
     return switch (value) {
       case Value.Command(var bytes) -> ByteBuffer.wrap(bytes).getLong() << 2 | 1;
@@ -70,7 +71,7 @@ final class GroupTrace {
     };
   }
 
-  // What members do.
+  // Member actions.
 
   void appends(Host host, AcceptorRecord record) {
     long node = host.process.identity;
@@ -91,7 +92,8 @@ final class GroupTrace {
     return record instanceof AcceptorRecord.Promised(var ballot) && ballot.node() != node;
   }
 
-  /// The node promises another's ballot, though that is not durable yet.
+  /// Ends a node's leadership when it promises another node's ballot, even before that promise is
+  /// durable.
   private void standDown(long node) {
     if (state.leads(node)) {
       state.step(new AbstractAction.StandDown(node));
@@ -107,7 +109,7 @@ final class GroupTrace {
             : new AbstractAction.Propose(ballot, entry.slot(), digest));
   }
 
-  /// The oldest record that is not durable yet, is.
+  /// Records that the node's oldest pending record has become durable.
   void hardens(long node, AcceptorRecord record) {
     Appended next = pending(node).remove();
     Truth.require(next.record.equals(record), () -> "the log overtakes itself: " + record);
@@ -151,7 +153,8 @@ final class GroupTrace {
     state.step(new AbstractAction.Transfer(abstracted(ballot)));
   }
 
-  /// @param epoch of a life that has supported nobody yet, its lower half is 0
+  /// @param epoch the support epoch; its lower 32 bits are 0 if this incarnation has not granted
+  ///     support yet
   private void affirm(long node, Ballot ballot, long epoch) {
     long named = (int) epoch == 0 ? 0 : epoch;
     state.step(new AbstractAction.Affirm(node, abstracted(ballot), named));
@@ -169,7 +172,7 @@ final class GroupTrace {
     }
   }
 
-  /// The node takes everything up to that slot as chosen, by a base or by what it had stored.
+  /// Makes the node learn all slots up to `upTo`, after a base or from its stored state.
   private void know(long node, long upTo) {
     for (long slot = state.known(node) + 1; slot <= upTo; slot++) {
       state.step(new AbstractAction.Learn(node, slot, digest(truth.chosen(slot))));
@@ -201,17 +204,17 @@ final class GroupTrace {
     state.step(new AbstractAction.ConsistentRead(abstracted(lease.ballot()), seen, atLeast));
   }
 
-  /// What a read that begins now must see.
+  /// Returns the slot that a read starting now must observe.
   long acknowledged() {
     return state.acknowledged();
   }
 
-  // Lives.
+  // Support and process lifecycle.
 
   void grants(long node, long to, long epoch) {
     if (epoch >= 0) {
       if (state.supports(node, to) && state.epoch(node, to) != epoch) {
-        // The process that was supported is dead, and its leases with it.
+        // The previously supported process is dead, and so are its leases.
         state.step(new AbstractAction.SupportLapses(node, to));
       }
       state.step(new AbstractAction.GrantSupport(node, to, epoch));
@@ -227,8 +230,8 @@ final class GroupTrace {
     state.step(new AbstractAction.DiskLoss(node));
   }
 
-  /// @param known every slot up to this is known as chosen to the new life
-  /// @param truncated where its log begins
+  /// @param known the new incarnation knows every slot up to this one to be chosen
+  /// @param truncated the slot after which its log starts
   void restarts(long node, long known, long truncated) {
     if (state.isUp(node)) {
       return;
@@ -243,7 +246,7 @@ final class GroupTrace {
 
   // Time.
 
-  /// Before an event of that process.
+  /// Checks leases and support for expiry before an event on the given process.
   void look(NodeProcess process) {
     Host host = process.hosts.get(truth.number());
     boolean isDue = world.timeline.now() - lookedAt >= LOOK_NANOS;
@@ -257,8 +260,8 @@ final class GroupTrace {
     lapse(process);
   }
 
-  /// Leases that no longer hold are released, and those that do are held, perhaps by fewer than
-  /// before; then support that has lapsed lapses.
+  /// Checks all nodes. First releases expired leases and updates the supporters of valid ones, then
+  /// records lapsed support.
   void look() {
     lookedAt = world.timeline.now();
     judge();

@@ -20,15 +20,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// One group's history, and what it forbids.
+/// Records one group's history and checks its safety invariants.
 final class GroupTruth {
   private final World world;
   private final long number;
 
-  /// The same story, held against the specification.
+  /// Checks the same history against the specification.
   final GroupTrace trace;
 
-  /// What was chosen, from slot 1 on, and the hash of the state behind each slot.
+  /// The chosen values from slot 1 onward, and the state hash after each slot.
   private final List<Value> chosen = new ArrayList<>();
 
   private final List<Long> hashes = new ArrayList<>(List.of(0L));
@@ -36,10 +36,10 @@ final class GroupTruth {
   private final Set<Value> commands = new HashSet<>();
   private long acknowledged;
 
-  /// The highest ballot that a node has told somebody of, as promised or accepted.
+  /// The highest ballot that each node has reported as promised or accepted.
   private final Map<Long, Ballot> told = new HashMap<>();
 
-  /// What a node acknowledged last.
+  /// The latest acknowledgement from each node.
   private final Map<Long, Acknowledged> acknowledgements = new HashMap<>();
 
   private record Acknowledged(Ballot ballot, long upTo) {
@@ -61,7 +61,7 @@ final class GroupTruth {
     return chosen.size();
   }
 
-  /// The newest slot whose proposer was told that it is chosen: a read that begins now must see it.
+  /// Returns the highest slot acknowledged to its proposer. A read that starts now must observe it.
   long acknowledged() {
     return acknowledged;
   }
@@ -82,7 +82,7 @@ final class GroupTruth {
     return configurations.lastKey();
   }
 
-  /// The configuration in force at a slot.
+  /// Returns the configuration in effect at a slot.
   private Configuration at(long slot) {
     return configurations.lowerEntry(slot).getValue();
   }
@@ -96,7 +96,7 @@ final class GroupTruth {
         + host.participant.ballot();
   }
 
-  // What is told.
+  // Checks on sent messages.
 
   void promises(Host host, Message.Promise promise) {
     tells(host, promise.ballot());
@@ -116,8 +116,8 @@ final class GroupTruth {
     require(
         accepted.stored() <= Math.max(0, host.disk.store.durable().applied()),
         () -> where(host) + " claims to have stored up to slot " + accepted.stored());
-    // What it acknowledged before in this ballot is durable, and no record of the ballot changes
-    // it.
+    // Skip slots already acknowledged in this ballot. They are durable, and no record of the same
+    // ballot changes them.
     Acknowledged before =
         acknowledgements.getOrDefault(host.process.identity, Acknowledged.NOTHING);
     long checked = before.ballot.equals(accepted.ballot()) ? before.upTo : 0;
@@ -193,7 +193,7 @@ final class GroupTruth {
         () -> where(host) + ": more durable than appended");
   }
 
-  // What is chosen.
+  // Checks on chosen entries.
 
   void chooses(Host host, Entry entry) {
     if (entry.slot() <= last()) {
@@ -236,7 +236,8 @@ final class GroupTruth {
     return next.generation() == before.generation() + 1 && gone <= 1 && come <= 1;
   }
 
-  /// Whether that node has the entry durably, or had it on a disk that was lost since.
+  /// Whether the node holds the entry durably, or may have held it on a disk that has since been
+  /// lost.
   private boolean holds(long node, Entry entry) {
     Machine machine = world.machines[Machine.place(node)];
     if (machine.identity() != node) {
@@ -274,7 +275,8 @@ final class GroupTruth {
         () -> "group " + number + ": a base at slot " + slot + " with " + configuration);
   }
 
-  /// What a log replica forgets is in every store; what a storage replica forgets is in its own.
+  /// Checks a truncation. Entries that a log replica discards must be in every store; those that a
+  /// storage replica discards must be in its own.
   void released(Host host, long slot) {
     Configuration known = host.participant.configuration();
     if (known.isStorage(host.process.identity)) {
@@ -310,7 +312,7 @@ final class GroupTruth {
     return log.entries.subMap(from, to + 1).size() == to + 1 - from;
   }
 
-  // After each step.
+  // Checks after each step.
 
   void check(Host host) {
     Participant participant = host.participant;

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// What surrounds one participant: its log, its store, its clients' proposals.
+/// The simulated host of one participant: its log, its store and its clients' proposals.
 final class Host implements Effects {
   private static final int FETCHED_MAX = 4;
   private static final long FETCH_NANOS = 3_000_000;
@@ -27,7 +27,7 @@ final class Host implements Effects {
   final NodeDisk.Group disk;
   final Participant participant;
 
-  /// Commands that clients of this life proposed, by slot.
+  /// The commands that clients have proposed in this incarnation, by slot.
   final Map<Long, Value> proposed = new TreeMap<>();
 
   private final RandomGenerator random;
@@ -37,8 +37,7 @@ final class Host implements Effects {
   private long durable;
   private boolean isFetchingState;
 
-  /// Whether the participant was busy after its last event: only then does it hear that time
-  /// passes.
+  /// Whether the participant was busy after its last event. Only then is it ticked.
   private boolean isWatched;
 
   Host(NodeProcess process, long group) {
@@ -63,7 +62,7 @@ final class Host implements Effects {
     settle();
   }
 
-  /// An event is over.
+  /// Must be called after each event, to schedule a tick if the participant is busy.
   void settle() {
     isWatched |= participant.isBusy(process.now());
   }
@@ -78,8 +77,8 @@ final class Host implements Effects {
     Entry newest = log.entries.get(applied);
     boolean isSame = newest != null && newest.ballot().equals(state.ballot());
     if (applied > log.truncated && log.chosen < applied && !isSame) {
-      // The store may have been durable before the log: what the log holds need not be what was
-      // chosen.
+      // The store may have become durable before the log, so the log's entries may not be the
+      // chosen ones.
       log.release(applied, slot, state.configuration());
       disk.written = log.copy();
     }
@@ -159,12 +158,12 @@ final class Host implements Effects {
         });
   }
 
-  /// Whether the replica was removed since; another may have been opened in its place.
+  /// Whether this replica has been removed. A new one may have been opened in its place.
   private boolean isClosed() {
     return process.hosts.get(group) != this;
   }
 
-  /// Entries without gaps, a few at a time.
+  /// Reads a few consecutive entries.
   private List<Entry> read(long from, long to) {
     List<Entry> found = new ArrayList<>();
     for (long slot = from; slot < to && found.size() < FETCHED_MAX; slot++) {
@@ -180,7 +179,7 @@ final class Host implements Effects {
   @Override
   public void changed() {}
 
-  // The log and the store.
+  // Log and store handling.
 
   void synced(int count) {
     durable += count;
@@ -220,7 +219,8 @@ final class Host implements Effects {
     settle();
   }
 
-  /// The log forgets what the store holds durably, or for a log replica what all stores do.
+  /// Truncates the log up to the slot that is durable in the local store or, for a log replica, in
+  /// all stores.
   private void release() {
     boolean hasStore = participant.configuration().isStorage(process.identity);
     long stored = disk.store.durable().applied();
@@ -238,7 +238,7 @@ final class Host implements Effects {
     }
   }
 
-  /// A copy of another replica's state, and the log behind it.
+  /// Restores the store by copying another replica's state and then replaying the log after it.
   private void restore() {
     if (!isVoid()) {
       replay();

@@ -7,13 +7,13 @@ import dev.evenkeel.paxos.Entry;
 import dev.evenkeel.paxos.Value;
 import java.util.TreeMap;
 
-/// What one group's records in a log come to.
+/// The state that results from applying one group's log records.
 final class LogImage {
   final TreeMap<Long, Entry> entries = new TreeMap<>();
   Ballot promised = Ballot.NONE;
   long chosen;
 
-  /// The log begins behind this slot, with the configuration in force there.
+  /// The slot after which the log starts, and the configuration in effect there.
   long truncated;
 
   long configurationSlot;
@@ -56,7 +56,7 @@ final class LogImage {
     }
   }
 
-  /// Forgets entries up to that slot, all of which are chosen.
+  /// Discards the entries up to `slot`, which are all chosen.
   void release(long slot) {
     long changed = configurationSlot;
     Configuration behind = configuration;
@@ -69,7 +69,7 @@ final class LogImage {
     release(slot, changed, behind);
   }
 
-  /// Begins behind that slot, whatever was before it.
+  /// Restarts the log after `slot`, regardless of its earlier contents.
   void release(long slot, long ofConfiguration, Configuration behind) {
     if (slot > truncated) {
       truncated = slot;

@@ -4,7 +4,7 @@ import dev.evenkeel.paxos.Configuration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A machine with a disk, a clock, and at most one process of ours.
+/// A simulated machine with a disk, a clock and at most one node process.
 final class Machine {
   static final int PLACE_SHIFT = 48;
 
@@ -12,16 +12,16 @@ final class Machine {
   final NodeClock clock;
   NodeDisk disk;
 
-  /// How often its disk was lost.
+  /// The number of times that the machine's disk has been lost.
   long incarnation;
 
-  /// How often the process was started on this disk.
+  /// The number of times that the process has been started on the current disk.
   long life;
 
-  /// How many times as long everything takes here.
+  /// The factor by which everything on this machine is slowed down.
   int slowness = 1;
 
-  /// How long a sync takes, at most.
+  /// The maximum duration of a sync.
   long syncNanos;
 
   @Nullable NodeProcess process;
@@ -39,7 +39,7 @@ final class Machine {
     return new NodeDisk((group, record) -> truth.hardens(identity(), group, record));
   }
 
-  /// The identity of the node on this disk: never 0.
+  /// Returns the identity of the node on the current disk, which is never 0.
   long identity() {
     return identity(place, incarnation);
   }
@@ -52,26 +52,26 @@ final class Machine {
     return (int) (identity >>> PLACE_SHIFT) - 1;
   }
 
-  /// The replica of that group in the process that runs here, if any.
+  /// Returns the group's replica in the running process, or null.
   @Nullable Host host(long group) {
     return process == null ? null : process.hosts.get(group);
   }
 
-  /// A new disk in the place of one that is lost.
+  /// Replaces a lost disk with an empty one.
   void replaceDisk() {
     disk = emptyDisk();
     incarnation++;
     life = 0;
   }
 
-  /// A replica of a group that begins now.
+  /// Creates a replica of a new group.
   void found(long group, Configuration first) {
     disk.groups.put(
         group, new NodeDisk.Group(new LogImage(first), new Store(Store.beginning(first))));
   }
 
-  /// A replica without anything, which is to hear of the log. It knows the group's first
-  /// configuration, of which its identity was never a member.
+  /// Creates an empty replica that is about to receive the log. It knows only the group's initial
+  /// configuration, of which it was never a member.
   void join(long group, List<Configuration> first) {
     Configuration known = first.get((int) group - 1);
     disk.groups.put(

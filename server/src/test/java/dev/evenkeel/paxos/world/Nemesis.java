@@ -4,7 +4,7 @@ import dev.evenkeel.paxos.Message;
 import dev.evenkeel.paxos.Value;
 import java.util.SplittableRandom;
 
-/// Makes things go wrong: a different mix in every seed.
+/// Injects faults, with a different mix for every seed.
 final class Nemesis {
   private static final long SECOND = 1_000_000_000L;
   private static final double DRIFT_MAX = 0.05;
@@ -45,7 +45,7 @@ final class Nemesis {
         });
   }
 
-  /// All is mended, and stays so.
+  /// Repairs all faults and stops injecting new ones.
   void stop() {
     isOver = true;
     world.wire.heal();
@@ -82,7 +82,8 @@ final class Nemesis {
     }
   }
 
-  /// Mostly far, seldom so far that an answer takes longer than a lease.
+  /// Picks a latency factor that is usually moderate but occasionally makes a round trip longer
+  /// than a lease.
   private static int distance(SplittableRandom random) {
     return 1 << (random.nextInt(4) == 0 ? 8 + random.nextInt(3) : random.nextInt(6));
   }
@@ -92,7 +93,8 @@ final class Nemesis {
     world.wire.lateNanos = 1 + random.nextLong(SECOND >> random.nextInt(4)) * 4;
   }
 
-  /// A node sends something that changes much: now is the time to hit it, or whoever is to have it.
+  /// Observes a sent message. If it marks a critical protocol step, may inject a fault on its
+  /// sender or receiver.
   void sees(Host host, long to, Message message) {
     if (isOver || ambushPerMille == 0 || !isTurningPoint(message)) {
       return;

@@ -1,6 +1,6 @@
 package dev.evenkeel.paxos.world;
 
-/// A monotonic clock that runs a little too fast or too slow.
+/// A simulated monotonic clock that runs slightly fast or slow.
 final class NodeClock {
   private long origin;
   private long since;
@@ -14,14 +14,14 @@ final class NodeClock {
     return origin + (long) ((real - since) * rate);
   }
 
-  /// Runs at another rate from now on.
+  /// Changes the clock's rate from now on.
   void rate(double next, long real) {
     origin = read(real);
     since = real;
     rate = next;
   }
 
-  /// The machine was switched off: its clock begins anew.
+  /// Resets the clock after the machine reboots.
   void reboot(long shown, long real) {
     origin = shown;
     since = real;

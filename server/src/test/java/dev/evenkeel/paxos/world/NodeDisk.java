@@ -9,19 +9,20 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// A node's log, shared by its groups, and their stores. One sync at a time covers what was
-/// appended before it began; a crash loses what no sync has covered, but for a prefix of chance.
+/// A node's simulated disk: the log shared by its groups, and their stores. One sync runs at a time
+/// and covers the records appended before it started. A crash loses the unsynced records except for
+/// a random prefix.
 final class NodeDisk {
-  /// What one group has on this disk.
+  /// One group's data on this disk.
   static final class Group {
     LogImage durable;
 
-    /// With what is appended and not synced.
+    /// The log including records that are not yet synced.
     LogImage written;
 
     final Store store;
 
-    /// Whether a replica without a store is to get one.
+    /// Whether a replica without a store should get one.
     boolean wantsStore;
 
     Group(LogImage image, Store store) {
@@ -33,7 +34,7 @@ final class NodeDisk {
 
   private record Unsynced(long group, AcceptorRecord record) {}
 
-  /// Is told of each record of a group, in order, when it is on the disk.
+  /// Is notified of each record, in order, when it becomes durable.
   @FunctionalInterface
   interface Hardening {
     void hardened(long group, AcceptorRecord record);
@@ -48,7 +49,7 @@ final class NodeDisk {
     this.hardening = hardening;
   }
 
-  /// A group that is on this disk.
+  /// Returns the data of a group, which must exist on this disk.
   Group group(long number) {
     return Objects.requireNonNull(groups.get(number));
   }
@@ -58,9 +59,9 @@ final class NodeDisk {
     group(group).written.apply(record);
   }
 
-  /// A sync begins.
+  /// Starts a sync.
   ///
-  /// @return whether there is anything for it to do, and none under way
+  /// @return false if there is nothing to sync or a sync is already in progress
   boolean begin() {
     if (covered > 0 || unsynced.isEmpty()) {
       return false;
@@ -69,9 +70,9 @@ final class NodeDisk {
     return true;
   }
 
-  /// The sync that began has ended.
+  /// Completes the sync in progress.
   ///
-  /// @return how many records of each group it has made durable
+  /// @return the number of records made durable, by group
   Map<Long, Integer> end() {
     Map<Long, Integer> counts = new TreeMap<>();
     for (; covered > 0; covered--) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// One life of a node: its support for others, and the replicas on it. It may be stopped for a
-/// while, as by a signal; what comes then waits.
+/// One incarnation of a node, with its support state and its replicas. It can be paused, as if by a
+/// signal; events are then queued until it resumes.
 final class NodeProcess {
   private static final long TICK_NANOS = 30_000_000;
 
@@ -40,7 +40,7 @@ final class NodeProcess {
     tick();
   }
 
-  /// What this node's clock shows.
+  /// Returns the time on this node's clock.
   long now() {
     return machine.clock.read(world.timeline.now());
   }
@@ -53,7 +53,7 @@ final class NodeProcess {
     return isPaused;
   }
 
-  /// Does something later, unless the process has ended by then.
+  /// Schedules an action, which is dropped if the process has exited by then.
   void later(long nanos, Runnable action) {
     world.timeline.after(nanos, () -> run(action));
   }
@@ -127,7 +127,8 @@ final class NodeProcess {
     }
   }
 
-  /// A message of a group came. A node that does not know the group begins to hear of it.
+  /// Delivers a group's message. If the node has no replica of the group, a message from a leader
+  /// or candidate creates one.
   void receive(long group, long from, Message message) {
     Host host = hosts.get(group);
     if (host == null) {
@@ -151,7 +152,8 @@ final class NodeProcess {
     sync();
   }
 
-  /// Nobody here holds to a ballot of a group of which there is no replica.
+  /// Responds with Resign to a probe about this node's ballot in a group of which it has no
+  /// replica.
   private void disown(long group, long from, Message message) {
     if (message instanceof Message.Hears(var ballot) && ballot.node() == identity) {
       world.coverage.add("world.disowned");
@@ -162,7 +164,7 @@ final class NodeProcess {
     }
   }
 
-  /// Something was appended: it will be synced soon.
+  /// Starts a sync if there are unsynced records.
   void sync() {
     if (machine.disk.begin()) {
       later(world.syncNanos(machine), this::synced);

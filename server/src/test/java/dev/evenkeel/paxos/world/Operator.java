@@ -6,8 +6,8 @@ import dev.evenkeel.paxos.Participant;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Changes memberships and moves leaders, through whoever leads; replaces members whose disk is
-/// lost.
+/// A simulated operator that changes membership and transfers leadership through the current
+/// leader. It also replaces members that have lost their disk.
 final class Operator {
   private static final long SECOND = 1_000_000_000L;
   private static final int MEMBERS_MAX = 5;
@@ -45,7 +45,7 @@ final class Operator {
         });
   }
 
-  /// Only repairs from now on.
+  /// Stops all activity except repairs.
   void calm() {
     isCalm = true;
   }
@@ -99,8 +99,8 @@ final class Operator {
     }
   }
 
-  /// Puts a node with a disk in the place of a member whose disk is lost, and a store where there
-  /// is only one.
+  /// Replaces a member that has lost its disk, or promotes a log replica if only one storage
+  /// replica is left.
   private void repair(Host host, Configuration current) {
     for (Member member : current.members()) {
       Machine machine = world.machines[Machine.place(member.node())];
@@ -138,7 +138,8 @@ final class Operator {
     }
   }
 
-  /// A node comes in, for another or besides. As what it is: with a store, or with a log only.
+  /// Adds a node, replacing `instead` unless that is 0. The node joins as a storage replica if it
+  /// has a store, and otherwise as a log replica.
   private void bring(Host host, Configuration current, long node, long instead) {
     Machine machine = world.machines[Machine.place(node)];
     NodeProcess process = machine.process;
@@ -171,8 +172,8 @@ final class Operator {
     }
   }
 
-  /// Never takes out the leader itself, nor the last but one who has a store, nor so many that
-  /// those with a disk are no quorum.
+  /// Proposes a configuration unless it would remove the leader, lack a quorum of members with
+  /// disks or, during the fault phase, leave fewer than two storage replicas.
   private void propose(Host host, Configuration next) {
     List<Member> stores =
         next.members().stream().filter(m -> m.kind() == Member.Kind.STORAGE).toList();
@@ -185,7 +186,7 @@ final class Operator {
     }
   }
 
-  /// A member that was removed empties its disk, and keeps only what it must never forget.
+  /// Deletes a removed member's data, except for its promise and base.
   private void wipe(GroupTruth group, Host host) {
     Participant participant = host.participant;
     NodeDisk.Group disk = host.disk;

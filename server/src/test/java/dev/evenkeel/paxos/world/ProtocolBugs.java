@@ -8,8 +8,8 @@ import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Bugs of the protocol that somebody could write, or has written. Each is planted alone; none may
-/// survive.
+/// Plausible and historical bugs in the Paxos implementation. Each is injected on its own, and the
+/// tests must catch every one.
 final class ProtocolBugs {
   private static final List<String> UNIT_TESTS =
       List.of(
@@ -17,7 +17,7 @@ final class ProtocolBugs {
 
   static final List<PlantedBug> ALL =
       List.of(
-          // What is open.
+          // Limit on open entries.
           bug(
               "takes proposals however much is open",
               "Participant",
@@ -359,7 +359,7 @@ final class ProtocolBugs {
               "Participant",
               "if (ballot.node() == self && acceptor.isPromiseDurable()) {",
               "if (ballot.node() == self) {"),
-          // Progress.
+          // Liveness.
           bug(
               "a candidate that stands down tells nobody",
               "Participant",
@@ -409,13 +409,15 @@ final class ProtocolBugs {
     return new PlantedBug(name, "paxos/" + type + ".java", right, wrong);
   }
 
-  /// Called in a mutant's own classes: what the world finds with one seed; empty for nothing.
+  /// Runs the simulation with one seed and returns its failure message, or an empty string. Called
+  /// inside the mutant's class loader.
   static String verdict(long seed) {
     Throwable found = Campaign.verdict(new World(seed, EnumSet.allOf(FaultKind.class)));
     return found == null ? "" : String.valueOf(found.getMessage()).lines().findFirst().orElse("?");
   }
 
-  /// Called in a mutant's own classes: the first unit test that fails; empty for none.
+  /// Returns the name of the first failing unit test, or an empty string. Called inside the
+  /// mutant's class loader.
   static String unitTest() throws ReflectiveOperationException {
     for (String name : UNIT_TESTS) {
       Class<?> tests = Class.forName("dev.evenkeel.paxos." + name);

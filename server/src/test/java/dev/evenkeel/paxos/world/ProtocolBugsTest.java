@@ -14,21 +14,22 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The tests of the protocol can fail: each planted bug is caught by a unit test or by the world
-/// within some seeds. `make mutants` tries all of them and prints by what each is caught.
+/// Verifies that the Paxos tests detect bugs: each injected bug must be caught by a unit test or by
+/// the simulation within a limited number of seeds. `make mutants` tries all of them and prints
+/// what caught each one.
 class ProtocolBugsTest {
   private static final Path SOURCES = Path.of("src", "main", "java", "dev", "evenkeel");
   private static final int SEEDS_MAX = 100;
 
-  /// When a unit test has caught it, so many seeds are tried nevertheless, for the table.
+  /// The number of seeds to run for the report even if a unit test has already caught the bug.
   private static final int SEEDS_FOR_THE_TABLE = 25;
 
   private static final int ROTATING = 3;
 
-  /// By what a bug was caught.
+  /// Describes what caught a bug.
   ///
-  /// @param unitTest empty for none
-  /// @param seed 0 for none
+  /// @param unitTest the failing unit test, or empty if none
+  /// @param seed the failing seed, or 0 if none
   private record Catch(PlantedBug bug, String unitTest, int seed, String finding) {
     boolean isNothing() {
       return unitTest.isEmpty() && seed == 0;
@@ -40,7 +41,8 @@ class ProtocolBugsTest {
     }
   }
 
-  /// Who changes the core plants anew what no longer fits.
+  /// Fails if a change to the Paxos core invalidates a bug's source patch, which must then be
+  /// updated.
   @Test
   void eachCanBePlanted() throws IOException {
     for (PlantedBug bug : ProtocolBugs.ALL) {

@@ -9,9 +9,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// As many seeds as asked for: `make simulate SEEDS=1000`, or one: `make simulate SEED=7`; by `make
-/// simulate PROTOCOL_SEED=7 FAULTS=LOSS,CRASHES UNTIL=2500` with certain kinds of faults, that
-/// strike before 2,500 virtual milliseconds.
+/// Runs the Paxos simulation with fresh seeds.
+///
+/// - `make simulate SEEDS=1000` runs that many seeds.
+/// - `make simulate SEED=7` runs a single seed.
+/// - `make simulate PROTOCOL_SEED=7 FAULTS=LOSS,CRASHES UNTIL=2500` injects only the listed faults,
+///   and only in the first 2,500 virtual milliseconds.
 @Tag("slow")
 @Tag("simulation")
 class ProtocolCampaignTest {

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The protocol under everything that can go wrong, with the same seeds each time.
-/// [ProtocolCampaignTest] is the long version, with fresh ones.
+/// Runs the Paxos simulation with all fault kinds and fixed seeds. [ProtocolCampaignTest] is the
+/// longer version with fresh seeds.
 class ProtocolTest {
   private static final int FIXED_SEEDS = 200;
   private static final int SEEDS_RUN_TWICE = 5;
@@ -25,21 +25,21 @@ class ProtocolTest {
     assertThat(Campaign.run(1, FIXED_SEEDS)).containsAll(Campaign.RARE_EVENTS);
   }
 
-  /// A replica was removed, emptied its disk and came again in one life of its node, and was bound
-  /// no more by what the former one had told.
+  /// Regression test: a replica was removed, wiped and re-added without a node restart, and was
+  /// then no longer bound by the previous replica's promise.
   @Test
   void holdsWithSeedsThatOnceFailed() {
     assertThat(Campaign.run(978061894145L, 1)).contains("world.wiped");
   }
 
-  /// A leader sent what its log held of a lower ballot, behind a change that it proposed again.
+  /// Regression test: a leader sent entries of a lower ballot that followed a configuration change
+  /// it was re-proposing.
   @Test
   void holdsWithAnOldTailBehindAChange() {
     assertThat(Campaign.run(5001284, 1)).contains("world.reconfigured");
   }
 
-  /// A leader that has been removed meanwhile, and has not heard of it, counts votes in its own
-  /// ballot that come late.
+  /// Regression test: a leader that is unaware of its removal counts late votes for its own ballot.
   @Test
   void holdsWithLateVotesForAFormerLeader() {
     assertThat(Campaign.run(816711848543L, 1)).contains("world.reconfigured");
@@ -54,7 +54,8 @@ class ProtocolTest {
     }
   }
 
-  /// A check that fails once two kinds have struck: neither more kinds nor more time are named.
+  /// Uses a check that fails once two fault kinds have been injected. The report must name only
+  /// those kinds and the shortest sufficient time.
   @Test
   @Tag("extended")
   void aFailureIsToldByTheLeastThatItNeeds() {

@@ -4,7 +4,7 @@ import static dev.evenkeel.paxos.world.Truth.require;
 
 import dev.evenkeel.paxos.Member;
 
-/// What must come about once nothing goes wrong any more.
+/// Checks liveness after fault injection has stopped.
 final class Recovery {
   private static final long SECOND = 1_000_000_000L;
 
@@ -16,11 +16,11 @@ final class Recovery {
     this.clients = clients;
   }
 
-  /// How long the group is left alone for its members to become equal.
+  /// How long a group stays idle so that its members can converge.
   private static final long QUIET_NANOS = 20 * SECOND;
 
-  /// Although nobody proposes anything, members that lag catch up: those that have a disk and a
-  /// process.
+  /// Checks that lagging members catch up even without new proposals. Ignores members that have no
+  /// disk or process.
   void checkQuiet() {
     clients.rest();
     world.timeline.runUntil(world.timeline.now() + QUIET_NANOS);
@@ -36,7 +36,8 @@ final class Recovery {
     clients.resume();
   }
 
-  /// Within so long proposals are acknowledged, reads answered, and in the end all members equal.
+  /// Checks that within `nanos` proposals are acknowledged, reads are served, and all members
+  /// converge.
   void check(long nanos) {
     long end = world.timeline.now() + nanos;
     world.timeline.runUntil(end - 14 * SECOND);

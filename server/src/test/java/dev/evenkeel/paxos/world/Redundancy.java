@@ -4,12 +4,12 @@ import dev.evenkeel.paxos.Configuration;
 import dev.evenkeel.paxos.Member;
 import dev.evenkeel.paxos.Value;
 
-/// Whether a group can do without something: no more is promised than that one lost disk of three
-/// costs nothing.
+/// Decides which losses a group must be able to survive. The only guarantee is that losing one disk
+/// out of three loses no data.
 final class Redundancy {
   private Redundancy() {}
 
-  /// Whether that node's disk may be lost for good now.
+  /// Whether the group can currently survive the permanent loss of the node's disk.
   static boolean mayLose(World world, GroupTruth group, long node) {
     for (Machine machine : world.machines) {
       NodeDisk.Group disk = machine.disk.groups.get(group.number());
@@ -35,8 +35,8 @@ final class Redundancy {
     return others >= newest.quorum() && stores >= 1 && (stores >= 2 || newest.members().size() > 2);
   }
 
-  /// Whether a base may be on its way to a store that is behind it: whoever sent it had better
-  /// live.
+  /// Whether an in-flight base could invalidate a member's store. The sender's disk must then
+  /// survive.
   private static boolean mayBecomeVoid(World world, GroupTruth group, Member member, long base) {
     Machine machine = world.machines[Machine.place(member.node())];
     NodeDisk.Group disk = machine.disk.group(group.number());
@@ -48,14 +48,14 @@ final class Redundancy {
         .anyMatch(entry -> entry.value() instanceof Value.Reconfigure);
   }
 
-  /// Whether a leader may hold a change back until all below it is chosen: it counts on members
-  /// that were there when it was asked for.
+  /// Whether a leader may be holding a configuration change until earlier slots are chosen. Such a
+  /// change relies on the members that existed when it was requested.
   private static boolean mayHaveChange(Host host) {
     return host.participant.leads() && !host.participant.mayPropose();
   }
 
-  /// Whether a member has its disk, knows that it is a member, a storage replica has its state, and
-  /// a log replica its log.
+  /// Whether a member is intact: it has its disk, knows that it is a member, and has its state
+  /// (storage replica) or its log (log replica).
   static boolean isWhole(World world, GroupTruth group, Member member) {
     Machine machine = world.machines[Machine.place(member.node())];
     NodeDisk.Group disk = machine.disk.groups.get(group.number());
@@ -67,13 +67,14 @@ final class Redundancy {
     return knows
         && switch (member.kind()) {
           case STORAGE -> stored >= Math.max(0, disk.written.truncated);
-          // Its log would begin behind its store at the next start, and a storage replica that
-          // lacks something before that could not lead with it.
+          // If the store were ahead, the log would start after it on the next restart. A storage
+          // replica that is missing earlier entries could then not be elected with this member's
+          // vote.
           case LOG -> stored <= disk.durable.chosen;
         };
   }
 
-  /// Whether a leader streams the log to that node, to make it a member.
+  /// Whether a leader is streaming the log to the node in order to add it as a member.
   private static boolean isSpokenTo(World world, long group, long node) {
     for (Machine machine : world.machines) {
       Host host = machine.host(group);
@@ -84,8 +85,8 @@ final class Redundancy {
     return false;
   }
 
-  /// Whether a removed member's log is needed by nobody: a quorum of those that replaced it has
-  /// everything up to its removal.
+  /// Whether a removed member's log is no longer needed, because a quorum of the new configuration
+  /// has all entries up to the removal.
   static boolean mayWipe(World world, GroupTruth group, long node) {
     Configuration newest = group.newest();
     return !newest.contains(node)

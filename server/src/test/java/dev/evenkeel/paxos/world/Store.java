@@ -7,13 +7,13 @@ import dev.evenkeel.paxos.Member;
 import dev.evenkeel.paxos.Value;
 import java.util.Arrays;
 
-/// A replica's applied state: a hash over everything that was applied. What was not flushed is gone
-/// after a crash.
+/// A replica's simulated store, represented by a hash of all applied entries. A crash loses
+/// unflushed state.
 final class Store {
-  /// @param applied everything up to this slot; −1 while there is no state
-  /// @param hash over it
-  /// @param ballot in which the entry at `applied` was accepted
-  /// @param configurationSlot slot of the entry that brought the configuration
+  /// @param applied the last applied slot, or −1 if there is no state
+  /// @param hash the hash of all applied entries
+  /// @param ballot the ballot in which the entry at `applied` was accepted
+  /// @param configurationSlot the slot of the entry that introduced the configuration
   record State(
       long applied,
       Ballot ballot,
@@ -42,7 +42,7 @@ final class Store {
     return mixed ^ mixed >>> 29;
   }
 
-  /// The same in every run.
+  /// Returns a hash of the value that is stable across runs.
   static long digest(Value value) {
     return switch (value) {
       case Value.Noop _ -> 1;
@@ -82,7 +82,7 @@ final class Store {
     durable = state;
   }
 
-  /// Takes over another replica's state, durably.
+  /// Durably installs a copy of another replica's state.
   void install(State other) {
     state = other;
     durable = other;

@@ -3,10 +3,10 @@ package dev.evenkeel.paxos.world;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/// Virtual time: what is to happen, in order. Two events of one moment happen in the order in which
-/// they were planned. Everything that happens goes into a hash, so that two runs can be compared.
+/// The event queue in virtual time. Events due at the same time run in the order they were
+/// scheduled. Every event is mixed into a hash so that two runs can be compared.
 final class Timeline {
-  /// Nobody needs so many to get through a story.
+  /// No healthy run needs this many steps.
   private static final long STEPS_MAX = 1_500_000;
 
   private record Event(long at, long order, Runnable action) {}
@@ -18,7 +18,7 @@ final class Timeline {
   private long steps;
   private long hash = 0x9E3779B97F4A7C15L;
 
-  /// Real time, which no clock of a node shows.
+  /// Returns the true simulated time, which differs from every node's clock.
   long now() {
     return now;
   }
@@ -35,13 +35,13 @@ final class Timeline {
     events.add(new Event(now + nanos, planned++, action));
   }
 
-  /// Something of what happens, for the hash.
+  /// Mixes a value into the hash of the run.
   void note(long what) {
     hash = (hash ^ what) * 0xFF51AFD7ED558CCDL;
     hash ^= hash >>> 32;
   }
 
-  /// Lets everything happen that is due before that time.
+  /// Runs all events that are due before `end`.
   void runUntil(long end) {
     for (Event next = events.peek(); next != null && next.at < end; next = events.peek()) {
       events.remove();

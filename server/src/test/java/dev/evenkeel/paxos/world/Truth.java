@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// What nobody in the world can see at once, and what must hold in it at every moment.
+/// An observer with a global view of the simulation, which checks the safety invariants at every
+/// step.
 final class Truth {
   private final World world;
   private final List<GroupTruth> groups = new ArrayList<>();
@@ -39,9 +40,10 @@ final class Truth {
     }
   }
 
-  // What is told.
+  // Protocol events.
 
-  /// Nothing is told before it is durable, and a promise that was told binds for ever.
+  /// Checks that a sent message reports only durable state and never goes back on an earlier
+  /// promise.
   void sends(Host host, Message message) {
     of(host.group).trace.sends(host, message);
     switch (message) {
@@ -51,7 +53,7 @@ final class Truth {
     }
   }
 
-  /// A node that has no replica of the group says that a ballot of its own is given up.
+  /// Records that a node without a replica of the group has released one of its own ballots.
   void disowns(long group, Ballot ballot) {
     of(group).trace.disowns(ballot);
   }
@@ -109,9 +111,9 @@ final class Truth {
     of(host.group).trace.reads(lease, seen, atLeast);
   }
 
-  // What happens to nodes.
+  // Node lifecycle.
 
-  /// A process has begun that knows nothing of the groups it has not on its disk.
+  /// Records a process start. The process has no state for groups that are not on its disk.
   void starts(NodeProcess process) {
     groups.forEach(group -> group.trace.restarts(process.identity, 0, 0));
   }
@@ -130,12 +132,12 @@ final class Truth {
 
   // Before each step.
 
-  /// Time has passed, and something is to happen at that process.
+  /// Checks leases and support for expiry before an event runs on the process.
   void look(NodeProcess process) {
     groups.forEach(group -> group.trace.look(process));
   }
 
-  /// The same, and something is to happen to a process.
+  /// Checks leases and support on all nodes for expiry, before a process is killed.
   void look() {
     groups.forEach(group -> group.trace.look());
   }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// The network between the machines: late, lossy, doubling, overtaking, cut in one direction or
-/// both. What is on its way to a process dies with that process.
+/// The simulated network. It delays, drops, duplicates and reorders messages, and can cut a link in
+/// one or both directions. Messages in flight to a process are lost when it dies.
 final class Wire {
   private static final long USUAL_NANOS = 500_000;
 
@@ -14,14 +14,14 @@ final class Wire {
   private final RandomGenerator random;
   private final boolean[][] cut;
 
-  /// In a thousand.
+  /// Fault probabilities, per thousand messages.
   int lossPerMille;
 
   int duplicatesPerMille;
   int latePerMille;
   long lateNanos = 1;
 
-  /// How many times as far the machines are from each other.
+  /// The factor by which the base latency is multiplied.
   int distance = 1;
 
   Wire(Timeline timeline, Machine[] machines, RandomGenerator random) {
@@ -45,9 +45,9 @@ final class Wire {
     distance = 1;
   }
 
-  /// Sends something from a machine to a node.
+  /// Sends a message from a machine to a node.
   ///
-  /// @param digest for the trace
+  /// @param digest mixed into the hash of the run
   void send(Machine from, long to, long digest, Consumer<NodeProcess> delivery) {
     timeline.note(digest);
     int place = Machine.place(to);

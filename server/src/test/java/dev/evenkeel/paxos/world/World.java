@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Some machines, one or two groups over them, clients, an operator, and whatever goes wrong: in
-/// one thread, in virtual time, from one seed.
+/// One run of the Paxos simulation: several machines, one or two groups, clients, an operator and
+/// injected faults. It runs on one thread in virtual time and is determined by its seed.
 final class World {
   private static final int MACHINES = 5;
   private static final long SYNC_NANOS = 4_000_000;
@@ -24,7 +24,7 @@ final class World {
   private static final Duration FAULTY = Duration.ofSeconds(40);
   private static final Duration CALM = Duration.ofSeconds(40);
 
-  /// The usual times, with bounds so small that everything comes in pieces.
+  /// The default timeouts, with size limits so small that all transfers are chunked.
   final Options options =
       new Options(
           Options.DEFAULT.lease(),
@@ -48,27 +48,26 @@ final class World {
   final Nemesis nemesis;
   final boolean truncates;
 
-  /// Rare paths that were taken.
+  /// The rare code paths that were taken.
   final Set<String> coverage = new TreeSet<>();
 
-  /// Kinds of faults that have struck.
+  /// The kinds of fault that have been injected.
   final Set<FaultKind> struck = EnumSet.noneOf(FaultKind.class);
 
-  /// Nothing goes wrong any more from this time on; what did so for a while is mended when it is
-  /// due.
+  /// No faults are injected after this time. Temporary faults still end on schedule.
   private final long strikesUntil;
 
   private final SplittableRandom syncs;
 
-  /// Is told of each message that is delivered, for whoever wants to know why a seed fails.
+  /// Receives a line for each delivered message, for debugging a failing seed.
   @Nullable Consumer<String> observer;
 
-  /// @param faults kinds that may be drawn; which ones are, the seed decides
+  /// @param faults the kinds of fault that may be injected; the seed selects among them
   World(long seed, Set<FaultKind> faults) {
     this(seed, faults, Long.MAX_VALUE);
   }
 
-  /// @param strikesUntil nothing goes wrong any more from this time on
+  /// @param strikesUntil no faults are injected after this time
   World(long seed, Set<FaultKind> faults, long strikesUntil) {
     this.strikesUntil = strikesUntil;
     this.seed = seed;
@@ -95,7 +94,8 @@ final class World {
     return timeline.now() < strikesUntil;
   }
 
-  /// Chance of its own for each purpose, so that one kind of fault less changes little else.
+  /// Returns an independent random stream for one purpose, so that disabling one kind of fault
+  /// changes little else.
   SplittableRandom stream(long purpose) {
     return new SplittableRandom(seed * 0x9E3779B97F4A7C15L + purpose);
   }
@@ -138,7 +138,7 @@ final class World {
     }
   }
 
-  /// What the process had in memory and the disk not yet, is gone.
+  /// Kills the machine's process, losing its memory and unsynced writes.
   void kill(Machine machine, RandomGenerator random) {
     if (machine.process != null) {
       truth.look();
@@ -153,9 +153,9 @@ final class World {
     return Math.min(nanos, SYNC_NANOS_MAX);
   }
 
-  /// Runs the whole story.
+  /// Runs the whole simulation.
   ///
-  /// @return hash of everything that happened
+  /// @return the hash of the run
   long run() {
     Clients clients = new Clients(this);
     Operator operator = new Operator(this);

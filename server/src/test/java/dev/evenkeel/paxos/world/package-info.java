@@ -1,20 +1,20 @@
-/// A world for the protocol core: machines with disks and drifting clocks, a network that loses,
-/// doubles, delays, overtakes and is cut, clients, an operator who changes memberships. One thread,
-/// virtual time, one seed.
+/// A deterministic simulation of the Paxos core. It models machines with disks and drifting clocks,
+/// clients, and an operator that changes membership. Its network drops, duplicates, delays and
+/// reorders messages and can be partitioned. Each run uses one thread, virtual time and one seed.
 ///
 /// ```
-/// World        wires it up and tells the story: a faulty time, then a calm one
-///   Timeline   events in virtual time, and the hash of all that happens
-///   Machine    disk, clock, and at most one NodeProcess
-///     NodeProcess   one life of a node: Support, ticks, heartbeats
-///       Host        one real Participant with its log, its store, its clients' proposals
-///     NodeDisk      the shared log: what is synced survives, and a prefix of the rest
-///   Wire       messages, in the bytes of MessageFormat
-///   Nemesis    faults, a different mix in each seed
+/// World              assembles the simulation; runs a fault phase, then a calm phase
+///   Timeline         events in virtual time, and a hash of the whole run
+///   Machine          a disk, a clock and at most one NodeProcess
+///     NodeProcess    one incarnation of a node: Support, ticks, heartbeats
+///       Host         one real Participant with its log, store and client proposals
+///     NodeDisk       the shared log; a crash keeps synced records and a prefix of the rest
+///   Wire             carries messages, encoded with MessageFormat
+///   Nemesis          injects faults, with a different mix for each seed
 ///   Clients · Operator
-/// Truth        what must hold after every step; GroupTruth: per group
-///   GroupTrace what each group does, as actions of the specification, which must allow them
-/// Recovery     what must come about once nothing goes wrong any more
+/// Invariants         safety checks after every step; GroupInvariants: per group
+///   GroupTrace       maps each group's steps to actions that the specification must allow
+/// LivenessCheck      what must be achieved once the faults stop
 /// ```
 @NullMarked
 package dev.evenkeel.paxos.world;

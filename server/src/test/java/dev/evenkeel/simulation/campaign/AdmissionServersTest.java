@@ -13,13 +13,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Whom a router tells what tables use, by what nodes say of themselves.
+/// Tests which nodes a router reports table usage to, based on the roles and versions that the
+/// nodes advertise.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class AdmissionServersTest {
   private final RegionCalls region = RegionCalls.begin(1, 3, 1, ZonedRegion::addRouter);
 
-  /// As the router sees them, once all speak that version and only those zones have the role.
+  /// Returns the router's view of its peers once all of them advertise the given version and only
+  /// the given zones have the admission role.
   private Peers peers(int version, String zones) {
     region
         .region()

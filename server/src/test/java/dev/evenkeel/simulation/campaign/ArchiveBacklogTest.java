@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The archive is away while more is written than the log keeps for it.
+/// Tests an archive outage during which more data is written than the log retains for the archive.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class ArchiveBacklogTest {
   private static final int SEGMENTS_MAX = 6;
 
-  /// More than those segments hold.
+  /// Enough writes to overflow [#SEGMENTS_MAX] segments.
   private static final int WRITES = 400;
 
   private static final String VALUE = "x".repeat(20_000);
@@ -32,7 +32,7 @@ class ArchiveBacklogTest {
 
   private final Switched archive = new Switched();
 
-  /// Can be away.
+  /// An object store that can be made unreachable.
   private static final class Switched implements ObjectStore {
     private final MemoryObjects objects = new MemoryObjects();
     private boolean isAway;
@@ -70,7 +70,7 @@ class ArchiveBacklogTest {
     }
   }
 
-  /// A region whose archive has just gone.
+  /// Starts a region, then makes its archive unreachable.
   private RegionCalls begin(boolean refusesWrites) {
     RegionCalls region =
         RegionCalls.begin(
@@ -105,7 +105,7 @@ class ArchiveBacklogTest {
     while (answer.isOk() && key < WRITES) {
       answer = put(region, ++key);
     }
-    assertThat(answer.body()).contains("the archive lacks");
+    assertThat(answer.body()).contains("the archive is too far behind");
     assertThat(
             region.call("GetItem", "{\"TableName\":\"tab\",\"Key\":{\"p\":{\"S\":\"1\"}}}").body())
         .contains("xxx");

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Bugs of the archive, planted one at a time, are each caught within some runs of a region whose
-/// tables are restored.
+/// Injects archive bugs one at a time and checks that the restore scenarios catch each within a few
+/// runs.
 @ExtendWith(Silence.class)
 class ArchiveBugsTest {
   private static final int RUNS_MAX = 20;
@@ -71,9 +71,10 @@ class ArchiveBugsTest {
             "Math.max(needed, 0 * archived.released())"));
   }
 
-  /// Called in the mutant's own classes.
+  /// Runs the scenarios for one seed. Invoked through the class loader that contains the injected
+  /// bug.
   ///
-  /// @return what was found, or empty
+  /// @return the failure message, or an empty string if the run passed
   static String verdict(long run) {
     try {
       PreloadScenario.runAlone(run);

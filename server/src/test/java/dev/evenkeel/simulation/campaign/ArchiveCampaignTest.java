@@ -11,14 +11,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The scenarios of the archive with fresh seeds, by `make simulate`; `ARCHIVE_SEED=7` repeats one.
+/// Runs the archive scenarios with new seeds as part of `make simulate`. `ARCHIVE_SEED=7` repeats
+/// one seed.
 @Tag("slow")
 @Tag("simulation")
 @ExtendWith(Silence.class)
 class ArchiveCampaignTest {
   private static final Long SEED = Long.getLong("simulation.archive.seed");
 
-  /// A seed costs as much as so many of a single node.
+  /// One seed costs as much as this many single-node runs.
   private static final int COST = 30;
 
   @BeforeAll

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What the archive has stays equal to what is stored, and stays as small as it can.
+/// Tests that the archive stays consistent with the stored data and does not grow without bound.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class ArchiveUpkeepTest {

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A node is away while a partition is split, and so long that the log of the split is gone. When
-/// it comes back one of the two others has lost its disk.
+/// A node misses a partition split and stays unreachable until the split's log entry has been
+/// truncated. When it returns, one of the other two nodes has lost its disk.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class AwayFromSplitTest {
@@ -61,10 +61,10 @@ class AwayFromSplitTest {
     OneGroup.isOk(group.put(absent, 2));
   }
 
-  /// Has the partition split, and cuts off the follower that has not heard of it when the other
-  /// has.
+  /// Starts a split and isolates one follower at the moment when only the other has received the
+  /// split entry.
   ///
-  /// @return the one that has heard of it, and the one that is cut off
+  /// @return the follower that received the entry, then the isolated one
   private List<ZonedNode> splitBesideOne(ZonedNode leader) {
     boolean[] sent = new boolean[1];
     group.region.whenReceived(message -> {
@@ -83,7 +83,7 @@ class AwayFromSplitTest {
     return followers;
   }
 
-  /// Puts one item after another into one of the partitions, until the log begins behind the split.
+  /// Writes items to one of the child partitions until the log has been truncated past the split.
   private void write(ZonedNode node) {
     String item =
         """

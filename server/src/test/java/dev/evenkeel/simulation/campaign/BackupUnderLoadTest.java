@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Backups while clients write and nodes die, and tables that are made of them.
+/// Takes and restores backups while clients write and nodes crash.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class BackupUnderLoadTest {
@@ -21,7 +21,7 @@ class BackupUnderLoadTest {
   private static final Pattern ARN = Pattern.compile("\"BackupArn\":\"([^\"]+)\"");
   private static final Pattern KEY = Pattern.compile("\"S\":\"(\\d+)\"");
 
-  /// Items that were acknowledged, and all that were sent.
+  /// The numbers of the items whose writes were acknowledged.
   private final Set<Integer> acknowledged = new TreeSet<>();
 
   private int sent;
@@ -43,8 +43,8 @@ class BackupUnderLoadTest {
     }
   }
 
-  /// Whatever was acknowledged before the backup was asked for is in it, and nothing that nobody
-  /// wrote.
+  /// A backup contains every write acknowledged before it was requested, and nothing that was never
+  /// written.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void aBackupHasEverythingThatWasAcknowledgedBeforeIt(long seed) {

@@ -11,30 +11,31 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Runs seeds with a bug planted until one fails, and says for the table of `make mutants` which
-/// one did and what it found.
+/// Runs seeds with an injected bug until one fails, and prints the seed and the failure as a row of
+/// the `make mutants` report.
 ///
-/// A test that hunts has `static String verdict(long seed, …)`: what was found, or empty. It is
-/// called in classes that have the bug.
+/// The test class must declare `static String verdict(long seed, …)`, which returns the failure
+/// message or an empty string. It is invoked through a class loader that contains the bug.
 public final class BugHunt {
   private BugHunt() {}
 
-  /// Fails when no seed does.
+  /// Fails unless one of the first `seedsMax` seeds catches the bug.
   static void requireCaught(PlantedBug bug, Class<?> test, int seedsMax) throws Exception {
     requireCaught(bug, test, 1, seedsMax);
   }
 
-  /// The same with seeds of `[first, last]`.
+  /// Fails unless a seed in `[first, last]` catches the bug.
   ///
-  /// @param more what `verdict` takes besides the seed
+  /// @param more the arguments of `verdict` after the seed
   static void requireCaught(PlantedBug bug, Class<?> test, int first, int last, String... more)
       throws Exception {
     requireCaught(List.of(bug), test, first, last, more);
   }
 
-  /// Injects several bugs together; the first one names them in the report.
+  /// Injects several bugs together and fails unless a seed catches them. The report uses the first
+  /// bug's name.
   ///
-  /// @return what was found
+  /// @return the failure message
   static String requireCaught(
       List<PlantedBug> bugs, Class<?> test, int first, int last, String... more) throws Exception {
     PlantedBug bug = bugs.getFirst();
@@ -59,8 +60,8 @@ public final class BugHunt {
     return found;
   }
 
-  /// Fails when every test of that class passes with the bug planted. What is set up is set up by
-  /// its constructor.
+  /// Fails if every test in the class passes with the bug injected. The class must do all its setup
+  /// in its constructor.
   static void requireCaughtByTests(PlantedBug bug, Class<?> tests) throws Exception {
     Class<?> mutant = MutantLoader.plant(bug).loadClass(tests.getName());
     Constructor<?> constructor = mutant.getDeclaredConstructor();
@@ -78,7 +79,7 @@ public final class BugHunt {
     assertThat(failed).as("%s: tests of %s that fail", bug, tests.getSimpleName()).isNotEmpty();
   }
 
-  /// Whether that method of a class of tests does.
+  /// Runs a test method and returns whether it failed.
   public static boolean fails(Method test, Object instance) throws IllegalAccessException {
     test.setAccessible(true);
     try {
@@ -95,7 +96,8 @@ public final class BugHunt {
         bug, with, by, (System.nanoTime() - begun) / 1_000_000_000, finding(found));
   }
 
-  /// The first line that says something, without what it says of the seed.
+  /// Returns the first non-blank line of a failure message, without the prefix that describes the
+  /// seed.
   private static String finding(String found) {
     return found
         .lines()

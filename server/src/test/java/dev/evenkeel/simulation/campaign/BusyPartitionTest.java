@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A partition that is used beyond what it takes is split by itself, while a region of three nodes
-/// divides the table's throughput among its routers.
+/// Tests that an overloaded partition is split automatically, in a three-node cluster that divides
+/// the table's throughput among its routers.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class BusyPartitionTest {
@@ -24,7 +24,7 @@ class BusyPartitionTest {
   private int taken;
   private int throttled;
 
-  /// @return of the writes the share that was throttled
+  /// Writes for the given time and returns the fraction of writes that were throttled.
   private double write(int seconds) {
     taken = 0;
     throttled = 0;
@@ -44,7 +44,7 @@ class BusyPartitionTest {
     return (double) throttled / (taken + throttled);
   }
 
-  /// Where partitions begin, as stored.
+  /// Returns the partitions' lower bounds, as hexadecimal stored keys.
   private List<String> bounds() {
     String listed =
         group.call("ListPartitions", "{\"TableName\":\"%s\"}".formatted(Session.TABLE)).body();

@@ -10,8 +10,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Whatever the operation, a partition that a router asks for twice what it takes serves half of
-/// that, says why, and is relieved by splits.
+/// Tests each kind of operation against a partition that receives twice its capacity through a
+/// router. The partition must serve half of the requests, report why it throttles the rest, and be
+/// relieved by splits.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class BusyThroughRouterTest {
@@ -34,7 +35,7 @@ class BusyThroughRouterTest {
 
   private int sent;
 
-  /// With items so large that a request takes 8 units of writes, or 24 of reads.
+  /// The operations under test, with items sized so that a request consumes 8 WCU or 24 RCU.
   enum Way {
     PUT("PutItem", 8, "{'TableName':'tab'," + ITEM + "}"),
     BATCH("BatchWriteItem", 8, "{'RequestItems':{'tab':[{'PutRequest':{" + ITEM + "}}]}}"),
@@ -64,7 +65,7 @@ class BusyThroughRouterTest {
     }
   }
 
-  /// @return the share that was throttled
+  /// Sends requests for the given time and returns the fraction that were throttled.
   private double ask(ZonedNode router, Way way, int seconds) {
 
     int[] throttled = new int[1];

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The control-plane scenario finds each fault that the control plane once had, when its fix is
-/// reverted.
+/// Reverts the fix of each past control-plane bug and checks that the control-plane scenario
+/// catches it.
 @Tag("slow")
 @Tag("mutants")
 @ExtendWith(Silence.class)
@@ -36,8 +36,9 @@ class ControlPlaneBugsTest {
           "catalogue, !isReadOnly)",
           "catalogue, false)");
 
-  /// @param symptom what the failure must say, so that another failure does not count
-  /// @param bugs injected together; the first one names the fault
+  /// @param symptom text that the failure message must contain, so that unrelated failures do not
+  ///     count
+  /// @param bugs the bugs to inject together; the first one names the fault
   record Fault(long firstSeed, String symptom, List<PlantedBug> bugs) {
     Fault(long firstSeed, String symptom, PlantedBug... bugs) {
       this(firstSeed, symptom, List.of(bugs));
@@ -133,9 +134,10 @@ class ControlPlaneBugsTest {
                 "return true;")));
   }
 
-  /// Called in the mutant's own classes.
+  /// Runs the scenario for one seed. Invoked through the class loader that contains the injected
+  /// bug.
   ///
-  /// @return what was found, or empty
+  /// @return the failure message, or an empty string if the run passed
   static String verdict(long seed) {
     try {
       ControlPlaneScenario.run(seed);

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The control-plane scenario with fresh seeds, run by `make simulate`. `CONTROL_SEED=7` repeats
-/// one.
+/// Runs the control-plane scenario with new seeds as part of `make simulate`. `CONTROL_SEED=7`
+/// repeats one seed.
 @Tag("slow")
 @Tag("simulation")
 @ExtendWith(Silence.class)

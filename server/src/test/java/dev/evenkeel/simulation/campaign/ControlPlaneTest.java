@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The control-plane scenario with fixed seeds.
+/// Runs the control-plane scenario with fixed seeds.
 @ExtendWith(Silence.class)
 class ControlPlaneTest {
   private static final int SEEDS = 12;

@@ -3,9 +3,9 @@ package dev.evenkeel.simulation.campaign;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What has to have happened at least once in a campaign before its success means anything.
+/// The events that must occur at least once in a campaign for a passing result to be meaningful.
 final class Coverage {
-  /// Faults that struck, and what clients saw of them.
+  /// Injected faults and their effects on clients.
   private static final List<String> OF_THE_SIMULATION =
       List.of(
           "simulation.clock-jumped",
@@ -28,7 +28,7 @@ final class Coverage {
           "simulation.table-came-and-went",
           "simulation.walk-completed");
 
-  /// Named events of the database's own code.
+  /// Probes in the database's own code.
   private static final List<String> OF_THE_DATABASE =
       List.of(
           "wal.batch-of-several-groups",
@@ -40,7 +40,7 @@ final class Coverage {
           "wal.segment-reused",
           "wal.torn-tail-truncated");
 
-  /// What a campaign with a region of several nodes has to have seen.
+  /// The events that a multi-node campaign must cover.
   private static final List<String> OF_THE_REGION =
       List.of(
           "expiry.item-deleted",

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A node that only follows two tables has room for half of what they write.
+/// Tests a node that is only a follower for two tables and can handle just half of their writes.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class CrowdedFollowerTest {
   private static final int STEPS_A_SECOND = 10;
 
-  /// Writes in a step: of each table, and what the follower has room for.
+  /// Writes per step: the rate of each table, and the follower's capacity.
   private static final int NOISY = 60;
 
   private static final int QUIET = 6;

@@ -8,15 +8,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The simulation of a region of several nodes can fail: bugs in what is derived from changes, one
-/// at a time, are each caught within a few seeds. See [PlantedBugsTest].
+/// Injects bugs into streams and TTL one at a time, and checks that the multi-node simulation
+/// catches each within a few seeds. See [PlantedBugsTest].
 @ExtendWith(Silence.class)
 @Tag("extended")
 class DerivedDataBugsTest {
   private static final int SEEDS_MAX = 30;
   private static final Set<String> QUICK = Set.of("a record is read twice");
 
-  /// One that shows within the first few seeds.
+  /// Returns the bugs that are caught within the first few seeds.
   static Stream<PlantedBug> quickBugs() {
     return bugs().filter(bug -> QUICK.contains(bug.name()));
   }
@@ -51,9 +51,10 @@ class DerivedDataBugsTest {
             "&& before == null && now > 0;"));
   }
 
-  /// Called in the mutant's own classes.
+  /// Runs the scenario for one seed. Invoked through the class loader that contains the injected
+  /// bug.
   ///
-  /// @return what was found, or empty
+  /// @return the failure message, or an empty string if the run passed
   static String verdict(long seed) {
     try {
       ZonedScenario.run(seed, new Telemetry());

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What a partition leaves behind when it is split outlives every disk on which it was, as long as
-/// they go one after the other.
+/// Tests that the data retained by a split parent survives the loss of all its disks, as long as
+/// they are lost one at a time.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class EndedPartitionTest {
@@ -38,7 +38,7 @@ class EndedPartitionTest {
     return matcher.group(1);
   }
 
-  /// The nodes that have what is left of the partition that was split.
+  /// Returns the nodes that have a replica of the split parent.
   private List<ZonedNode> keepers() {
     return group.region.nodes().stream().filter(EndedPartitionTest::keepsEnded).toList();
   }
@@ -56,7 +56,7 @@ class EndedPartitionTest {
         .orElseThrow();
   }
 
-  /// A table with a stream, which keeps what is left.
+  /// Creates and splits a table with a stream, which causes the parent to be retained.
   private void split() {
     group.region.start();
     group.await(group.region::serves);
@@ -87,7 +87,7 @@ class EndedPartitionTest {
     assertThat(records.split("\"eventName\":\"INSERT\"", -1)).hasSize(ITEMS + 1);
   }
 
-  /// Such a group still elects leaders, each with an entry of its own.
+  /// A split parent's group still elects leaders, and each new leader appends an entry.
   @Test
   void replicaThatBeginsAnewMissesNothingWhileItsStoreIsFull() {
     split();

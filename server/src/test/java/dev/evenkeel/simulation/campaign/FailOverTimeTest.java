@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// How long a group is without a leader, in virtual time: what a busy machine cannot blur.
+/// Measures how long a group has no leader. Virtual time keeps the result independent of machine
+/// load.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class FailOverTimeTest {
@@ -29,10 +30,10 @@ class FailOverTimeTest {
   private static final long GROUP = 2;
   private static final int SEEDS = 10;
 
-  /// A group is without writes for no longer than this.
+  /// The longest allowed write outage.
   private static final long BOUND_NANOS = 2 * ZonedRegion.leaseNanos();
 
-  /// One fail-over.
+  /// One failover.
   private static final class Run {
     private final Simulator simulator;
     private final ZonedRegion region;
@@ -61,7 +62,7 @@ class FailOverTimeTest {
       simulator.runUntil(condition, 30 * SECOND);
     }
 
-    /// @return nanoseconds from the fault until a write is acknowledged that came after it
+    /// Injects the fault and returns the nanoseconds until a later write is acknowledged.
     long nanosUntilWritten(Consumer<ZonedNode> fault) {
       region.start();
       await(region::serves);
@@ -73,7 +74,7 @@ class FailOverTimeTest {
       await(() -> written > 20);
       fault.accept(leader);
       long begun = simulator.nowNanos();
-      // Answers of the leader may still be on their way.
+      // Responses from the old leader may still be in transit.
       await(() -> simulator.nowNanos() > begun + SECOND / 100);
       long before = written;
       await(() -> written > before);
@@ -81,7 +82,7 @@ class FailOverTimeTest {
       return simulator.nowNanos() - begun;
     }
 
-    /// Writes through that node, again and again.
+    /// Writes continuously through the given node.
     private void write(ZonedNode node) {
       if (ended) {
         return;

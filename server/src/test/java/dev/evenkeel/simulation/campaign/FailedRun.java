@@ -1,12 +1,12 @@
 package dev.evenkeel.simulation.campaign;
 
-/// A run of a simulation in which something did not hold.
+/// Thrown when a simulation run violates an invariant.
 final class FailedRun extends AssertionError {
   private static final long serialVersionUID = 1;
 
   private final transient Shrinking.Strikes strikes;
 
-  /// @param strikes what went wrong in it
+  /// @param strikes the faults that were injected in the run
   FailedRun(String message, Shrinking.Strikes strikes, Throwable cause) {
     super(message, cause);
     this.strikes = strikes;

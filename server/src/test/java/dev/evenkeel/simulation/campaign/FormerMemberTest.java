@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A replica whose group does without it holds what was true when it left, until it is told to go.
+/// Tests replicas that have been removed from their group. Such a replica holds stale data until it
+/// is deleted.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class FormerMemberTest {
@@ -32,7 +33,8 @@ class FormerMemberTest {
   private Simulator simulator = new Simulator(1);
   private ZonedRegion region = new ZonedRegion(simulator, 4);
 
-  /// Called in a mutant's own classes: what is found; empty for nothing.
+  /// Returns the failure message for one seed, or an empty string if it passed. Invoked through the
+  /// class loader that contains the injected bug.
   static String verdict(long seed) {
     FormerMemberTest test = new FormerMemberTest();
     test.simulator = new Simulator(seed);
@@ -64,7 +66,7 @@ class FormerMemberTest {
     return replica == null || replica.configuration().contains(identity);
   }
 
-  /// Two members that do not lead, of the three that have a replica.
+  /// Starts the region, creates a table and returns the two followers of its group.
   private List<ZonedNode> followers() {
     region.start();
     await(region::serves);
@@ -98,7 +100,8 @@ class FormerMemberTest {
     assertThat(seen.nodes(GROUP, false)).doesNotContain(storage.self()).isNotEmpty();
   }
 
-  /// It takes itself for a member still, and its leader's node is well: it has no cause to ask.
+  /// The replica still considers itself a member and its leader's node is healthy, so nothing
+  /// prompts it to check.
   @Test
   void aReplicaThatHasMissedItsRemovalGoesAllTheSame() {
     ZonedNode former = followers().getFirst();
@@ -121,8 +124,8 @@ class FormerMemberTest {
     simulator.runUntil(() -> replica(former) == null, 70 * SECOND);
   }
 
-  /// A member that has lost the leader takes the ballot of one that is removed before it says that
-  /// it gives it up. Nobody holds that ballot any more, and the node that it is of is well.
+  /// A member that has lost its leader adopts the ballot of a removed replica, which is then
+  /// deleted without releasing it. That ballot has no owner any more, although its node is healthy.
   @Test
   void theBallotOfAReplicaThatIsRemovedBindsNobody() {
     takeTheBallotOfOneThatIsRemoved();

@@ -12,19 +12,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Disks fill up: who leads gives way where somebody else can lead, and else stays for its reads.
+/// Tests full disks. A leader resigns if another replica can take over, and otherwise stays to
+/// serve reads.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class FullDisksTest {
   private static final long LOOK_NANOS = OneGroup.SECOND / 100;
 
-  /// In which a leader whose disk is full waits, and another is elected.
+  /// The time for a leader with a full disk to resign and for another to be elected.
 
   private static final long GIVES_WAY_NANOS = 3 * ZonedRegion.leaseNanos();
 
   private final OneGroup group = new OneGroup(30 * OneGroup.SECOND);
 
-  /// A region with an item; who leads its group.
+  /// Starts a region with one item and returns the leader of its group.
   private ZonedNode start() {
     group.start(0);
     return Objects.requireNonNull(group.leader());
@@ -86,11 +87,11 @@ class FullDisksTest {
   }
 
   private void refuses(ZonedNode leader, String reason) {
-    // What is under way as disks fill up stays open, and ends no office.
+    // Writes in flight when the disks fill up stay pending and do not make the leader resign.
     group.region.nodes().forEach(node -> group.put(node, 1));
     long until = group.simulator.nowNanos() + GIVES_WAY_NANOS;
     while (group.simulator.nowNanos() < until) {
-      // Nothing but writes tells the leader that time matters.
+      // Only writes make the leader check its deadlines.
       group.put(leader, 1);
       group.pass(LOOK_NANOS);
       assertThat(group.leader()).as("it may not be elected again").isSameAs(leader);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A table that grows gets more partitions by itself.
+/// Tests that a growing table is split into more partitions automatically.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class GrowingTableTest {

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Random;
 
-/// An on-demand table whose writes grow from 500 to 8,000 a second, in a simulated region of three
-/// nodes that carries out each of them. Draws what was asked, served and throttled, and the
-/// partitions.
+/// Simulates an on-demand table whose writes grow from 500 to 8,000 per second, executing every
+/// request on a three-node cluster. Charts the requested, served and throttled writes and the
+/// number of partitions.
 final class GrowingTraffic {
   private static final int FIRST = 500;
   private static final int LAST = 8_000;
@@ -19,7 +19,7 @@ final class GrowingTraffic {
   private static final int STEPS_A_SECOND = 100;
   private static final int CUSTOMERS = 5_000;
 
-  /// Seconds between two points of a line.
+  /// The seconds between two data points.
   private static final int BIN = 10;
 
   private static final int PARTITIONS = 4;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Whoever is asked for the keys that are used most knows of the requests to all processes.
+/// Tests that every process reports hot keys aggregated over the whole cluster.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class HotKeysOfRegionTest {

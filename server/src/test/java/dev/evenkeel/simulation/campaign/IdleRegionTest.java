@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Nodes without work sleep, and wake up where they have to.
+/// Tests that idle nodes wake up only when necessary.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class IdleRegionTest {
   private static final int NODES = 3;
 
-  /// A second and node: ten looks at the room of the disk, two at the indexes, a ping for each of
-  /// two connections, and those for calls that may be late.
+  /// The other timers per second and node: ten checks of free disk space, two index polls, a ping
+  /// on each of two connections, and call timeouts.
   private static final int OTHER_TIMERS = 18;
 
   private final OneGroup group = new OneGroup(60 * OneGroup.SECOND);
@@ -43,7 +43,7 @@ class IdleRegionTest {
     return group.region.nodes().stream().mapToLong(node -> node.machine().timers()).sum();
   }
 
-  /// With nobody asking for anything, support that lapses is all that says it.
+  /// With no requests arriving, lease expiry is the only sign that the leader is gone.
   @Test
   void anIdleGroupFindsAnotherLeaderAtTheEndOfTheLease() {
     rest();
@@ -55,7 +55,7 @@ class IdleRegionTest {
         .isLessThan(ZonedRegion.leaseNanos() + OneGroup.SECOND / 2);
   }
 
-  /// The others hear of the next life before the lease of the former one ends.
+  /// The peers learn of the leader's new incarnation before the old one's lease expires.
   @Test
   void theNextLifeOfALeaderEndsTheLeaseOfTheFormer() {
     rest();

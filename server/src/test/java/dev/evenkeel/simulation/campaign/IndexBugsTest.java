@@ -7,8 +7,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Bugs of global indexes, planted one at a time, are each caught within some runs of a region that
-/// has such indexes, under the faults that its seeds draw.
+/// Injects global index bugs one at a time, and checks that simulations with indexes and random
+/// faults catch each within a limited number of runs.
 @ExtendWith(Silence.class)
 class IndexBugsTest {
   private static final int RUNS_MAX = 100;
@@ -79,9 +79,10 @@ class IndexBugsTest {
             "      return entry != null && put(next, entry);"));
   }
 
-  /// Called in the mutant's own classes.
+  /// Runs the scenario for one seed. Invoked through the class loader that contains the injected
+  /// bug.
   ///
-  /// @return what was found, or empty
+  /// @return the failure message, or an empty string if the run passed
   static String verdict(long run) {
     try {
       ZonedScenario.run(ZonedScenario.indexed(run), new Telemetry());

@@ -15,19 +15,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A replica falls so far behind that its leader's log no longer reaches back to it.
+/// Tests a replica that lags so far behind that the entries it needs are no longer in the leader's
+/// log.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class LaggingReplicaTest {
   private static final long LIMIT = 30 * OneGroup.SECOND;
   private static final int ITEMS = 300;
 
-  /// Written while all three are there.
+  /// The items written while all three replicas are connected.
   private static final int ITEMS_BEFORE = 3;
 
   private static final int ITEM_BYTES = 60_000;
 
-  /// Written while the replica is being rebuilt: what it has to apply behind the snapshot.
+  /// The items written during the rebuild, which the replica must apply after the snapshot.
   private static final int ITEMS_MEANWHILE = 60;
 
   private OneGroup group = new OneGroup(LIMIT);
@@ -35,7 +36,8 @@ class LaggingReplicaTest {
   private int wanted;
   private int written;
 
-  /// Called in a mutant's own classes: what is found; empty for nothing.
+  /// Returns the failure message for one seed, or an empty string if it passed. Invoked through the
+  /// class loader that contains the injected bug.
   static String verdict(long seed) {
     try {
       new LaggingReplicaTest().of(seed).beginAnewWhenThereIsRoom();
@@ -77,7 +79,7 @@ class LaggingReplicaTest {
     write(leader);
   }
 
-  /// Writes an item, then the next; an answer that is none is asked for again.
+  /// Writes items one after another, retrying any write that fails.
   private void write(ZonedNode leader) {
     String item =
         """
@@ -96,7 +98,7 @@ class LaggingReplicaTest {
         });
   }
 
-  /// What the replica that is cut off has, and no snapshot holds any more.
+  /// Deletes an item that the isolated replica still has, so that no snapshot contains it.
   private void deleteFirst() {
     String key =
         """
@@ -108,13 +110,13 @@ class LaggingReplicaTest {
     await(() -> deleted[0]);
   }
 
-  /// The store's disk is full when the replica hears that it has to begin anew: that passes.
+  /// The store's disk is temporarily full when the replica learns that it must be rebuilt.
   @Test
   void aReplicaWhoseStoreIsFullBeginsAnewOnceThereIsRoom() {
     beginAnewWhenThereIsRoom();
   }
 
-  /// Wherever the store refuses a write, the replica goes on from there.
+  /// After each write that the store rejects, the replica resumes where it left off.
   @Test
   void aReplicaBeginsAnewThoughItsStoreRefusesEveryOtherWrite() {
     beginAnewWithHardlyAnyRoom();
@@ -124,7 +126,7 @@ class LaggingReplicaTest {
     ZonedNode laggard = fallBehind();
     laggard.machine().store().full(true);
     region.network().heal();
-    await(() -> replica(laggard).toString().contains("waits for room"));
+    await(() -> replica(laggard).toString().contains("waiting for space"));
     laggard.machine().store().full(false);
     requireRebuilt(laggard);
   }
@@ -140,7 +142,8 @@ class LaggingReplicaTest {
     requireRebuilt(laggard);
   }
 
-  /// A follower that its leader's log does not reach back to, and that is cut off as yet.
+  /// Isolates a follower, writes until the leader's log no longer covers it, and returns it still
+  /// isolated.
   private ZonedNode fallBehind() {
     group.simulator.afterEachStep(new ReplicasGoForward(region)::check);
     group.start();

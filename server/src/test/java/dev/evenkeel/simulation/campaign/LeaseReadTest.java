@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A consistent read takes longer than the lease under which it began.
+/// Tests a consistent read that takes longer than the lease under which it began.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class LeaseReadTest {
@@ -44,8 +44,8 @@ class LeaseReadTest {
     return Objects.requireNonNull(region.leader(GROUP));
   }
 
-  /// The item's bytes are on a disk that hangs; meanwhile another is elected, and this replica may
-  /// hold nothing any more.
+  /// The read blocks on a hung disk while another leader is elected, so this replica's data may no
+  /// longer be valid.
   @Test
   void aReadThatOutlivesItsLeaseIsNotAnswered() {
     ZonedNode leader = start();

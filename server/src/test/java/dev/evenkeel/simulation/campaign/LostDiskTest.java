@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Law R5: a disk that lost its data has a new identity, and the old one's place in a group is not
-/// its own.
+/// Tests rule R5: a node that has lost its disk gets a new identity and does not inherit its old
+/// group memberships.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class LostDiskTest {
@@ -23,8 +23,8 @@ class LostDiskTest {
     return Objects.requireNonNull(node.storage()).self();
   }
 
-  /// Of three members one leads, one is cut off, and one has lost its disk: the last has no vote,
-  /// so nothing is chosen, nobody leads, and the group cannot even put it in its own former place.
+  /// One member is the leader, one is isolated, and one has lost its disk and so has no vote.
+  /// Without a quorum, the group cannot commit, keep a leader, or even re-add the wiped node.
   @Test
   void aNodeWithALostDiskDoesNotVoteInItsFormerPlace() {
     group.start(1);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// All nodes of a region are gone, and its archive is there.
+/// Tests restoring a region from its archive after all of its nodes are lost.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class LostRegionTest {

@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A table with a global index and a stream is split again and again while clients work and nodes
-/// crash: what was acknowledged stays, the index comes to be what the table makes of it, and the
-/// stream tells every change once and in order.
+/// Repeatedly splits a table with a global index and a stream while clients run and nodes crash.
+/// Acknowledged writes must survive, the index must converge to the table, and the stream must
+/// contain every change once and in order.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class ManySplitsTest {

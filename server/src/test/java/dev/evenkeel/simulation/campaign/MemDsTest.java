@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The servers that keep the map of all partitions, and a router that asks them.
+/// Tests the MemDS servers, which hold the partition map, and a router that queries them.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class MemDsTest {
@@ -74,7 +74,7 @@ class MemDsTest {
     return Objects.requireNonNull(storage(node).routes().directory());
   }
 
-  /// A route of the table's.
+  /// Returns the route of one of the table's partitions.
   private Route some() {
     return map(servers().getFirst()).all().stream()
         .filter(route -> route.partition().table() != route.group())
@@ -95,7 +95,8 @@ class MemDsTest {
     assertThat(asking.routes().all()).isNotEmpty().hasSizeLessThan(PARTITIONS);
   }
 
-  /// A wrong leader under a generation that beats every true one, and a partition that is missing.
+  /// Corrupts one server's map with a missing partition, and with a wrong leader at a generation
+  /// higher than any real one.
   @Test
   void whatOneServerHasWrongIsFoundByTheHashesAndMended() {
     Directory corrupted = map(servers().getLast());
@@ -121,7 +122,7 @@ class MemDsTest {
             && missing.equals(corrupted.find(missing.group())));
     assertThat(simulator.nowNanos() - begun)
         .isLessThanOrEqualTo(2 * MemDs.COMPARED_EVERY.toNanos() + SECOND);
-    // Nor has the error spread.
+    // The error must not have spread to the other servers.
     servers().forEach(each -> assertThat(map(each).find(right.group())).isEqualTo(right));
   }
 
@@ -176,7 +177,7 @@ class MemDsTest {
     }
   }
 
-  /// What leaders said once is lost, and they say it again.
+  /// Leaders republish their routes periodically, which makes up for a lost update.
   @Test
   void aPushThatNobodyHeardIsMadeUpForByTheSteadyRound() {
     Route right = some();
@@ -185,7 +186,7 @@ class MemDsTest {
     await(() -> servers().stream().allMatch(each -> right.equals(map(each).find(right.group()))));
   }
 
-  /// The group whose item [#KEY] names, as the only one that the router knows of the table.
+  /// Returns the group that holds [#KEY], which is the table's only group in the router's cache.
   private long read() {
     return storage(router).routes().all().stream()
         .filter(route -> route.partition().table() != route.group())
@@ -195,7 +196,8 @@ class MemDsTest {
         .group();
   }
 
-  /// The nearest replica is the first that is asked, and would be waited for until its lease ends.
+  /// The nearest replica is tried first. Without a hedged read, the router would wait until that
+  /// node's lease expires.
   @Test
   void anEventualReadDoesNotWaitForANodeThatHangs() {
     for (int i = 0; i < 100; i++) {

@@ -20,7 +20,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/// All classes of ours once more, with a bug planted in one of them.
+/// A class loader that reloads all project classes, with a bug injected into one of them.
 public final class MutantLoader extends ClassLoader {
   static final Path SOURCES = Path.of("src", "main", "java", "dev", "evenkeel");
   private static final String OURS = "dev.evenkeel.";
@@ -32,12 +32,13 @@ public final class MutantLoader extends ClassLoader {
     this.changed = changed;
   }
 
-  /// Fails when the file does not say what is right exactly once, or the bug does not compile.
+  /// Returns a loader with the bug injected. Fails if the original text does not occur exactly once
+  /// in the file, or if the result does not compile.
   public static MutantLoader plant(PlantedBug bug) throws IOException {
     return plant(List.of(bug));
   }
 
-  /// Injects several bugs together, each into another file.
+  /// Injects several bugs together, each into a different file.
   static MutantLoader plant(List<PlantedBug> bugs) throws IOException {
     Map<String, byte[]> changed = new TreeMap<>();
     for (PlantedBug bug : bugs) {
@@ -76,7 +77,7 @@ public final class MutantLoader extends ClassLoader {
     }
   }
 
-  /// Classes by name, nested ones included.
+  /// Compiles a source file and returns its classes by name, including nested ones.
   private static Map<String, byte[]> compile(String className, String source) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter problems = new StringWriter();
@@ -89,7 +90,7 @@ public final class MutantLoader extends ClassLoader {
                   problems, compiled, null, options, null, List.of(new Source(className, source)))
               .call();
       if (!done) {
-        throw new IllegalArgumentException("the planted bug does not compile: " + problems);
+        throw new IllegalArgumentException("the injected bug does not compile: " + problems);
       }
       return compiled.classes();
     }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A router knows at once of tables that came and went elsewhere, whatever MemDS does.
+/// Tests that a router immediately sees a table created through another node, whether or not MemDS
+/// can serve the change.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class NamesAtRouterTest {

@@ -12,7 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A region, mostly of three nodes, with a table of one group, for tests that make one history.
+/// A fixture for scripted tests: a simulated cluster, usually of three nodes, with a
+/// single-partition table.
 final class OneGroup {
   static final long SECOND = 1_000_000_000;
   static final long GROUP = 2;
@@ -22,7 +23,7 @@ final class OneGroup {
   final ReplicasAgree agreement;
   private final long limitNanos;
 
-  /// @param limitNanos within which each thing that is awaited must come
+  /// @param limitNanos the virtual time limit for each wait
   OneGroup(long limitNanos) {
     this(1, limitNanos);
   }
@@ -38,7 +39,7 @@ final class OneGroup {
     this.limitNanos = limitNanos;
   }
 
-  /// With an empty table.
+  /// Starts the cluster with an empty table.
   void start() {
     region.start();
     await(region::serves);
@@ -46,7 +47,7 @@ final class OneGroup {
     await(() -> leader() != null && agreement.isAtRest());
   }
 
-  /// With an item of that sort key.
+  /// Starts the cluster and writes an item with the given sort key.
   void start(int sort) {
     start();
     pass(SECOND);
@@ -70,7 +71,7 @@ final class OneGroup {
     return call(node, "PutItem", writing(sort));
   }
 
-  /// The body of a request that puts the item of that sort key.
+  /// Returns the body of a PutItem request for the given sort key.
   static String writing(int sort) {
     return """
     {"TableName":"%s","Item":{"pk":{"S":"a"},"sk":{"S":"%d"}}}\
@@ -78,12 +79,12 @@ final class OneGroup {
         .formatted(Session.TABLE, sort);
   }
 
-  /// A consistent read.
+  /// Reads an item consistently through the given node.
   Answer get(ZonedNode node, int sort) {
     return call(node, "GetItem", reading(sort));
   }
 
-  /// The body of a consistent read.
+  /// Returns the body of a consistent GetItem request.
   static String reading(int sort) {
     return """
     {"TableName":"%s","ConsistentRead":true,"Key":{"pk":{"S":"a"},"sk":{"S":"%d"}}}\
@@ -95,7 +96,7 @@ final class OneGroup {
     return answer(reply -> region.call(node, operation, body, reply));
   }
 
-  /// The same of any node.
+  /// Calls an operation on a random node.
   Answer call(String operation, String body) {
     return answer(reply -> region.call(operation, body, reply));
   }

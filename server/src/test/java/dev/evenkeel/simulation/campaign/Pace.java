@@ -2,8 +2,8 @@ package dev.evenkeel.simulation.campaign;
 
 import java.lang.management.ManagementFactory;
 
-/// How much faster than real time simulation is, on one core: by the processor time of the thread
-/// that runs it, which is what a busy machine cannot blur. Includes the start of the JIT.
+/// Measures how much faster than real time the simulation runs on one core. It uses the thread's
+/// CPU time, which is independent of machine load, and includes JIT warm-up.
 public final class Pace {
   private static final double SECOND = 1e9;
 
@@ -14,12 +14,12 @@ public final class Pace {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
-  /// A run took that long in the simulation.
+  /// Adds the virtual duration of a run.
   public void add(long nanos) {
     virtualNanos += nanos;
   }
 
-  /// For people, as of now.
+  /// Returns a readable summary of the speed so far.
   @Override
   public String toString() {
     return "%.0f virtual seconds, %.1f × real time"

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Three nodes and a router stay available while a part of their network fails. The protocol runs
-/// with its production timeouts.
+/// Tests that three nodes and a router stay available during partial network partitions. The
+/// protocol runs with its production timeouts.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class PartialCutTest {
@@ -54,8 +54,8 @@ class PartialCutTest {
   private final ZonedRegion region = calls.region();
   private final List<ZonedNode> nodes = List.copyOf(region.nodes());
 
-  /// Increments that were sent, those that were acknowledged, and the same from [#measuredFrom] on
-  /// by node number.
+  /// The increments sent and acknowledged. The arrays count the same per node, starting at
+  /// [#measuredFrom].
   private int sent;
 
   private int acknowledged;
@@ -72,7 +72,7 @@ class PartialCutTest {
     nodes.forEach(this::write);
   }
 
-  /// Increments a counter through that node ten times per second, whatever the responses are.
+  /// Increments a counter through the node ten times per second, regardless of the responses.
   private void write(ZonedNode node) {
     if (!writes) {
       return;
@@ -121,7 +121,7 @@ class PartialCutTest {
     assertThat(applied).as("increments applied").isBetween(acknowledged, sent);
   }
 
-  /// Each request is sent once, through every process.
+  /// Sends each kind of request once through every process, without retries.
   private void assertAllKindsOfRequestsSucceed() {
     assertThat(calls.once(nodes.getLast(), "CreateTable", INDEXED)).matches(Answer::isOk);
     calls.awaitActive("indexed");

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Plants, one at a time, what a table of several partitions has to fear.
+/// Injects bugs that affect multi-partition tables, one at a time, and checks that a test catches
+/// each.
 class PartitionBugsTest {
   static Stream<ReplicaBugsTest.Met> bugs() {
     return Stream.of(

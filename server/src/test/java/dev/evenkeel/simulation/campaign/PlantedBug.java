@@ -1,20 +1,20 @@
 package dev.evenkeel.simulation.campaign;
 
-/// A bug that somebody could write, as a change of one file's text. It lives in a copy of the class
-/// that only this test loads.
+/// A plausible bug, expressed as a text replacement in one source file. It exists only in a copy of
+/// the class that the test loads.
 ///
-/// @param file below `dev/evenkeel`
-/// @param right what the file says
-/// @param wrong what it says with the bug
+/// @param file the path relative to `dev/evenkeel`
+/// @param right the original text
+/// @param wrong the replacement text that contains the bug
 public record PlantedBug(String name, String file, String right, String wrong) {
-  /// The file's text with the bug.
+  /// Returns the source with the bug injected.
   ///
-  /// @throws IllegalArgumentException when the file does not say what is right exactly once
+  /// @throws IllegalArgumentException if the original text does not occur exactly once
   public String plant(String source) {
     int at = source.indexOf(right);
     if (at < 0 || source.indexOf(right, at + 1) >= 0) {
       throw new IllegalArgumentException(
-          "'" + name + "' has to be planted anew: " + file + " does not say once: " + right);
+          "'" + name + "' must be updated: " + file + " does not contain exactly once: " + right);
     }
     return source.replace(right, wrong);
   }

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The code still says what the planted bugs change: whoever changes it plants them anew, and not
-/// only when somebody runs them all.
+/// Tests that every injected bug still applies to the current source and compiles. A change that
+/// breaks one is then noticed without running `make mutants`.
 @Tag("extended")
 class PlantedBugsFitTest {
   static Stream<PlantedBug> bugs() {

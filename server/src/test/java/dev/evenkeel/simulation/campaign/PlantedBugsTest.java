@@ -9,8 +9,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The simulation can fail: bugs that people have written before, planted one at a time, are each
-/// caught within a few seeds.
+/// Shows that the simulation can fail by injecting well-known storage bugs one at a time. Each must
+/// be caught within a limited number of seeds.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class PlantedBugsTest {
@@ -22,7 +22,7 @@ class PlantedBugsTest {
           "evaluates on applied state, without what is in flight",
           "skips the newest entry at recovery");
 
-  /// Those that show within the first few seeds.
+  /// Returns the bugs that are caught within the first few seeds.
   static Stream<PlantedBug> quickBugs() {
     return bugs().filter(bug -> QUICK.contains(bug.name()));
   }
@@ -96,8 +96,8 @@ class PlantedBugsTest {
             "    if (entry.slot() > group.chosen + 1) {"));
   }
 
-  /// What a checksum leaves out: bytes of another life or place look right by their marks and
-  /// numbers too, but once in 65,536 times, which no seed waits for.
+  /// Returns bugs that omit a field from the record checksum. Stale or misplaced bytes pass the
+  /// other checks only once in 65,536 times, which is too rare for the simulation to hit.
   static Stream<PlantedBug> bugsOfChecksums() {
     return Stream.of(
         new PlantedBug(
@@ -124,9 +124,10 @@ class PlantedBugsTest {
                 + "    crc.update(buffer.slice(at + KIND_AT, HEADER_BYTES - KIND_AT + length));"));
   }
 
-  /// Called in the mutant's own classes.
+  /// Runs the scenario for one seed. Invoked through the class loader that contains the injected
+  /// bug.
   ///
-  /// @return what was found, or empty
+  /// @return the failure message, or an empty string if the run passed
   static String verdict(long seed) {
     try {
       Scenario.run(seed, new Telemetry());

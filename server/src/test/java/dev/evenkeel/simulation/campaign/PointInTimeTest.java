@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tables as they were at a time.
+/// Runs the point-in-time recovery scenario with fixed seeds.
 @ExtendWith(Silence.class)
 class PointInTimeTest {
   @ParameterizedTest

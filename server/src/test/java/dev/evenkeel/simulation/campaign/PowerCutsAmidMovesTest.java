@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The power of a zone, of two, or of the whole region fails while replicas move and partitions are
-/// split: afterwards everything that was acknowledged is there, every group is whole, and index and
-/// stream say what the table does.
+/// Cuts the power of one, two or all zones while replicas move and partitions split. Afterwards all
+/// acknowledged writes must be present, every group must be fully replicated, and the index and
+/// stream must match the table.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class PowerCutsAmidMovesTest {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/// A table with a local index is restored into other partitions than it had, while nodes die and
-/// stores and the archive fail. As soon as it is ACTIVE all nodes lose power.
+/// Restores a table with a local index into a different partition layout while nodes crash and the
+/// stores and archive fail. All nodes lose power as soon as the table is ACTIVE.
 final class PreloadScenario {
   private static final int ITEMS = 150;
   private static final int COLLECTIONS = 30;
@@ -27,7 +27,7 @@ final class PreloadScenario {
   private final String backup;
   private final List<String> had;
 
-  /// Up to where the backup is made.
+  /// Creates and fills the table, and backs it up.
   PreloadScenario(RegionCalls calls) {
     this.calls = calls;
     calls.call(
@@ -64,7 +64,7 @@ final class PreloadScenario {
     this.had = content("tab");
   }
 
-  /// Returns at once.
+  /// Starts the restore without waiting for it.
   void restore() {
     calls
         .region()
@@ -82,7 +82,8 @@ final class PreloadScenario {
     assertThat(content("copy")).isEqualTo(had);
   }
 
-  /// Digests of the items and of the index, collection by collection, and the totals.
+  /// Returns a hash of each item collection in the table and the index, followed by the table's
+  /// totals.
   private List<String> content(String table) {
     List<String> content = new ArrayList<>();
     for (int i = 0; i < COLLECTIONS; i++) {
@@ -142,7 +143,8 @@ final class PreloadScenario {
     scenario.assertRestored();
   }
 
-  /// On one node, whose store refuses every other write: there is nobody to copy from.
+  /// Runs on a single node whose store rejects half of all writes, so there is no other replica to
+  /// copy from.
   static void runAlone(long seed) {
     RegionCalls calls = RegionCalls.begin(seed, 1, 1);
     PreloadScenario scenario = new PreloadScenario(calls);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Replicas of a restored table read the backup themselves.
+/// Tests preloading, in which each replica of a restored table reads the backup directly.
 @ExtendWith(Silence.class)
 class PreloadTest {
   private static PreloadScenario calm() {
@@ -128,7 +128,8 @@ class PreloadTest {
     scenario.assertRestored();
   }
 
-  /// The catalogue's item that has the groups of a table begin empty, on those nodes.
+  /// Returns a write of the catalogue record that makes a table's groups start empty on the given
+  /// nodes.
   private static ItemWrite emptyPlacement(long table, Configuration nodes) {
     S key = new S("placement/" + table);
     L zones =

@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A process reports that it is ready exactly when writes through it succeed. Three nodes and a
-/// router.
+/// Tests that a process reports ready exactly when writes through it succeed. Uses three nodes and
+/// a router.
 @ExtendWith(Silence.class)
 class ReadinessTest {
   private final RegionCalls calls = RegionCalls.begin(1, 3, 3, ZonedRegion::addRouter);

@@ -18,33 +18,34 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Two tables are written by transactions, while nodes die, partitions are split and moved, a clock
-/// jumps and the object store fails now and then; then both are deleted, and restored to times.
+/// A point-in-time recovery scenario. Transactions write to two tables while nodes crash,
+/// partitions split and move, a clock jumps and the object store fails intermittently. Both tables
+/// are then deleted and restored to several points in time.
 final class RecoveryScenario {
   private static final List<String> TABLES = List.of("left", "right");
   private static final int KEYS = 8;
   private static final long PAUSE_NANOS = RegionCalls.SECOND / 50;
 
-  /// By how much the clocks of nodes differ at most.
+  /// The maximum offset between the nodes' clocks.
   private static final long CLOCKS_NANOS = 2 * RegionCalls.SECOND;
 
   private static final long DAY_MICROS = 86_400_000_000L;
   private static final Pattern ITEM =
       Pattern.compile("\"n\":\\{\"N\":\"(\\d+)\"},\"p\":\\{\"S\":\"(\\d+)\"}");
 
-  /// By key: what was sent last, and what was acknowledged last.
+  /// The last value sent and the last value acknowledged, per key.
   private final int[] sent = new int[KEYS];
 
   private final int[] acknowledged = new int[KEYS];
   private boolean writes = true;
 
-  /// Whether writers wait as soon as they know what they have written.
+  /// Whether writers pause once their last write has been acknowledged.
   private boolean pauses;
 
-  /// A time, and what the tables may have had then.
+  /// A point in time, with the range of values that each key may have had then.
   private record Moment(long time, List<Integer> least, List<Integer> most) {}
 
-  /// Puts the next number under a key of both tables, or of none.
+  /// Atomically writes the key's next number to both tables.
   private void write(RegionCalls region, int key) {
     if (!writes) {
       return;
@@ -81,8 +82,8 @@ final class RecoveryScenario {
     return "{\"TableName\":\"" + name + "\"}";
   }
 
-  /// Leaders commit by their own clocks, so a write of a moment before or after may be on the other
-  /// side of a time.
+  /// Captures the current time. Leaders use their own clocks for commit times, so a write shortly
+  /// before or after it may fall on either side.
   private Moment now(RegionCalls region) {
     List<Integer> least = copy(acknowledged);
     region.rest(CLOCKS_NANOS);
@@ -91,7 +92,7 @@ final class RecoveryScenario {
     return new Moment(time, least, copy(sent));
   }
 
-  /// One at which it is known exactly what the tables had.
+  /// Pauses the writers to capture a time at which the tables' contents are known exactly.
   private Moment exact(RegionCalls region) {
     pauses = true;
     region.await(() -> Arrays.equals(sent, acknowledged));
@@ -113,12 +114,13 @@ final class RecoveryScenario {
     region.archiveAll(new UnreliableObjects(region.archive(), region.simulator()));
   }
 
-  /// @throws AssertionError where something is restored that was never there
+  /// @throws AssertionError if a restored table has contents that it could not have had at that
+  ///     time
   static void run(long seed) {
     new RecoveryScenario().play(seed);
   }
 
-  /// All nodes are lost in the middle of it: another region gets the tables out of the archive.
+  /// Loses all nodes mid-run and restores the tables from the archive into a new region.
   static void runLost(long seed) {
     new RecoveryScenario().lose(seed);
   }

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A table is deleted and made again while one node stands still, which then knows the former one
-/// still. Where that had a stream its partition is kept for those who read it.
+/// Deletes and recreates a table while one node is paused, so that node still has the old table
+/// cached. If the old table had a stream, its partition is retained for stream readers.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class RecreatedTableTest {
@@ -29,7 +29,8 @@ class RecreatedTableTest {
       """
           .formatted(Session.TABLE);
 
-  /// Called in a mutant's own classes: what is found; empty for nothing.
+  /// Returns the failure message for one seed, or an empty string if it passed. Invoked through the
+  /// class loader that contains the injected bug.
   static String verdict(long seed) {
     try {
       askTheOneThatIsLate(seed, true);
@@ -82,8 +83,8 @@ class RecreatedTableTest {
         .allSatisfy(each -> assertThat(each.body()).contains("\"0\""));
     boolean isThere = group.get(other, 1).body().contains("\"1\"");
     assertThat(written).noneMatch(answer -> answer.isOk() && !isThere);
-    // A partition that is kept says so; of one that is gone nobody answers in time.
-    // What was sent over a connection that the pause had ended is not known to have come.
+    // A retained partition rejects the write explicitly, while a write to a deleted one times out.
+    // A write sent over a connection that broke during the pause has an unknown outcome.
     assertThat(written)
         .anyMatch(
             answer -> answer.isOk() || !hasStream || answer.body().contains("outcome of this"));

@@ -9,17 +9,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Calls operations of a simulated region one after the other, as somebody does who looks after it.
+/// A synchronous client for a simulated region, for tests that act as an operator.
 public record RegionCalls(Simulator simulator, ZonedRegion region) {
   public static final long SECOND = 1_000_000_000;
   private static final int ATTEMPTS_MAX = 1_000;
 
-  /// A region of that many nodes that serves.
+  /// Starts a region with the given number of nodes and waits until it serves requests.
   static RegionCalls begin(long seed, int nodes, int partitions) {
     return begin(seed, nodes, partitions, _ -> {});
   }
 
-  /// @param before its first start
+  /// @param before configures the region before its first start
   public static RegionCalls begin(
       long seed, int nodes, int partitions, Consumer<ZonedRegion> before) {
     Simulator simulator = new Simulator(seed);
@@ -41,7 +41,7 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
     await(() -> isOver[0]);
   }
 
-  /// Asks one node after the other until one carries it out, or says that it was done.
+  /// Retries on random nodes until the operation succeeds or reports that the table already exists.
   public Answer call(String operation, String body) {
     Answer answer = once(operation, body);
     for (int i = 0; !answer.isOk() && !answer.error().startsWith("TableAlreadyExists"); i++) {
@@ -57,12 +57,12 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
     return answer;
   }
 
-  /// Asks one node.
+  /// Sends a request to a random node, without retries.
   Answer once(String operation, String body) {
     return answer(reply -> region.call(operation, body, reply));
   }
 
-  /// Asks that node.
+  /// Sends a request to the given node, without retries.
   Answer once(ZonedNode node, String operation, String body) {
     return answer(reply -> region.call(node, operation, body, reply));
   }
@@ -74,7 +74,7 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
     return answer[0];
   }
 
-  /// The region's time, in whole seconds since 1970.
+  /// Returns the median of the nodes' clocks, in seconds since the epoch.
   long seconds() {
     await(region::serves);
     long[] all =
@@ -93,7 +93,7 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
             .formatted(table, isOn));
   }
 
-  /// A request of RestoreTableToPointInTime.
+  /// Returns the body of a RestoreTableToPointInTime request.
   static String asOf(String table, String copy, long seconds) {
     return "{\"SourceTableName\":\"%s\",\"TargetTableName\":\"%s\",\"RestoreDateTime\":%d}"
         .formatted(table, copy, seconds);
@@ -113,7 +113,7 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
     until("ListTables", "{}", said -> !said.contains('"' + table + '"'));
   }
 
-  /// Asks again and again until the answer is as wanted.
+  /// Polls an operation until its response body satisfies the predicate.
   void until(String operation, String body, Predicate<String> wanted) {
     for (int i = 0; !wanted.test(call(operation, body).body()); i++) {
       if (i == ATTEMPTS_MAX) {
@@ -124,7 +124,7 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
     }
   }
 
-  /// A table whose partition key is the text `p`.
+  /// Creates a table with the string partition key `p`.
   public void createTable(String name) {
     call(
         "CreateTable",

@@ -3,19 +3,21 @@ package dev.evenkeel.simulation.campaign;
 import dev.evenkeel.telemetry.Telemetry;
 import org.jspecify.annotations.Nullable;
 
-/// Runs seeds of a region, of one node or several, and says of one that fails how to repeat it with
-/// as little as possible.
+/// Runs seeds of the single-node and multi-node scenarios. When a seed fails, it shrinks the faults
+/// and reports a minimal command that reproduces the failure.
 final class RegionCampaign {
   private RegionCampaign() {}
 
-  /// How a seed is run.
+  /// Runs one seed with the given faults.
   @FunctionalInterface
   interface Runner<R> {
-    /// @throws FailedRun when something does not hold
+    /// @throws FailedRun if an invariant is violated
     R run(RegionFaults faults);
   }
 
-  /// @throws AssertionError when something does not hold
+  /// Runs a seed of the multi-node scenario.
+  ///
+  /// @throws AssertionError if an invariant is violated
   static ZonedScenario.Result run(long seed, RegionFaults faults, Telemetry telemetry) {
     return run(
         "REGION_SEED=" + seed,
@@ -23,7 +25,7 @@ final class RegionCampaign {
         each -> ZonedScenario.run(seed, each, each.equals(faults) ? telemetry : new Telemetry()));
   }
 
-  /// The same of a single node.
+  /// Runs a seed of the single-node scenario.
   static Scenario.Result runNode(long seed, RegionFaults faults, Telemetry telemetry) {
     return run(
         "SEED=" + seed,
@@ -31,7 +33,7 @@ final class RegionCampaign {
         each -> Scenario.run(seed, each, each.equals(faults) ? telemetry : new Telemetry()));
   }
 
-  /// The same of transactions in a region.
+  /// Runs a seed of the transaction scenario.
   static TransactionScenario.Result runTransactions(
       long seed, RegionFaults faults, Telemetry telemetry) {
     return run(
@@ -41,7 +43,7 @@ final class RegionCampaign {
             TransactionScenario.run(seed, each, each.equals(faults) ? telemetry : new Telemetry()));
   }
 
-  /// @param seed as `make simulate` takes it
+  /// @param seed the seed as an argument of `make simulate`
   static <R> R run(String seed, RegionFaults faults, Runner<R> runner) {
     try {
       return runner.run(faults);
@@ -50,7 +52,8 @@ final class RegionCampaign {
           Shrinking.least(failed.strikes(), strikes -> failure(runner, strikes) != null);
       FailedRun smallest = failure(runner, least);
       if (smallest == null) {
-        // With its faults named one by one it holds: it was to be without any.
+        // The failure disappears when the faults are named explicitly, so it is specific to a
+        // fault-free seed.
         throw failed;
       }
       throw new AssertionError(

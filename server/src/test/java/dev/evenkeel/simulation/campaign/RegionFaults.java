@@ -35,12 +35,12 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Which faults strike a region, of one node or several, and until when.
+/// Selects which faults are injected into a simulated region, and until when.
 ///
-/// @param names of their classes; null where the seed draws
-/// @param untilMillis none strikes from this virtual time on
+/// @param names the simple class names of the faults, or null to let the seed choose
+/// @param untilMillis the virtual time from which no more faults are injected
 record RegionFaults(@Nullable Set<String> names, long untilMillis) {
-  /// Those that the seed draws.
+  /// Lets the seed choose the faults.
   static final RegionFaults DRAWN = new RegionFaults(null, Long.MAX_VALUE);
 
   private static final long MILLI = 1_000_000;
@@ -51,9 +51,9 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
   private static final int NODE_ONE_IN = 2;
   private static final int DAMAGE_ONE_IN = 5;
 
-  /// These and no others.
+  /// Selects exactly the named faults.
   ///
-  /// @param names of their classes, with commas between them; empty for those that the seed draws
+  /// @param names comma-separated class names, or empty to let the seed choose
   static RegionFaults of(String names) {
     return of(names, Long.MAX_VALUE);
   }
@@ -75,9 +75,9 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
     return names == null;
   }
 
-  /// Those of a single node.
+  /// Starts injecting faults into a single-node region.
   ///
-  /// @return the names of those that strike
+  /// @return the names of the selected faults
   Set<String> begin(Region region, RandomGenerator random) {
     region.strikesUntil(untilNanos());
     Set<String> begun = new TreeSet<>();
@@ -88,25 +88,26 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
     return known(begun);
   }
 
-  /// @return the names of those that strike
+  /// Starts injecting faults into a multi-node region, and returns their names.
   Set<String> begin(ZonedRegion region, RandomGenerator random) {
     return begin(region, random, 0);
   }
 
-  /// @param meanNanosMin the least mean time between two strikes of one fault
+  /// @param meanNanosMin a lower bound on the mean interval between two injections of a fault
   Set<String> begin(ZonedRegion region, RandomGenerator random, long meanNanosMin) {
     region.strikesUntil(untilNanos());
     Set<String> begun = new TreeSet<>();
     long mean = Math.max(meanNanosMin, MEANS[random.nextInt(MEANS.length)]);
     begin(ofAnySite(), random, ONE_IN, fault -> fault.begin(region, mean), begun);
     begin(ofRegions(), random, ONE_IN, fault -> fault.begin(region, mean), begun);
-    // Drawn apart: what is drawn from `random` stays as it was before there were these.
+    // Use a separate stream, so that these faults do not change what existing seeds draw from
+    // `random`.
     RandomGenerator later = region.simulator().stream("later faults");
     begin(later(), later, ONE_IN, fault -> fault.begin(region, mean), begun);
     return known(begun);
   }
 
-  /// Draws each, and begins those that are chosen.
+  /// Draws a random number for every fault, and starts the selected ones.
   private <F> void begin(
       List<F> faults, RandomGenerator random, int oneIn, Consumer<F> begin, Set<String> begun) {
     for (F fault : faults) {
@@ -117,7 +118,7 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
     }
   }
 
-  /// @throws IllegalArgumentException where a fault was named that this region does not have
+  /// @throws IllegalArgumentException if a named fault does not exist for this kind of region
   private Set<String> known(Set<String> begun) {
     if (names != null && !begun.equals(names)) {
       throw new IllegalArgumentException(names + ": of these there are " + begun);
@@ -153,7 +154,7 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
         new LostDisk());
   }
 
-  /// New ones are put here, at the end.
+  /// Add new faults at the end of this list.
   private static List<RegionFault> later() {
     return List.of(
         new ZonePowerLosses(),
@@ -173,7 +174,7 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
     return fault.getClass().getSimpleName();
   }
 
-  /// Behind the seed, for `make simulate`.
+  /// Returns the arguments that follow the seed in a `make simulate` command.
   String arguments() {
     return (names == null
             ? ""

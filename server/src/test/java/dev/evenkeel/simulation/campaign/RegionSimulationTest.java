@@ -7,15 +7,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A region of three to five nodes in one thread, under what can go wrong with nodes, disks and the
-/// network between them, with the same seeds each time. [SimulationCampaignTest] is the long
-/// version, with fresh ones.
+/// Simulates a cluster of three to five nodes under node, disk and network faults, with fixed
+/// seeds. [SimulationCampaignTest] is the long version, with new seeds.
 @ExtendWith(Silence.class)
 class RegionSimulationTest {
-  /// Together these meet every event that a campaign has to have seen.
+  /// Together, these seeds hit every event required by [Coverage].
   private static final int FIXED_SEEDS = 31;
 
-  /// The first after those that has a group regain a zone.
+  /// The first later seed in which a group regains a zone.
   private static final int RARE_SEED = 62;
 
   private static final int SEEDS_RUN_TWICE = 2;

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Bugs of replicas, planted one at a time, are each caught by the simulation of a region within
-/// some seeds, under the faults that they are bugs about.
+/// Injects replica bugs one at a time, and checks that the multi-node simulation catches each
+/// within a limited number of seeds, under the faults that expose it.
 @ExtendWith(Silence.class)
 class ReplicaBugsTest {
-  /// A history that is made need not show its bug with every seed.
+  /// The number of seeds to try, since a scripted test does not expose its bug with every seed.
   private static final int HISTORIES = 12;
 
   private static final int SEEDS_MAX = 60;
 
-  /// @param faults under which it shows
+  /// @param faults the faults that expose the bug
   record Hunted(PlantedBug bug, String faults) {
     @Override
     public String toString() {
@@ -46,8 +46,8 @@ class ReplicaBugsTest {
             "replica/GroupRecovery.java",
             "while (!group.entries.isEmpty() && isAlone(state, self)) {",
             "while (!group.entries.isEmpty() && (isAlone(state, self) || state.isServing())) {"),
-        // The invariant of one lease holder asks what this bug changes, and finds it so; of the bug
-        // behind it only what is read tells.
+        // The single-leaseholder invariant calls the method that this bug changes, so it catches
+        // the bug directly. The next bug shows only in the values that clients read.
         hunted(
             "ZonePartitions",
             "serves while its lease does not hold any more",
@@ -175,9 +175,10 @@ class ReplicaBugsTest {
     return new Hunted(new PlantedBug(name, file, right, wrong), faults);
   }
 
-  /// Called in the mutant's own classes.
+  /// Runs the scenario for one seed. Invoked through the class loader that contains the injected
+  /// bug.
   ///
-  /// @return what was found, or empty
+  /// @return the failure message, or an empty string if the run passed
   static String verdict(long seed, String faults) {
     try {
       ZonedScenario.run(seed, RegionFaults.of(faults), new Telemetry());
@@ -191,7 +192,7 @@ class ReplicaBugsTest {
     return bugs().map(Hunted::faults).distinct();
   }
 
-  /// What is found is found because of the bug.
+  /// Confirms that failures are caused by the injected bugs and not by the faults alone.
   @ParameterizedTest
   @MethodSource("faults")
   @Tag("slow")
@@ -208,7 +209,7 @@ class ReplicaBugsTest {
     BugHunt.requireCaught(hunted.bug, ReplicaBugsTest.class, 1, SEEDS_MAX, hunted.faults);
   }
 
-  /// @param test makes the one history in which it shows; no draw of faults does so often enough
+  /// @param test a scripted test that exposes the bug, which random faults trigger too rarely
   record Met(PlantedBug bug, Class<?> test) {
     @Override
     public String toString() {
@@ -336,10 +337,11 @@ class ReplicaBugsTest {
     BugHunt.requireCaught(met.bug, met.test, HISTORIES);
   }
 
-  /// Each shows in what some test says besides.
+  /// Returns bugs that are caught by the assertions of an ordinary test.
   static Stream<Met> bugsOfOneFact() {
     return Stream.of(
-        // What such a read answers was right when it began, so no history tells.
+        // Such a read returns a value that was correct when it began, so no history check can
+        // detect it.
         new Met(
             new PlantedBug(
                 "does not look at its lease again after a read",

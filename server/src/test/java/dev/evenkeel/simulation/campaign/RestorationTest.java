@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What is restored is what the table had, or the operator is told why not.
+/// Tests that a point-in-time restore either reproduces the table's contents or reports why it
+/// cannot.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class RestorationTest {
@@ -34,7 +35,7 @@ class RestorationTest {
             .formatted(key, written++, "x".repeat(bytes)));
   }
 
-  /// More than the log keeps, and too slowly for a split.
+  /// Writes more data than the log retains, slowly enough to avoid a split.
   private void writeMuch(int keys) {
     for (int i = 0; i < 400; i++) {
       put(i % keys, 20_000);
@@ -42,7 +43,7 @@ class RestorationTest {
     }
   }
 
-  /// One around which nothing is written.
+  /// Returns a time with no writes shortly before or after it.
   private long quietSecond() {
     region.rest(4 * SECOND);
     return region.seconds() - 2;
@@ -54,7 +55,7 @@ class RestorationTest {
         .toList();
   }
 
-  /// Writes an item, and waits for the batch that has it.
+  /// Writes an item, waits for it to be archived, and returns the name of its batch.
   private String archived(int key) throws IOException {
     List<String> before = batches();
     put(key, 10);
@@ -138,7 +139,7 @@ class RestorationTest {
 
     region.call("RestoreTableToPointInTime", RegionCalls.asOf("tab", "copy", time));
 
-    region.until("ListJobs", "{}", said -> said.contains("the archive lacks the log"));
+    region.until("ListJobs", "{}", said -> said.contains("the archive is missing the log"));
     archive.put(last, content);
     region.awaitActive("copy");
     assertThat(region.scan("copy")).isEqualTo(region.scan("tab"));

@@ -23,17 +23,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A node that keeps no replicas carries out every operation with those of others.
+/// Tests that a router without replicas of its own can serve every operation.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class RouterAloneTest {
   private static final long SECOND = 1_000_000_000;
 
-  /// Members of answers that later requests name, as `$TableArn`.
+  /// Response members that later requests refer to as placeholders, such as `$TableArn`.
   private static final List<String> NOTED =
       List.of("TableArn", "LatestStreamArn", "ShardId", "ShardIterator", "BackupArn");
 
-  /// They find nothing on any node: no operation makes what they are for.
+  /// Operations that never find anything, because no operation creates their resources.
   private static final Set<String> UNUSED =
       Set.of(
           "DescribeExport",
@@ -42,7 +42,7 @@ class RouterAloneTest {
           "DescribeImport",
           "DescribeTableReplicaAutoScaling");
 
-  /// A line each: the operation and its request.
+  /// One step per line: the operation, then its request body.
   private static final String STEPS =
       """
       DescribeTable {"TableName":"tab"}
@@ -168,7 +168,7 @@ class RouterAloneTest {
     assertThat(storage.replicas()).isEmpty();
   }
 
-  /// Those of the service that the server has.
+  /// Returns the API operations that the server implements.
   private List<String> operations() {
     Dispatcher dispatcher = Objects.requireNonNull(router.machine().service()).dispatcher();
     return Stream.concat(

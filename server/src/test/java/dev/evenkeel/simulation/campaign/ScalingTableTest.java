@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// A table that scales by itself, in a region of three nodes each of which is asked for a third.
+/// Tests auto scaling in a three-node cluster where each node receives a third of the requests.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class ScalingTableTest {
@@ -71,7 +71,7 @@ class ScalingTableTest {
       group.pass(OneGroup.SECOND);
     }
 
-    // Three writes a second are half of six.
+    // Three writes per second at a 50% target require six WCU.
     assertThat(ok(one, "DescribeTable", "\"TableName\":\"" + Session.TABLE + "\""))
         .containsPattern("\"ReadCapacityUnits\":1,\"WriteCapacityUnits\":[67]\\b");
     assertThat(ok(other, "AutoScaling.DescribeScalingActivities", NAMED))

@@ -22,17 +22,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// One run: what its seed draws, from the first start of the node to the last check.
+/// One run of the single-node simulation, from the first start to the final check. The seed selects
+/// the workloads and faults.
 final class Scenario {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
 
-  /// Every so many seeds nothing goes wrong, and then nothing may fail.
+  /// One in this many seeds injects no faults, and then no request may fail.
   private static final int QUIET_ONE_IN = 10;
 
   private static final int REQUESTS_MAX = 64;
 
-  /// The groups of the system table and of the first table created, however it is divided.
+  /// The groups of the system table and of the first table, for any partition count.
   private static final long[] GROUPS = {1, 2, 3, 4, 5};
 
   private final Simulator simulator;
@@ -44,16 +45,16 @@ final class Scenario {
   private final TotalsMatchItems totals;
   private final Session session;
 
-  /// Names of the faults that strike.
+  /// The names of the injected faults.
   private Set<String> begun = Set.of();
 
-  /// What a run came to.
+  /// The summary of a run.
   ///
-  /// @param traceHash of everything that happened
-  /// @param lives of the node
-  /// @param answers to clients
-  /// @param histories checked
-  /// @param virtualNanos how long it took in the simulation
+  /// @param traceHash a hash of all events
+  /// @param lives the number of times the node was started
+  /// @param answers the number of responses that clients received
+  /// @param histories the number of histories checked
+  /// @param virtualNanos the simulated duration
   record Result(
       long traceHash, long steps, int lives, long answers, long histories, long virtualNanos) {}
 
@@ -74,15 +75,15 @@ final class Scenario {
     this.session = new Session(region, histories, padding, quiet);
   }
 
-  /// Runs the scenario of that seed, with the faults that it draws.
+  /// Runs the scenario with the faults that the seed selects.
   ///
-  /// @param telemetry counts what happened, over many runs
-  /// @throws FailedRun when something does not hold; its message says how to repeat it
+  /// @param telemetry accumulates event counts across runs
+  /// @throws FailedRun if an invariant is violated; the message explains how to reproduce it
   static Result run(long seed, Telemetry telemetry) {
     return run(seed, RegionFaults.DRAWN, telemetry);
   }
 
-  /// The same with certain faults.
+  /// Runs the scenario with the given faults.
   static Result run(long seed, RegionFaults faults, Telemetry telemetry) {
     Scenario scenario = new Scenario(seed, faults, telemetry);
     try {
@@ -102,7 +103,7 @@ final class Scenario {
     }
   }
 
-  /// What has gone wrong so far.
+  /// Returns the fault schedule up to the current time.
   private Shrinking.Strikes strikes() {
     return new Shrinking.Strikes(
         begun, Math.min(simulator.nowNanos() / MILLI + 1, faults.untilMillis()));
@@ -177,13 +178,13 @@ final class Scenario {
     return drawn.isEmpty() ? all : drawn;
   }
 
-  /// When nothing goes wrong any more everything comes to its end, and what is there then is there
-  /// after a restart too.
+  /// Ends all faults, lets the workloads finish, and checks that the final state survives a
+  /// restart.
   private void heal(List<Workload> workloads) {
     region.heal();
     simulator.runUntil(() -> region.isOver() || region.node().service() != null, 60 * SECOND);
     if (region.isOver()) {
-      // The log's last batch was damaged, and only now has the node shown what it makes of that.
+      // The last log batch was corrupted, and the node has only now started or failed to start.
       return;
     }
     long answered = session.answers() + 100;

@@ -5,34 +5,34 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Looks for the least that a failing run needs: first fewer kinds of faults, then the time from
-/// which on none of them strikes. Every run follows from its seed, so each repeat is as good as the
-/// first; that it fails counts, not how.
+/// Minimizes a failing run, first by removing kinds of faults and then by ending fault injection
+/// earlier. Runs are deterministic, so each attempt is conclusive. Any failure counts, even if it
+/// differs from the original.
 public final class Shrinking {
-  /// A failing run is repeated so often at most.
+  /// The maximum number of reruns.
   static final int REPEATS_MAX = 40;
 
-  /// Stands for no fault at all.
+  /// The value of `FAULTS` that selects no faults.
   public static final String NONE = "none";
 
   private final Predicate<Strikes> fails;
   private int repeats;
 
-  /// What goes wrong in a run.
+  /// The faults injected in a run.
   ///
-  /// @param faults names of their kinds
-  /// @param untilMillis none strikes from this virtual time on
+  /// @param faults the names of the fault classes
+  /// @param untilMillis the virtual time from which no more faults are injected
   public record Strikes(Set<String> faults, long untilMillis) {
     public Strikes {
       faults = Set.copyOf(faults);
     }
 
-    /// In the order of the alphabet, with commas between them.
+    /// Returns the fault names, sorted and comma-separated.
     public String names() {
       return faults.isEmpty() ? NONE : String.join(",", new TreeSet<>(faults));
     }
 
-    /// As `make simulate` takes it.
+    /// Returns the schedule as arguments for `make simulate`.
     public String arguments() {
       return "FAULTS=" + names() + " UNTIL=" + untilMillis;
     }
@@ -42,10 +42,10 @@ public final class Shrinking {
     this.fails = fails;
   }
 
-  /// The least that was found, with which a run fails.
+  /// Returns the smallest schedule found that still fails.
   ///
-  /// @param failing with these it has failed
-  /// @param fails runs it again, and says whether it fails
+  /// @param failing a schedule that is known to fail
+  /// @param fails reruns with a schedule and returns whether the run failed
   public static Strikes least(Strikes failing, Predicate<Strikes> fails) {
     Shrinking shrinking = new Shrinking(fails);
     return shrinking.shorter(shrinking.fewer(failing));
@@ -55,7 +55,7 @@ public final class Shrinking {
     return repeats++ < REPEATS_MAX && fails.test(strikes);
   }
 
-  /// Leaves out one kind after the other.
+  /// Tries to remove each kind of fault in turn.
   private Strikes fewer(Strikes failing) {
     Strikes least = failing;
     for (String name : List.copyOf(new TreeSet<>(failing.faults))) {
@@ -67,7 +67,7 @@ public final class Shrinking {
     return least;
   }
 
-  /// Halves the time in which the last strike that it needs must lie.
+  /// Binary-searches for the earliest cutoff time that still fails.
   private Strikes shorter(Strikes failing) {
     Strikes least = failing;
     long tooShort = 0;

@@ -23,10 +23,11 @@ class ShrinkingTest {
   private static final Shrinking.Strikes FAILING =
       new Shrinking.Strikes(Set.of("A", "B", "C", "D"), 8_000);
 
-  /// How long a region is watched: every fault strikes in that time, whatever the others do.
+  /// How long a region is observed. Every selected fault occurs within this time, regardless of the
+  /// others.
   private static final long WATCHED_MILLIS = 20_000;
 
-  /// And for so long when no fault strikes any more.
+  /// How long the region is observed after fault injection ends.
   private static final long QUIET_MILLIS = 2_000;
 
   private static final int MANY = 3;
@@ -65,13 +66,13 @@ class ShrinkingTest {
     assertThat(repeats).isEqualTo(Shrinking.REPEATS_MAX);
   }
 
-  /// A region whose check fails once a process was killed and a disk was slow.
+  /// Uses a cluster whose check fails once a process has been killed and a disk has been slow.
   @Test
   void aRegionThatFailsIsToldWithTheFaultsThatItNeeds() {
     isToldWithTheFaultsThatItNeeds("REGION_SEED", ShrinkingTest::watch);
   }
 
-  /// A single node whose check fails like that.
+  /// Uses a single node whose check fails once it has been killed and its disk has been slow.
   @Test
   void aNodeThatFailsIsToldWithTheFaultsThatItNeeds() {
     isToldWithTheFaultsThatItNeeds("SEED", ShrinkingTest::watchNode);
@@ -90,7 +91,8 @@ class ShrinkingTest {
                   .matcher(String.valueOf(failure.getMessage()));
           assertThat(told.find()).as(failure.getMessage()).isTrue();
           FailedRun first = (FailedRun) Objects.requireNonNull(failure.getCause());
-          // One fault less may leave what others strike otherwise, so some may be needed for that.
+          // Removing a fault can change how the others occur, so some extra faults may remain
+          // necessary.
           assertThat(told.group(1).split(","))
               .contains("Kills", "SlowDisk")
               .hasSizeLessThan(first.strikes().faults().size());
@@ -98,19 +100,19 @@ class ShrinkingTest {
           assertThatThrownBy(() -> watch.watch(found, RegionFaults.of(told.group(1), until)))
               .isInstanceOfSatisfying(
                   FailedRun.class,
-                  // The last strike that it needs is the last that there is.
+                  // The schedule ends right after the last fault that the failure needs.
                   last -> assertThat(last.strikes().untilMillis()).isEqualTo(until));
           watch.watch(found, RegionFaults.of(told.group(1), until - 1));
         });
   }
 
-  /// How a seed is watched.
+  /// Runs one seed under the given faults.
   private interface Watch {
-    /// @return whether it held
+    /// @return true if the check passed
     boolean watch(long seed, RegionFaults faults);
   }
 
-  /// The first that fails with so many faults that some are not needed.
+  /// Returns the first seed that fails with enough faults that some must be unnecessary.
   private static long seedThatNeedsShrinking(Watch watch) {
     for (long seed = 1; ; seed++) {
       try {
@@ -149,7 +151,7 @@ class ShrinkingTest {
     while (simulator.nowNanos() <= end && simulator.step()) {
       if (probes.count("simulation.killed") > 0 && probes.count("simulation.slow-disk") > 0) {
         long at = simulator.nowNanos() / MILLI + 1;
-        throw new FailedRun("planted", new Shrinking.Strikes(begun, at), new AssertionError());
+        throw new FailedRun("injected", new Shrinking.Strikes(begun, at), new AssertionError());
       }
     }
     return true;

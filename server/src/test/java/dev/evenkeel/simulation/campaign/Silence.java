@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Turns logging off: nodes that fail by the thousand have too much to say.
+/// Turns logging off, because thousands of simulated failures would flood the output.
 final class Silence implements BeforeAllCallback, AfterAllCallback {
   private static final Logger LOGGER = Logger.getLogger("dev.evenkeel");
 

@@ -9,10 +9,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// As many seeds as asked for: `make simulate SEEDS=1000`, or one: `make simulate SEED=7` of the
-/// single node, `REGION_SEED=7` of the region of several, `TRANSACTION_SEED=7` of transactions
-/// there; with certain faults if `FAULTS=Kills,SlowDisk` names them, that strike before
-/// `UNTIL=2500` virtual milliseconds.
+/// Runs the simulations with new seeds; `make simulate SEEDS=1000` sets how many.
+///
+/// To repeat one seed, pass `SEED=7` (single node), `REGION_SEED=7` (multi-node) or
+/// `TRANSACTION_SEED=7` (transactions). `FAULTS=Kills,SlowDisk` selects the faults, and
+/// `UNTIL=2500` stops injecting them at that virtual millisecond.
 @Tag("slow")
 @Tag("simulation")
 @ExtendWith(Silence.class)
@@ -20,17 +21,17 @@ class SimulationCampaignTest {
   private static final int RUNS = Integer.getInteger("simulation.runs", 300);
   private static final Long SEED = Long.getLong("simulation.seed");
 
-  /// One seed in so many runs twice, and must leave the same trace.
+  /// One in this many seeds runs twice and must produce the same trace.
   private static final int TWICE_ONE_IN = 10;
 
   private static final Long REGION_SEED = Long.getLong("simulation.region.seed");
 
   private static final Long TRANSACTION_SEED = Long.getLong("simulation.transaction.seed");
 
-  /// Of the protocol's world, which [dev.evenkeel.paxos.world] repeats.
+  /// A seed of the protocol simulation, which is repeated by [dev.evenkeel.paxos.world] instead.
   private static final Long PROTOCOL_SEED = Long.getLong("simulation.protocol.seed");
 
-  /// A region's run costs as much as several of a node.
+  /// A multi-node run costs as much as several single-node runs.
   private static final int REGION_RUNS = Math.max(1, RUNS / 3);
 
   private static RegionFaults named() {

@@ -9,12 +9,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The database in one thread, under everything that can go wrong with one node: a few hundred
-/// crashes with the same seeds each time. [SimulationCampaignTest] is the long version, with fresh
-/// ones.
+/// Simulates a single node under all single-node faults, with fixed seeds and a few hundred
+/// crashes. [SimulationCampaignTest] is the long version, with new seeds.
 @ExtendWith(Silence.class)
 class SimulationTest {
-  /// Together these meet every event that a campaign has to have seen.
+  /// Together, the fixed seeds hit every event required by [Coverage].
   private static final int FIRST_FIXED_SEED = 10;
 
   private static final int FIXED_SEEDS = 40;

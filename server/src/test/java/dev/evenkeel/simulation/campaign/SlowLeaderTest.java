@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A disk that takes long is no dead node: the group gets another leader, and the slow one keeps
+/// Tests that a node with a slow disk is not treated as failed. It gives up leadership but keeps
 /// its replica.
 @ExtendWith(Silence.class)
 @Tag("extended")
@@ -25,7 +25,7 @@ class SlowLeaderTest {
   @Test
   void aNodeWithASlowDiskLeadsNoMoreAndKeepsItsReplica() {
     group.start(1);
-    // Others are given nothing before they have been there for a while.
+    // Leadership is transferred only to nodes that have been up for a while.
     group.pass(2 * OneGroup.SECOND);
     ZonedNode slow = Objects.requireNonNull(group.leader());
     slow.machine().slow(true);
@@ -40,7 +40,7 @@ class SlowLeaderTest {
     assertThat(Objects.requireNonNull(storage.replica(OneGroup.GROUP)).configuration().members())
         .anyMatch(member -> member.node() == storage.self());
 
-    // Nor is it given back to it for the sake of evenness.
+    // Rebalancing must not move leadership back to the slow node.
     group.pass(3 * OneGroup.SECOND);
     assertThat(group.leader()).isNotNull().isNotSameAs(slow);
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The pieces from which a replica is rebuilt, on a node that has lost its disk.
+/// Tests the snapshot chunks that rebuild a replica on a node that has lost its disk.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class SnapshotTest {
@@ -28,7 +28,7 @@ class SnapshotTest {
   private static final int ITEMS = 100;
   private static final int ITEM_BYTES = 60_000;
 
-  /// What a replica may fetch in a second at the most.
+  /// The maximum rate at which a replica may fetch a snapshot.
   private static final double BYTES_PER_SECOND_MAX = StorageOptions.DEFAULT.copiedPerSecond();
 
   private static final int DAMAGED = 3;
@@ -38,11 +38,11 @@ class SnapshotTest {
   private final ReplicasAgree agreement = new ReplicasAgree(region);
   private int written;
 
-  /// Those of the table that came, and when; in their order.
+  /// The table's chunks in order of arrival, with their times.
   private final List<Arrival> arrivals = new ArrayList<>();
 
   private record Arrival(NodeMessage.Piece piece, long nanos) {
-    /// The first key of the next piece tells one piece from another.
+    /// Whether both are the same chunk, as identified by the first key of the next chunk.
     boolean isOf(Arrival other) {
       return java.util.Arrays.equals(piece.next(), other.piece.next());
     }
@@ -76,7 +76,7 @@ class SnapshotTest {
         });
   }
 
-  /// Who is rebuilt: a node that does not lead the table, which loses its disk.
+  /// Fills the table and wipes the disk of one of its followers.
   private void loseDisk() {
     region.start();
     await(region::serves);
@@ -89,7 +89,7 @@ class SnapshotTest {
     region.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow().loseDisk();
   }
 
-  /// @param damaged so many of the first pieces are damaged
+  /// @param damaged how many of the first chunks are corrupted in transit
   private void rebuild(int damaged) {
     loseDisk();
     region.whenReceived(message -> {
@@ -108,7 +108,7 @@ class SnapshotTest {
   @Test
   void aDamagedPieceIsAskedForAgainAndNeverTaken() {
     rebuild(DAMAGED);
-    // The leader's and the other member's, then the leader's again.
+    // The chunk is fetched from the leader, then from the other member, then from the leader again.
     List<Arrival> first = arrivals.subList(0, DAMAGED);
     assertThat(first).allMatch(each -> each.isOf(arrivals.get(DAMAGED)));
   }

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Plants, one at a time, what the split of a partition has to fear (R9).
+/// Injects bugs into partition splits (rule R9), one at a time, and checks that a test catches
+/// each.
 class SplitBugsTest {
   static Stream<ReplicaBugsTest.Met> bugs() {
     return Stream.concat(bugsOfTheProtocol(), bugsOfTheReplica());

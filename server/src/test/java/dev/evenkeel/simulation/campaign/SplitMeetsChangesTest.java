@@ -13,8 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A partition is split just as its table is changed in another way, a little earlier or later:
-/// both are done, or one is refused, and nothing is left half.
+/// Races a partition split against another change to its table. Either both succeed or one is
+/// rejected, and nothing is left half done.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class SplitMeetsChangesTest {
@@ -43,10 +43,10 @@ class SplitMeetsChangesTest {
     }
   }
 
-  /// Sends both through different nodes.
+  /// Sends a split and another request through different nodes.
   ///
-  /// @param lead by which the split is first; negative where it is second
-  /// @return the answers to the split and to the other
+  /// @param lead the milliseconds by which the split goes first; negative if it goes second
+  /// @return the responses to the split and to the other request
   private List<Answer> both(String split, int lead, String operation, String body) {
     List<Answer> splits = new ArrayList<>();
     List<Answer> others = new ArrayList<>();
@@ -63,7 +63,7 @@ class SplitMeetsChangesTest {
     return group.call(node(2), operation, body);
   }
 
-  /// Whether a replica is left of what has that number.
+  /// Whether any replica of the table or index with this ID remains.
   private boolean isLeft(long table) {
     return group.region.nodes().stream()
         .map(ZonedNode::storage)

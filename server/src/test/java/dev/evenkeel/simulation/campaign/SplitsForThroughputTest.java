@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Partitions follow throughput that no client asks of them directly.
+/// Tests splits that are not caused by direct client load: those for raised warm throughput and for
+/// index propagation.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class SplitsForThroughputTest {

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The machine of a leader is suspended for longer than a lease, and wakes up with reads that came
-/// meanwhile; its clocks show how long it slept, or stood still.
+/// Suspends a leader's machine for longer than its lease, so that it wakes up to queued reads. Its
+/// clocks either kept running or were frozen in the meantime.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class SuspendedLeaderTest {
@@ -34,10 +34,11 @@ class SuspendedLeaderTest {
           .formatted(Session.TABLE);
   private static final int SEEDS = 5;
 
-  /// Reads that wait for the one that wakes up.
+  /// The number of reads queued for the suspended leader.
   private static final int READS = 20;
 
-  /// Called in a mutant's own classes: what is found; empty for nothing.
+  /// Returns the failure message for one seed, or an empty string if it passed. Invoked through the
+  /// class loader that contains the injected bug.
   static String verdict(long seed) {
     try {
       readAfterHeartbeats(seed, 0);
@@ -61,20 +62,22 @@ class SuspendedLeaderTest {
     requireNew(read(simulator, region, leader));
   }
 
-  /// A virtual machine that its host has held takes its lease for a standing one. Others have led
-  /// meanwhile, of which nobody could tell it; then heartbeats came, and behind them the reads.
+  /// After a VM pause with frozen clocks, the leader's lease still appears valid. Another node
+  /// became leader while it was unreachable. It then receives heartbeats, followed by the reads.
   @RepeatedTest(SEEDS)
   void aLeaderWhoseClocksStoodStillReadsNothingThatIsNoLongerTrue(RepetitionInfo seed) {
     readAfterHeartbeats(seed.getCurrentRepetition(), 0);
   }
 
-  /// Its host has held the others before, and for longer: what they send seems to be late.
+  /// The other nodes were suspended earlier and for longer, so their messages appear merely
+  /// delayed.
   @RepeatedTest(SEEDS)
   void aLeaderThatIsHeldLastReadsNothingThatIsNoLongerTrue(RepetitionInfo seed) {
     readAfterHeartbeats(seed.getCurrentRepetition(), 2 * LEASES);
   }
 
-  /// @param leasesBefore for how long the clocks of the others have stood still before
+  /// @param leasesBefore how many lease durations the other nodes' clocks were frozen for
+  ///     beforehand
   private static void readAfterHeartbeats(long seed, int leasesBefore) {
     Simulator simulator = new Simulator(seed);
     ZonedRegion region = region(simulator);
@@ -97,8 +100,9 @@ class SuspendedLeaderTest {
     requireNew(read(simulator, region, held));
   }
 
-  /// A machine that wakes up has its wall clock set, though it hears of nobody: when it has looked
-  /// at the two clocks, while its old lease seems to stand, it answers alone no more.
+  /// The machine resumes with its wall clock corrected, but receives no messages. Once it has
+  /// compared its two clocks, it must stop serving reads, although its old lease still appears
+  /// valid.
   @RepeatedTest(SEEDS)
   void aLeaderWhoseWallClockWentOnReadsNothingThatIsNoLongerTrue(RepetitionInfo seed) {
     readUnheard(seed.getCurrentRepetition());
@@ -170,7 +174,7 @@ class SuspendedLeaderTest {
     await(simulator, () -> done[0]);
   }
 
-  /// Again until it is acknowledged.
+  /// Retries the write until it is acknowledged.
   private static void put(ZonedRegion region, ZonedNode node, String value, boolean[] done) {
     region.call(
         node,

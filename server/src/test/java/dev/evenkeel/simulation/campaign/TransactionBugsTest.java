@@ -7,7 +7,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Bugs of transactions, planted one at a time, are each caught within some seeds.
+/// Injects transaction bugs one at a time and checks that the simulation catches each within a
+/// limited number of seeds.
 @ExtendWith(Silence.class)
 class TransactionBugsTest {
   private static final int SEEDS_MAX = 60;
@@ -41,9 +42,10 @@ class TransactionBugsTest {
             "boolean commits = state != State.BEGUN;"));
   }
 
-  /// Called in the mutant's own classes.
+  /// Runs the scenario for one seed. Invoked through the class loader that contains the injected
+  /// bug.
   ///
-  /// @return what was found, or empty
+  /// @return the failure message, or an empty string if the run passed
   static String verdict(long seed) {
     try {
       TransactionScenario.run(seed, new Telemetry());

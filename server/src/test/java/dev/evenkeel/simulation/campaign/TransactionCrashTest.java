@@ -23,10 +23,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// A node that carries a part of a transaction dies between every two of the messages that it sends
-/// and is sent: after the first, after the second, and so on, until the transaction is through
-/// before that. Each time it happens in both groups or in neither, no lock outlives its limit, and
-/// a caller who repeats its token until he has an answer gets one effect.
+/// Crashes a participant of a transaction after its first message, then after its second, and so on
+/// until the transaction completes first. Each time, the transaction must apply in both groups or
+/// in neither, and no lock may outlive its limit. A client that retries with the same token must
+/// see exactly one effect.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class TransactionCrashTest {
@@ -34,14 +34,14 @@ class TransactionCrashTest {
   private static final long SECOND = 1_000 * MILLI;
   private static final long PATIENCE_NANOS = 40 * SECOND;
 
-  /// Two seconds, by a clock that may be slow, the time of a look, and another leader.
+  /// Covers the two-second lock timeout on a slow clock, one polling interval and a leader change.
   private static final long LOCK_NANOS_MAX = 4 * SECOND;
 
-  /// What comes after the answer: the ledger hears that the transaction is done.
+  /// The time after the response in which the ledger is updated to mark the transaction done.
   private static final long AFTERWARDS_NANOS = 40 * MILLI;
 
-  /// Two entries of the ledger and two of each group, each with a request and its answer, a vote
-  /// and its answer.
+  /// The ledger and each group write two entries, each needing a request, a vote and their
+  /// responses.
   private static final int MESSAGES_MIN = 12;
 
   private static final long GROUP_A = 2;
@@ -55,12 +55,12 @@ class TransactionCrashTest {
   private final ZonedRegion region = new ZonedRegion(simulator, 3);
   private final TransactionsEnd end = new TransactionsEnd(region);
 
-  /// Messages until the victim dies; 0 for never.
+  /// The messages remaining until the victim crashes, or 0 for never.
   private int messagesLeft;
 
   private int effects;
 
-  /// Who dies. The transaction's caller asks node 1.
+  /// The node that crashes. The client sends the transaction to node 1.
   enum Victim {
     COORDINATOR(1, 2, 3, 3),
     LEADER_OF_A_GROUP(2, 2, 3, 3),
@@ -71,8 +71,8 @@ class TransactionCrashTest {
     private final int leaderOfB;
     private final int leaderOfLedger;
 
-    /// @param node which dies
-    /// @param leaderOfA the node that leads that group when the transaction begins
+    /// @param node the node that crashes
+    /// @param leaderOfA the node that leads group A when the transaction begins
     Victim(int node, int leaderOfA, int leaderOfB, int leaderOfLedger) {
       this.node = node;
       this.leaderOfA = leaderOfA;
@@ -128,9 +128,9 @@ class TransactionCrashTest {
         .orElseThrow();
   }
 
-  /// Has the victim die after that many messages.
+  /// Runs a transaction and crashes the victim after the given number of messages.
   ///
-  /// @return whether the transaction had ended before
+  /// @return whether the transaction completed before the crash
   private boolean isThrough(Victim victim, int messages) {
     String at = victim + " after message " + messages + ": ";
     lead(at, GROUP_A, victim.leaderOfA);
@@ -141,7 +141,7 @@ class TransactionCrashTest {
     Answer first = call(at + "first answer", 1, "TransactWriteItems", transfer(token));
     long ended = simulator.nowNanos() + AFTERWARDS_NANOS;
     await(at + "end", () -> simulator.nowNanos() >= ended);
-    // A message to a node that has lost power before may get lost though nobody dies now.
+    // Even without a crash in this round, a message to a node that lost power earlier may be lost.
     boolean isThrough = messagesLeft > 0 && first.isOk();
     messagesLeft = 0;
     await(at + "no lock is left", () -> end.isSettled(GROUP_A, GROUP_B, LEDGER), LOCK_NANOS_MAX);
@@ -193,7 +193,7 @@ class TransactionCrashTest {
         .formatted(token, String.join(",", updates));
   }
 
-  /// Transactions that have happened, which both tables have to agree on.
+  /// Returns the number of applied transactions, and checks that both tables agree on it.
   private int count(String at) {
     String body =
         TABLES.stream()

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/// One run of a region of three nodes whose clients move money and append to lists by transactions,
-/// while coordinators and leaders die.
+/// One run of a three-node cluster whose clients transfer money and append to lists in
+/// transactions, while coordinators and leaders crash.
 final class TransactionScenario {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
@@ -39,11 +39,11 @@ final class TransactionScenario {
   private final TransactedLists lists;
   private String stage = "start";
 
-  /// Names of the faults that strike.
+  /// The names of the injected faults.
   private Set<String> begun = Set.of();
 
-  /// @param answers to clients
-  /// @param totals of the bank that were read
+  /// @param answers the number of responses that clients received
+  /// @param totals the number of times the bank's total was read
   record Result(long traceHash, long answers, int totals) {}
 
   private TransactionScenario(long seed, RegionFaults faults, Telemetry telemetry) {
@@ -59,14 +59,14 @@ final class TransactionScenario {
     this.lists = new TransactedLists(session, 2 + random.nextInt(2));
   }
 
-  /// Runs the scenario of that seed, with the faults that it draws.
+  /// Runs the scenario with the faults that the seed selects.
   ///
-  /// @throws FailedRun when something does not hold; its message says how to repeat it
+  /// @throws FailedRun if an invariant is violated; the message explains how to reproduce it
   static Result run(long seed, Telemetry telemetry) {
     return run(seed, RegionFaults.DRAWN, telemetry);
   }
 
-  /// The same with certain faults.
+  /// Runs the scenario with the given faults.
   static Result run(long seed, RegionFaults faults, Telemetry telemetry) {
     TransactionScenario scenario = new TransactionScenario(seed, faults, telemetry);
     try {
@@ -87,7 +87,7 @@ final class TransactionScenario {
     }
   }
 
-  /// What has gone wrong so far.
+  /// Returns the fault schedule up to the current time.
   private Shrinking.Strikes strikes() {
     return new Shrinking.Strikes(
         begun, Math.min(simulator.nowNanos() / MILLI + 1, faults.untilMillis()));

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Transactions in a simulated region, with the same seeds each time; one of them alone with `make
-/// simulate TRANSACTION_SEED=…`.
+/// Runs the transaction simulation with fixed seeds. To repeat one, pass `TRANSACTION_SEED` to
+/// `make simulate`.
 @ExtendWith(Silence.class)
 class TransactionSimulationTest {
   private static final int FIXED_SEEDS = 12;
   private static final int MANY_SEEDS = 200;
 
-  /// What must have happened before the success means anything.
+  /// The events that must occur for a passing result to be meaningful.
   private static final List<String> COVERAGE =
       List.of(
           "simulation.bank-total",

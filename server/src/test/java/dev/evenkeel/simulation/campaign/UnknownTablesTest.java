@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What a node asks of the catalogue when clients name tables that do not exist: a word on what has
-/// changed, never all of it.
+/// Tests the load on the catalogue when clients request tables that do not exist. A node may fetch
+/// the recent changes, but never the whole catalogue.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class UnknownTablesTest {
@@ -60,12 +60,12 @@ class UnknownTablesTest {
     assertThat(asked).noneMatch(Request.ReadPage.class::isInstance);
     assertThat(asked).hasSizeLessThan(10);
 
-    // What was made elsewhere a moment ago is there all the same.
+    // A table just created through another node must still be found.
     OneGroup.isOk(group.call("CreateTable", Session.creation("last")));
     OneGroup.isOk(group.call(node, "DescribeTable", described("last")));
   }
 
-  /// Those that go on and on cost no more than so many looks a second.
+  /// A sustained flood causes only a bounded number of catalogue refreshes per second.
   @Test
   void aLastingFloodCostsTheCatalogueNoMore() {
     group.start();

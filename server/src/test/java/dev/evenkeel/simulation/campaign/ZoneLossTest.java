@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Four nodes in the zones a, b, c and a. While the one of zone c is away, the second of zone a has
-/// its replicas; they go back to zone c once it has a node again, and then zone a may be lost.
+/// Uses four nodes in zones a, b, c and a. While the node in zone c is down, the second node in
+/// zone a takes over its replicas. They must move back when zone c returns, so that the cluster can
+/// then survive the loss of zone a.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class ZoneLossTest {
@@ -28,7 +29,8 @@ class ZoneLossTest {
 
   private OneGroup group = new OneGroup(1, 4, LIMIT);
 
-  /// Called in a mutant's own classes: what is found; empty for nothing.
+  /// Returns the failure message for one seed, or an empty string if it passed. Invoked through the
+  /// class loader that contains the injected bug.
   static String verdict(long seed) {
     ZoneLossTest test = new ZoneLossTest();
     test.group = new OneGroup(seed, 4, LIMIT);
@@ -44,7 +46,7 @@ class ZoneLossTest {
     return List.copyOf(group.region.nodes()).get(number - 1);
   }
 
-  /// The configurations of all groups, as their leaders have them.
+  /// Returns the configurations of all groups, according to their leaders.
   private List<Configuration> configurations() {
     List<Configuration> all = new ArrayList<>();
     for (ZonedNode node : group.region.nodes()) {
@@ -97,7 +99,8 @@ class ZoneLossTest {
     }
   }
 
-  /// A member that gave way was there all the time, and keeps its copy until the new one is whole.
+  /// The replaced member stays reachable throughout, and keeps its copy until the new replica is
+  /// complete.
   @Test
   void theMemberThatGaveWayForgetsWhatItHad() {
     group.start();

@@ -32,22 +32,22 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// One run of a region of several nodes: what its seed draws, from the first start to the last
-/// check.
+/// One run of the multi-node simulation, from the first start to the final check. The seed selects
+/// the cluster size, workloads and faults.
 final class ZonedScenario {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
 
-  /// Every so many seeds nothing goes wrong, and then nothing may fail.
+  /// One in this many seeds injects no faults, and then no request may fail.
   private static final int QUIET_ONE_IN = 10;
 
-  /// One seed in so many has a table with global indexes, and less of everything else: what follows
-  /// such a table costs a run as much as several clients.
+  /// One in this many seeds uses a table with global indexes. Such runs have fewer other workloads,
+  /// because index propagation costs as much as several clients.
   private static final int INDEXED_ONE_IN = 5;
 
   private static final int INDEXED_FROM = 3;
 
-  /// Splits of partitions in one run.
+  /// The maximum number of partition splits in an ordinary run.
   private static final int SPLITS_MAX = 4;
 
   /// With more frequent faults, an index of hundreds of partitions never catches up. It then keeps
@@ -56,15 +56,14 @@ final class ZonedScenario {
 
   private static final int STEPS_BETWEEN_LOOKS = 50;
 
-  /// How long the region may take to be well again once faults are over. A node that stops in order
-  /// waits for its requests, and one that asks for a split is answered after half a minute at the
-  /// latest.
+  /// How long the region may take to recover after the faults end. A graceful shutdown waits for
+  /// in-flight requests, and a split request can take up to 30 seconds.
   private static final long RECOVERY_NANOS_MAX = 60 * SECOND;
 
-  /// How long an index may take to have what its table has once nobody writes.
+  /// How long an index may take to catch up with its table after writes stop.
   private static final long INDEXES_NANOS_MAX = 10 * SECOND;
 
-  /// How long an item that has expired may stay when nothing goes wrong.
+  /// How long an expired item may remain when there are no faults.
   private static final long EXPIRY_NANOS_MAX = 3 * SECOND;
 
   private static final String EXPIRY =
@@ -78,7 +77,8 @@ final class ZonedScenario {
   private final boolean quiet;
   private final boolean indexed;
 
-  /// How often the followed table is split, and its global index; 0 where the seed draws.
+  /// The total number of splits of the streamed table and its global index, or 0 to let the seed
+  /// choose.
   private final int splits;
 
   private final ZonedRegion region;
@@ -87,16 +87,16 @@ final class ZonedScenario {
   private final StreamFollower follower;
   private String stage = "start";
 
-  /// Names of the faults that strike.
+  /// The names of the injected faults.
   private Set<String> begun = Set.of();
 
-  /// What a run came to.
+  /// The summary of a run.
   ///
-  /// @param traceHash of everything that happened
-  /// @param lives of all nodes
-  /// @param answers to clients
-  /// @param histories checked
-  /// @param virtualNanos how long it took in the simulation
+  /// @param traceHash a hash of all events
+  /// @param lives the total number of node starts
+  /// @param answers the number of responses that clients received
+  /// @param histories the number of histories checked
+  /// @param virtualNanos the simulated duration
   record Result(
       long traceHash, long steps, int lives, long answers, long histories, long virtualNanos) {}
 
@@ -116,25 +116,26 @@ final class ZonedScenario {
     this.follower = new StreamFollower(session, region.machines());
   }
 
-  /// The seed of the nth run that has global indexes; the first is 1.
+  /// Returns the seed of the nth run that uses global indexes, counting from 1.
   static long indexed(long number) {
     return INDEXED_FROM + (number - 1) * INDEXED_ONE_IN;
   }
 
-  /// Runs the scenario of that seed, with the faults that it draws.
+  /// Runs the scenario with the faults that the seed selects.
   ///
-  /// @param telemetry counts what happened, over many runs
-  /// @throws FailedRun when something does not hold; its message says how to repeat it
+  /// @param telemetry accumulates event counts across runs
+  /// @throws FailedRun if an invariant is violated; the message explains how to reproduce it
   static Result run(long seed, Telemetry telemetry) {
     return run(seed, RegionFaults.DRAWN, telemetry);
   }
 
-  /// The same with certain faults.
+  /// Runs the scenario with the given faults.
   static Result run(long seed, RegionFaults faults, Telemetry telemetry) {
     return run(seed, 0, faults, telemetry);
   }
 
-  /// A longer run, in which a table with a global index and a stream is split so often.
+  /// Runs a longer scenario that splits a table with a global index and a stream the given number
+  /// of times.
   static Result run(long seed, int splits, RegionFaults faults, Telemetry telemetry) {
     ZonedScenario scenario = new ZonedScenario(seed, splits, faults, telemetry);
     try {
@@ -155,7 +156,7 @@ final class ZonedScenario {
     }
   }
 
-  /// What has gone wrong so far.
+  /// Returns the fault schedule up to the current time.
   private Shrinking.Strikes strikes() {
     return new Shrinking.Strikes(
         begun, Math.min(simulator.nowNanos() / MILLI + 1, faults.untilMillis()));
@@ -233,7 +234,7 @@ final class ZonedScenario {
         });
   }
 
-  /// After each step; where there come to be hundreds of partitions, after one in many.
+  /// Checks an invariant after every step, or less often in runs with hundreds of partitions.
   private void hold(Invariant invariant) {
     int every = splits == 0 ? 1 : STEPS_BETWEEN_LOOKS;
     long[] steps = new long[1];
@@ -277,8 +278,8 @@ final class ZonedScenario {
     return drawn.isEmpty() ? all : drawn;
   }
 
-  /// When nothing goes wrong any more the region is whole again, everything comes to its end, and
-  /// what is there then is there after a restart of all nodes at once.
+  /// Ends all faults, waits for the region to recover and the workloads to finish, and checks that
+  /// the final state survives a simultaneous restart of all nodes.
   private void heal(List<Workload> workloads) {
     region.heal();
     await("all nodes serve", region::serves);
@@ -301,7 +302,8 @@ final class ZonedScenario {
     histories.checkAll();
   }
 
-  /// The last that expire go, then the stream is followed to its end.
+  /// Waits for the last items to expire, then reads the stream to its end and compares it with the
+  /// table.
   private void checkStream() {
     long expired = simulator.nowNanos() + EXPIRY_NANOS_MAX;
     await("what has expired goes", () -> simulator.nowNanos() >= expired);
@@ -363,7 +365,7 @@ final class ZonedScenario {
         });
   }
 
-  /// Looks every now and then whether there is no problem any more.
+  /// Polls until `problem` returns an empty string.
   private void await(String what, Supplier<String> problem, long nanosMax) {
     stage = what;
     long[] next = new long[1];

@@ -19,10 +19,10 @@ final class Calls {
   static final long MILLI = 1_000_000;
   static final long SECOND = 1_000 * MILLI;
 
-  /// How long anything may take that the region is able to do.
+  /// The timeout for anything that the region should be able to do.
   static final long PATIENCE = 60 * SECOND;
 
-  /// The message of a request handler that met an unexpected exception.
+  /// Part of the error message that a request handler returns for an unexpected exception.
   private static final String UNEXPECTED = "because of an unknown error";
 
   final ZonedRegion region;
@@ -36,7 +36,7 @@ final class Calls {
     this.random = simulator.stream("calls");
   }
 
-  /// The operations that were called so far.
+  /// Returns the names of the operations called so far.
   Set<String> operations() {
     return operations;
   }
@@ -45,9 +45,9 @@ final class Calls {
     return "arn:aws:dynamodb:local:000000000000:table/" + table;
   }
 
-  /// The body of CreateTable for a table with the string key `p`.
+  /// Returns a CreateTable request body for a table with the string key `p`.
   ///
-  /// @param more further members, each after a comma
+  /// @param more extra JSON members, each preceded by a comma
   static String creation(String table, String more) {
     return ("{'TableName':'%s','BillingMode':'PAY_PER_REQUEST',"
             + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],"
@@ -59,7 +59,7 @@ final class Calls {
     return "{'TableName':'%s'}".formatted(table);
   }
 
-  /// Every value of a string member, at any depth.
+  /// Returns every value of a string member, at any depth.
   static List<String> members(Answer response, String name) {
     return Pattern.compile('"' + name + "\":\"([^\"]*)\"")
         .matcher(response.body())
@@ -68,12 +68,12 @@ final class Calls {
         .toList();
   }
 
-  /// The first of [#members]; empty if there is none.
+  /// Returns the first value of [#members], or an empty string if there is none.
   static String member(Answer response, String name) {
     return members(response, name).stream().findFirst().orElse("");
   }
 
-  /// A random process; usually one that serves requests.
+  /// Returns a random process, preferring one that serves requests.
   ZonedNode anyProcess() {
     List<ZonedNode> serving = region.nodes().stream().filter(ZonedNode::serves).toList();
     return serving.isEmpty() ? region.any(random) : serving.get(random.nextInt(serving.size()));
@@ -93,7 +93,7 @@ final class Calls {
         });
   }
 
-  /// Runs the simulation until the response arrives.
+  /// Sends one request and runs the simulation until the response arrives.
   Answer once(ZonedNode process, String operation, String body) {
     Answer[] response = new Answer[1];
     send(process, operation, body, received -> response[0] = received);
@@ -101,17 +101,17 @@ final class Calls {
     return response[0];
   }
 
-  /// Retries at random processes until the request succeeds.
+  /// Retries on random processes until the request succeeds.
   Answer ok(String operation, String body) {
     return until(operation, body, Answer::isOk);
   }
 
-  /// Like [#ok], but also accepts the error that shows that an earlier attempt succeeded.
+  /// Like [#ok], but also accepts an error that indicates an earlier attempt succeeded.
   Answer okOr(String error, String operation, String body) {
     return until(operation, body, response -> response.isOk() || response.error().equals(error));
   }
 
-  /// Retries at random processes until the response is as wanted.
+  /// Retries on random processes until the response satisfies the predicate.
   Answer until(String operation, String body, Predicate<Answer> wanted) {
     return until(this::anyProcess, operation, body, wanted);
   }
@@ -145,7 +145,7 @@ final class Calls {
         response -> member(response, "TableStatus").equals("ACTIVE"));
   }
 
-  /// Returns when the name is free again.
+  /// Deletes a table and waits until its name is free again.
   void delete(String table) {
     until(
         "DeleteTable",

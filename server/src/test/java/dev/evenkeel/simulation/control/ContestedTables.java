@@ -10,12 +10,13 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Clients that create, change and delete the same table names concurrently, through any process.
+/// Clients that concurrently create, update and delete the same table names through random
+/// processes.
 final class ContestedTables {
   private static final int CLIENTS_PER_NAME = 3;
   private static final long THINK_NANOS_MAX = 200 * Calls.MILLI;
 
-  /// A client waits after an unknown outcome, since each one doubles the work of the check.
+  /// How long a client waits after an unknown outcome, since each one doubles the checker's work.
   private static final long AFTER_UNKNOWN_NANOS = 2 * Calls.SECOND;
 
   /// The time after which every process's view of the catalogue is up to date.
@@ -83,8 +84,8 @@ final class ContestedTables {
         });
   }
 
-  /// Stops the clients and waits until all that they began has finished. Then every process must
-  /// show the tables that the model allows.
+  /// Stops the clients, waits for their operations to finish, and checks that every process reports
+  /// a state that the model allows.
   void stopAndCheck() {
     isRunning = false;
     calls.await("the clients stop", () -> activeClients == 0);

@@ -10,24 +10,25 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// One run of the control-plane scenario. The seed decides everything.
+/// One run of the control-plane scenario, fully determined by its seed.
 
 public final class ControlPlaneScenario {
   private static final int ROUTERS = 2;
   private static final int ROUNDS = 2;
 
-  /// One seed in this many has a catalogue that exceeds one message. It is the costliest run.
+  /// One in this many seeds uses a catalogue larger than one message. These are the most expensive
+  /// runs.
   private static final int LARGE_CATALOGUE_ONE_IN = 50;
 
-  /// One seed in this many has transactions that exceed one message.
+  /// One in this many seeds uses transactions larger than one message.
   private static final int LARGE_TRANSACTIONS_ONE_IN = 10;
 
-  /// The first seed of each of those two kinds.
+  /// The first seed with a large catalogue, and the first with large transactions.
   public static final long LARGE_CATALOGUE_SEED = 49;
 
   public static final long LARGE_TRANSACTIONS_SEED = 3;
 
-  /// Small, but with room for the largest entry.
+  /// A small log that still fits the largest entry.
   private static final LogOptions LOG =
       new LogOptions("log", 2 << 20, 2 << 20, 1 << 20, 4 << 20, 2 << 20, 2, Duration.ofMillis(100));
 
@@ -37,7 +38,7 @@ public final class ControlPlaneScenario {
   private final List<ZonedNode> routers = new ArrayList<>();
   private boolean routersLag;
 
-  /// @param traceHash of everything that happened
+  /// @param traceHash a hash of all events
   /// @param operations the operations that were called
   public record Result(long traceHash, Set<String> operations) {}
 
@@ -48,7 +49,7 @@ public final class ControlPlaneScenario {
     this.calls = new Calls(ZonedRegion.growing(simulator, startsWithOneNode() ? 1 : 3, LOG));
   }
 
-  /// @throws AssertionError if a check fails; its message says how to repeat the run
+  /// @throws AssertionError if a check fails; the message explains how to reproduce the run
   public static Result run(long seed) {
     ControlPlaneScenario scenario = new ControlPlaneScenario(seed);
     Simulator simulator = scenario.calls.simulator;
@@ -102,7 +103,7 @@ public final class ControlPlaneScenario {
     witness.check();
   }
 
-  /// A pause can separate a router's read of the catalogue from its write.
+  /// Pauses a random router, which can delay its write after it has read the catalogue.
   private void delayRouter() {
     if (routersLag) {
       routers.get(random.nextInt(ROUTERS)).machine().pause(random.nextLong(Calls.SECOND));

@@ -13,12 +13,13 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Changes and breaks a region as its manual allows, and trusts whatever any process reports.
+/// Changes and breaks a region using the documented procedures, and trusts the health that any
+/// process reports.
 ///
-/// It enforces the invariant that a healthy region survives the loss of any one zone: at the moment
-/// when a process reports the region healthy, it stops a zone and checks the [Witness].
+/// It checks that a healthy region survives the loss of any one zone: as soon as a process reports
+/// the region healthy, it stops a zone and checks the [Witness].
 final class Operator {
-  /// How long a fault lasts that the region cannot repair without help.
+  /// The duration of a fault that the region cannot repair on its own.
   private static final long FAULT_NANOS = 3 * Calls.SECOND;
 
   private final Calls calls;
@@ -33,7 +34,7 @@ final class Operator {
     this.random = calls.simulator.stream("operator");
   }
 
-  /// Adds three zones to a region of one node, and retires that node.
+  /// Adds nodes in three zones to a single-node region, then decommissions the original node.
   void outgrowFounder() {
     ZonedNode founder = anyNode();
     List.of("a", "b", "c").forEach(region::join);
@@ -42,7 +43,7 @@ final class Operator {
     loseZoneWhenHealthy();
   }
 
-  /// Takes one random action, and returns when the region is healthy again.
+  /// Performs one random action and waits until the region is healthy again.
   void act() {
     ZonedNode node = anyNode();
     switch (random.nextInt(9)) {
@@ -63,7 +64,7 @@ final class Operator {
     return nodes.get(random.nextInt(nodes.size()));
   }
 
-  /// A node learns that its store is full when a write fails.
+  /// Fills a node's store. The node notices only when a write fails.
   private void fillStore(ZonedNode node) {
     node.machine().store().refuses(1);
     long until = calls.simulator.nowNanos() + FAULT_NANOS;
@@ -113,7 +114,8 @@ final class Operator {
         response -> response.isOk() || response.body().contains("has no node"));
   }
 
-  /// The region may reject any of these, for example when no node has room for the replica.
+  /// Tries to move leadership and replicas. The region may reject any of these requests, for
+  /// example if no node has space for the replica.
   private void moveAround(ZonedNode node) {
     Answer partitions = calls.ok("ListPartitions", Calls.named(Witness.TABLE));
     String partition = Calls.member(partitions, "partition");
@@ -159,7 +161,8 @@ final class Operator {
     }
   }
 
-  /// A zone that returns with empty disks is the next disturbance, as in a rolling replacement.
+  /// Stops a zone once the region is healthy, sometimes repeatedly. A zone may return with empty
+  /// disks, as in a rolling replacement.
   private void loseZoneWhenHealthy() {
     do {
       loseZone(awaitHealthy());

@@ -14,7 +14,7 @@ final class SizeLimits {
   private static final String TABLE = "large";
   private static final int ITEM_BYTES = 390_000;
 
-  /// A letter that takes three bytes in UTF-8.
+  /// A character that takes three bytes in UTF-8.
   private static final String WIDE = "語";
 
   private final Calls calls;
@@ -59,8 +59,8 @@ final class SizeLimits {
     calls.until(() -> process, operation, body, response -> response.body().contains(text));
   }
 
-  /// One router misses the creation of all tables, and another process starts afterwards. Both must
-  /// find every table.
+  /// Creates many tables while one router is isolated, then restarts another. Both must find every
+  /// table.
   void checkCatalogue(ZonedNode lagging, ZonedNode restarted) {
     String tags =
         IntStream.range(10, 10 + Limits.TAGS_MAX)

@@ -13,7 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Draws the requests on one contested table name, and reads the table back in the model's form.
+/// Generates random requests for one contested table name, and reads the table back as a model
+/// state.
 final class TableRequests {
   private static final String PROTECTED = "protected";
   private static final String TTL = "ttl";
@@ -33,9 +34,9 @@ final class TableRequests {
   /// The latest backup of a table with this name.
   private String backup;
 
-  /// A request and its meaning.
+  /// A request and its effect on the model.
   ///
-  /// @param effect what it does when it succeeds; null if the model does not cover it
+  /// @param effect the state change on success, or null if the model does not cover the request
   record Request(String operation, String body, @Nullable Step effect) {}
 
   TableRequests(String name, RandomGenerator random) {
@@ -60,7 +61,7 @@ final class TableRequests {
               "DeleteTable",
               Calls.named(name),
               table -> table.isEmpty() || table.containsKey(PROTECTED) ? null : Map.of());
-      // Few values, so that a stale view often shows the requested one already.
+      // Use few distinct values, so that a stale view often already shows the requested one.
       case 7, 8 ->
           new Request(
               "TagResource",
@@ -125,7 +126,8 @@ final class TableRequests {
         set(POLICY, id));
   }
 
-  /// A table that is being deleted may still accept a write, but not once it has a successor.
+  /// Returns a PutItem request. A table that is being deleted may still accept it, but not once the
+  /// name has been reused.
   private Request put(String value) {
     return new Request(
         "PutItem",
@@ -144,11 +146,11 @@ final class TableRequests {
     };
   }
 
-  /// What a rejection proves about the table; null if it proves nothing.
+  /// Returns the condition that a rejection implies about the table, or null if it implies nothing.
   static @Nullable Step rejection(String operation, Answer response) {
     String message = response.body();
     if (response.error().matches("(Resource|Table)NotFoundException")) {
-      // A table that is still being created has no items yet.
+      // A table that is still being created also rejects PutItem as not found.
       return operation.equals("PutItem") ? null : requires(Map::isEmpty);
     }
     if (message.contains("protected against deletion")) {
@@ -164,7 +166,8 @@ final class TableRequests {
     return table -> condition.test(table) ? table : null;
   }
 
-  /// These must leave the modelled settings alone, end in time, and leave no job stuck.
+  /// Returns a request outside the model. It must not change the modeled settings, time out or
+  /// leave a job stuck.
   private Request unmodelled() {
     String table = Calls.named(name);
     String resource = "{'ResourceArn':'%s'}".formatted(arn);
@@ -212,7 +215,7 @@ final class TableRequests {
     return new Request(drawn.get(0), drawn.get(1), null);
   }
 
-  /// Operations whose response does not depend on the contested tables.
+  /// Returns an operation whose response does not depend on the contested tables.
   private List<String> stateless() {
     List<List<String>> all =
         List.of(

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Data that must survive everything the operator does: the items of a table, its stream across
-/// splits, and the stream of a table that was deleted.
+/// Data that must survive everything the operator does: a table's items, its stream across splits,
+/// and the stream of a deleted table.
 final class Witness {
   static final String TABLE = "witness";
   static final String STREAM =
@@ -23,7 +23,7 @@ final class Witness {
 
   private final Calls calls;
 
-  /// The keys that were written, by the ARN of their table's stream.
+  /// The written keys, by the ARN of their table's stream.
   private final Map<String, Set<String>> streams = new LinkedHashMap<>();
 
   private final Set<String> keys = new TreeSet<>();
@@ -48,7 +48,7 @@ final class Witness {
     write(table, written);
   }
 
-  /// Splits at the latest key, which an earlier split has not used.
+  /// Splits at the most recently written key, which no earlier split has used.
   private void split(String table, Set<String> written) {
     String body = "{'TableName':'%s','Key':{'p':{'S':'k%d'}}}".formatted(table, written.size() - 1);
     calls.okOr("ValidationException", "SplitPartition", body);
@@ -63,7 +63,7 @@ final class Witness {
     write(TABLE, keys);
   }
 
-  /// Writes in a transaction with a token, which needs the ledger too.
+  /// Writes in a transaction with an idempotency token, so that the ledger is exercised too.
   private void write(String table, Set<String> written) {
     List<String> puts = new ArrayList<>();
     for (int i = 0; i < ITEMS_PER_WRITE; i++) {
@@ -77,7 +77,7 @@ final class Witness {
             .formatted(table, written.size(), String.join(",", puts)));
   }
 
-  /// Checks that nothing is lost, and that the table and the catalogue take writes.
+  /// Checks that nothing is lost, and that the table and the catalogue accept writes.
   void check() {
     write();
     calls.ok(
@@ -98,7 +98,7 @@ final class Witness {
 
   private List<String> records(String arn) {
     List<String> found = new ArrayList<>();
-    // The catalogue records a split, and with it the new shards, shortly after it has happened.
+    // The catalogue records a split and its new shards only shortly after the split happens.
     calls.until("ListJobs", "{}", jobs -> jobs.isOk() && !jobs.body().contains("\"split\""));
     calls.sleep(2 * Calls.SECOND);
     for (String shard :
@@ -116,7 +116,7 @@ final class Witness {
     return found;
   }
 
-  /// Backs the table up and restores it, under the same names each time.
+  /// Backs up and restores the table, reusing the same names each time.
   void checkBackup() {
     Answer created =
         calls.ok("CreateBackup", "{'TableName':'%s','BackupName':'reused'}".formatted(TABLE));

@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.fault;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.random.RandomGenerator;
 
-/// The connections between two nodes break, with what is under way.
+/// Breaks the connections between two nodes, losing the frames in transit.
 public final class BrokenConnections implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {

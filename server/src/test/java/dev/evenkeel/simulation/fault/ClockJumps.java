@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.fault;
 import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
-/// Somebody sets the wall clock, by up to a day either way.
+/// Moves a node's wall clock by up to a day in either direction.
 public final class ClockJumps implements Fault {
   private static final long DAY_MICROS = 86_400_000_000L;
 

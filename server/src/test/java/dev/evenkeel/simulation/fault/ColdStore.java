@@ -5,7 +5,7 @@ import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
-/// The store has to go to the disk for some items; now and then the disk cannot be read.
+/// Makes some of a store's lookups go to disk, and occasionally makes those reads fail.
 public final class ColdStore implements Fault {
   private static final double FAILURE_CHANCE = 0.02;
 

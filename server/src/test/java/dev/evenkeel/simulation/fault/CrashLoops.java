@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.fault;
 import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
-/// The machine loses power again while the node recovers, at any operation of its disk.
+/// Repeatedly cuts a node's power during recovery, at a random disk operation.
 public final class CrashLoops implements Fault {
   private static final int OPERATIONS_MAX = 40;
 

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A bit of the log flips while the node is down, in a record that was acknowledged. Strikes once:
-/// the run ends with it.
+/// Flips a bit in an acknowledged log record while the node is down. This happens at most once and
+/// ends the run.
 public final class DamagedLog implements Fault {
   private static final int MARKER_LENGTH = 12;
 
   private final Region region;
   private boolean struck;
 
-  /// @param region of one node: it alone cannot do without its log
+  /// @param region a single-node region, since only there is the log irreplaceable
   public DamagedLog(Region region) {
     this.region = region;
   }
@@ -68,7 +68,8 @@ public final class DamagedLog implements Fault {
     }
   }
 
-  /// Where the marker lies in the log; null unless it does so exactly once, in a file in use.
+  /// Returns the marker's location in the log, or null unless it occurs in exactly one file and
+  /// that file is in use.
   private static @Nullable Place onlyPlace(SimulatedDisk disk, String marker) {
     List<Place> places = new ArrayList<>();
     for (String file : disk.files()) {

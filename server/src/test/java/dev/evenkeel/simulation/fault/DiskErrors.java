@@ -6,8 +6,8 @@ import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
-/// Reads, writes and syncs fail, once or for a while. A node that lost its log over it is restarted
-/// by its operator: the process alone, or with the machine.
+/// Makes a disk operation fail. The node may lose its log as a result, so it is then restarted as
+/// an operator would, either the process alone or the whole machine.
 public final class DiskErrors implements Fault {
   private static final long UNTIL_RESTART_NANOS_MAX = 200_000_000;
 

@@ -5,7 +5,7 @@ import dev.evenkeel.simulation.ZonedRegion;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Nodes are told to give their replicas to others, and then to keep what they have.
+/// Starts and cancels drains of random nodes.
 public final class Drains implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {

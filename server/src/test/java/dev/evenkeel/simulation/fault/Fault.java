@@ -2,10 +2,10 @@ package dev.evenkeel.simulation.fault;
 
 import dev.evenkeel.simulation.Site;
 
-/// Something that goes wrong.
+/// A fault that can be injected into a region of any size.
 public interface Fault {
-  /// Begins to strike the region, until it heals.
+  /// Starts injecting the fault, until the region heals.
   ///
-  /// @param meanNanos between two strikes
+  /// @param meanNanos the mean interval between injections
   void begin(Site site, long meanNanos);
 }

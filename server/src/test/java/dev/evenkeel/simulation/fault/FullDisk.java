@@ -6,17 +6,17 @@ import dev.evenkeel.simulation.Site;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// The disk fills up, for the log, the store or both, and is emptied after a while. Sometimes it
-/// carries all nodes.
+/// Fills the disk of the log, the store or both, and frees it after a while. Sometimes all nodes
+/// are affected, as if they shared the disk.
 public final class FullDisk implements Fault {
   private static final long FULL_NANOS_MAX = 5_000_000_000L;
   private static final int ROOM_BYTES_MAX = 1 << 20;
 
-  /// Shares of the store's writes that are refused: on a disk that is nearly full some find room,
-  /// and whatever a node does for its store is broken off somewhere in the middle.
+  /// The possible fractions of store writes that fail. On a nearly full disk some writes still
+  /// succeed, which interrupts multi-step operations midway.
   private static final double[] REFUSALS = {0, 0.5, 1};
 
-  /// One strike in so many hits all nodes.
+  /// One in this many injections affects all nodes.
   private static final int SHARED = 4;
 
   @Override

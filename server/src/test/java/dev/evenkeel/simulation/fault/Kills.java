@@ -5,7 +5,7 @@ import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
-/// The process is killed; what it wrote stays in the machine's page cache.
+/// Kills a process. Its unsynced writes remain in the machine's page cache.
 public final class Kills implements Fault {
   @Override
   public void begin(Site site, long meanNanos) {

@@ -5,9 +5,9 @@ import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import java.util.random.RandomGenerator;
 
-/// A node loses its disk for good and comes back with an empty one, as another incarnation. Only
-/// while every group is whole: of a group's three places one may be lost until it is healed. What
-/// its replicas are rebuilt from is damaged now and then.
+/// Replaces a node's disk with an empty one, so that the node returns with a new identity. This
+/// happens only while every group is fully replicated, because a group can lose just one of its
+/// three members at a time. Some of the snapshot chunks used for the rebuild are also corrupted.
 public final class LostDisk implements RegionFault {
   private static final int DAMAGED_ONE_IN = 10;
 
@@ -36,7 +36,7 @@ public final class LostDisk implements RegionFault {
     });
   }
 
-  /// The piece with another last byte.
+  /// Returns a copy of the chunk with its last byte changed.
   public static NodeMessage.Piece damaged(NodeMessage.Piece piece) {
     byte[] pairs = piece.pairs().clone();
     pairs[pairs.length - 1] ^= 1;

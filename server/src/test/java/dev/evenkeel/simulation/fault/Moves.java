@@ -9,7 +9,7 @@ import dev.evenkeel.storagenode.StorageNode;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Autoadmin wants replicas on other nodes of their zone, and others to lead.
+/// Requests replica moves within a zone and leadership transfers, as autoadmin would.
 public final class Moves implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {

@@ -4,7 +4,7 @@ import dev.evenkeel.simulation.Wire;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.random.RandomGenerator;
 
-/// One node hears nothing of another for a while, which still hears the first.
+/// Temporarily blocks the traffic from one node to another, in that direction only.
 public final class OneWayCuts implements RegionFault {
   private static final long CUT_NANOS_MAX = 1_500_000_000;
 

@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.fault;
 import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
-/// A node is stopped as an operator stops it, and started again.
+/// Restarts a node gracefully, as an operator would.
 public final class OrderlyRestarts implements Fault {
   @Override
   public void begin(Site site, long meanNanos) {

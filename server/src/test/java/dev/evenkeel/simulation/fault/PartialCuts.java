@@ -4,13 +4,13 @@ import dev.evenkeel.simulation.SimulatedNetwork;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.random.RandomGenerator;
 
-/// Two nodes lose their direct connection for long enough to open a tunnel through a third.
+/// Cuts the direct link between two nodes for long enough that they open a tunnel through a third.
 public final class PartialCuts implements RegionFault {
   private static final long CUT_NANOS_MIN = 1_200_000_000;
   private static final long CUT_NANOS_MAX = 5_000_000_000L;
   private static final long PAUSE_NANOS_MAX = 1_000_000_000;
 
-  /// When the next cut may begin. There is one at a time, so that a relay is left.
+  /// When the next cut may begin. Cuts never overlap, so that a relay is always available.
   private long nextNanos;
 
   @Override

@@ -4,9 +4,9 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.random.RandomGenerator;
 
-/// A process, or its whole machine, stands still for up to several leases: stopped by a signal, in
-/// a long collection of garbage, suspended. Then it goes on with what has come meanwhile, as if
-/// nothing had been, but for its clock.
+/// Pauses a process for up to several lease durations, as SIGSTOP, a long garbage collection or a
+/// machine suspend would. It then processes its queued events, and only its clock reveals the
+/// pause.
 public final class Pauses implements RegionFault {
   private static final int LEASES_MAX = 6;
 

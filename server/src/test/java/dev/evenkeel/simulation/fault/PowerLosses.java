@@ -7,7 +7,7 @@ import dev.evenkeel.simulation.Site;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// The machine loses power: between two events, or at a certain operation of the disk.
+/// Cuts a machine's power, either between two events or at a random disk operation.
 public final class PowerLosses implements Fault {
   private static final List<CrashLoss> LOSSES =
       List.of(CrashLoss.EVERYTHING, CrashLoss.ARBITRARY, CrashLoss.ARBITRARY, CrashLoss.NOTHING);

@@ -2,10 +2,10 @@ package dev.evenkeel.simulation.fault;
 
 import dev.evenkeel.simulation.ZonedRegion;
 
-/// Something that goes wrong only where there are several nodes.
+/// A fault that applies only to a multi-node cluster.
 public interface RegionFault {
-  /// Begins to strike the region, until it heals.
+  /// Starts injecting the fault, until the region heals.
   ///
-  /// @param meanNanos between two strikes
+  /// @param meanNanos the mean interval between injections
   void begin(ZonedRegion region, long meanNanos);
 }

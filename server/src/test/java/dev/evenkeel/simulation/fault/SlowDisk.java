@@ -5,7 +5,7 @@ import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
-/// Syncs take hundreds of milliseconds for a while.
+/// Temporarily makes a node's syncs take hundreds of milliseconds.
 public final class SlowDisk implements Fault {
   private static final long SLOW_NANOS_MAX = 1_000_000_000;
 

@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.fault;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.random.RandomGenerator;
 
-/// Whatever comes to a node or leaves it takes long for a while: alive, and of little use.
+/// Temporarily delays all traffic to and from a node, so that it is alive but barely useful.
 public final class SlowNode implements RegionFault {
   private static final long SLOW_NANOS_MAX = 1_500_000_000;
   private static final long DELAY_NANOS_MAX = 300_000_000;

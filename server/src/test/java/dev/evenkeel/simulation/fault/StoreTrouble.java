@@ -6,8 +6,8 @@ import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.storage.MemoryItemStore.Writes;
 import java.util.random.RandomGenerator;
 
-/// The ordered store is behind for a while and would have writes wait; or it lacked descriptors
-/// when it wrote its memory out, takes no write any more, and is soon opened anew with its node.
+/// Either stalls a store's writes for a while, or stops them as if a flush had run out of file
+/// descriptors. A stopped store is soon reopened by restarting its node.
 public final class StoreTrouble implements RegionFault {
   private static final long STALL_NANOS_MAX = 1_500_000_000L;
   private static final long STOPPED_NANOS_MAX = 600_000_000L;

@@ -8,7 +8,7 @@ import dev.evenkeel.storagenode.StorageNode;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Leaders are asked to hand over to another member.
+/// Requests that every leader transfer leadership to a random member.
 public final class Transfers implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {

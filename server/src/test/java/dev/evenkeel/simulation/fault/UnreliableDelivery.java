@@ -3,8 +3,8 @@ package dev.evenkeel.simulation.fault;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.random.RandomGenerator;
 
-/// Frames vanish, come twice and out of order, on every wire, as no TCP connection has it: the
-/// protocol does not depend on connections.
+/// Drops, duplicates and reorders frames on every link. TCP never does this, but the protocol must
+/// not depend on connection guarantees.
 public final class UnreliableDelivery implements RegionFault {
   private static final double CHANCE_MAX = 0.1;
 

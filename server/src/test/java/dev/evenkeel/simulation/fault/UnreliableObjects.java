@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// An object store that takes its time, loses requests and answers, carries out much later what was
-/// given up, and does again what it was told long before.
+/// An object store that adds latency, loses requests and responses, and replays old puts much
+/// later, including ones that the caller gave up on.
 public final class UnreliableObjects implements ObjectStore {
   private static final double FAILS = 0.03;
   private static final double LOSES_ANSWER = 0.03;

@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.fault;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.random.RandomGenerator;
 
-/// A zone is cut off from the others for a while.
+/// Temporarily cuts a zone off from the others.
 public final class ZonePartitions implements RegionFault {
   private static final long CUT_NANOS_MAX = 2_000_000_000;
 

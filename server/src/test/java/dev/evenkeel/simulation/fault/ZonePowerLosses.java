@@ -11,14 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/// All machines of a zone lose power at once, now and then those of two zones or of all, and stay
-/// off for a while.
+/// Temporarily cuts the power of all machines in one zone, and occasionally in two or all zones.
 public final class ZonePowerLosses implements RegionFault {
   private static final long OFF_NANOS_MAX = 3_000_000_000L;
   private static final List<CrashLoss> LOSSES =
       List.of(CrashLoss.EVERYTHING, CrashLoss.ARBITRARY, CrashLoss.ARBITRARY, CrashLoss.NOTHING);
 
-  /// How many zones lose power, by lot.
+  /// The number of zones that lose power is drawn from these values.
   private static final int[] ZONES = {1, 1, 1, 2, 3};
 
   @Override

@@ -1,5 +1,5 @@
-/// What goes wrong. One class each; a scenario draws some of them, and each strikes at times of its
-/// own until the region is told to heal.
+/// The faults that simulations inject, one class per kind. A scenario selects some of them, and
+/// each is injected at random times until the region heals.
 @NullMarked
 package dev.evenkeel.simulation.fault;
 

@@ -6,14 +6,14 @@ import dev.evenkeel.simulation.Region;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a replica has applied it has for ever: its applied slot never goes back, not even over a
-/// crash, since only what is durable is applied.
+/// Checks that a replica's applied slot never decreases, even across a crash, since only durable
+/// entries are applied.
 public final class AppliedStateStays implements Invariant {
   private final Region region;
   private final long[] groups;
   private final Map<Long, Long> applied = new TreeMap<>();
 
-  /// @param groups which replicas to watch
+  /// @param groups the groups whose replicas are checked
   public AppliedStateStays(Region region, long... groups) {
     this.region = region;
     this.groups = groups.clone();
@@ -21,7 +21,8 @@ public final class AppliedStateStays implements Invariant {
 
   @Override
   public void check() {
-    // What a damaged last batch held looks as if it had never been finished.
+    // A corrupted last batch looks like an incomplete write, so its entries may legitimately be
+    // lost.
     Database database = region.isOver() ? null : region.node().service();
     if (database == null) {
       return;

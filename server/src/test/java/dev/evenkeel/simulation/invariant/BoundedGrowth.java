@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.invariant;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.simulation.Region;
 
-/// Nothing grows without bound: segments of the log, files, requests in flight.
+/// Checks that the numbers of log segments, files and in-flight requests stay bounded.
 public final class BoundedGrowth implements Invariant {
   private static final int SEGMENTS_MAX = 200;
   private static final int FILES_MAX = 220;

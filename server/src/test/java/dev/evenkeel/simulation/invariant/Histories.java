@@ -4,7 +4,7 @@ import dev.evenkeel.simulation.Service;
 import java.util.ArrayList;
 import java.util.List;
 
-/// All histories of a run. One that is full is checked as soon as its last outcome is known.
+/// All key histories of a run. A full history is checked as soon as all of its outcomes are final.
 public final class Histories {
   private final Service region;
   private final List<History> open = new ArrayList<>();
@@ -15,21 +15,21 @@ public final class Histories {
     region.whenSettled(this::settle);
   }
 
-  /// A key that had no operation before.
+  /// Starts the history of a new key.
   ///
-  /// @param initial its state
+  /// @param initial the key's initial state
   public History open(String key, String initial) {
     History history = new History(key, initial);
     open.add(history);
     return history;
   }
 
-  /// A number for this moment.
+  /// Returns the current logical timestamp.
   public long now() {
     return region.simulator().steps();
   }
 
-  /// What has not happened by now never will.
+  /// Records that operations with an unknown outcome can no longer take effect.
   private void settle() {
     open.forEach(history -> history.settle(now()));
     checkFull();
@@ -46,14 +46,14 @@ public final class Histories {
     });
   }
 
-  /// Checks what is left, at the end of a run.
+  /// Checks the remaining histories at the end of a run.
   public void checkAll() {
     open.forEach(History::check);
     checked += open.size();
     open.clear();
   }
 
-  /// Histories that were checked.
+  /// Returns the number of histories checked.
   public long checked() {
     return checked;
   }

@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The operations on one key, over the key's whole life.
+/// The complete history of operations on one key.
 public final class History {
-  /// Unknown outcomes after which a key gets no more operations: each doubles the search.
+  /// The key is retired after this many unknown outcomes, because each one doubles the checker's
+  /// search space.
   private static final int UNKNOWN_MAX = 8;
 
   private final String key;
@@ -22,19 +23,19 @@ public final class History {
     return key;
   }
 
-  /// Begins an operation.
+  /// Records the start of an operation.
   public Operation invoke(String text, long when, Operation.Step step) {
     Operation operation = new Operation(text, when, step);
     operations.add(operation);
     return operation;
   }
 
-  /// It was certainly not carried out.
+  /// Removes an operation that definitely had no effect.
   public void forget(Operation operation) {
     operations.remove(operation);
   }
 
-  /// Whether the key should be given up for a fresh one.
+  /// Whether the key should be replaced by a new one.
   public boolean isFull() {
     return operations.size() >= Linearizability.OPERATIONS_MAX - 12
         || operations.stream().filter(Operation::isOptional).count() >= UNKNOWN_MAX;
@@ -48,7 +49,7 @@ public final class History {
     operations.forEach(operation -> operation.settle(when));
   }
 
-  /// @throws AssertionError when no order explains what the clients saw
+  /// @throws AssertionError if the history is not linearizable
   void check() {
     if (!Linearizability.holds(operations, initial)) {
       throw new AssertionError("the history of " + key + " is not linearizable:\n" + text());

@@ -26,10 +26,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Once nobody writes any more, every global index is filled and comes to hold exactly what its
-/// table makes of it, no entry more or less, and counts them right.
+/// Checks that after writes stop, every global index finishes its backfill, contains exactly the
+/// entries derived from its table, and has correct totals.
 ///
-/// What an entry is, is said here once more, from the table's items alone.
+/// The expected entries are computed independently, from the table's items alone.
 public final class IndexesMatch {
   private final ZonedRegion region;
 
@@ -37,10 +37,10 @@ public final class IndexesMatch {
     this.region = region;
   }
 
-  /// A partition as its leader has it.
+  /// A partition's leader replica and the node that hosts it.
   private record Led(StorageNode node, StorageReplica replica) {}
 
-  /// What does not match (yet); empty when everything does.
+  /// Describes the first mismatch, or returns an empty string if everything matches.
   public String problem() {
     for (ZonedNode node : region.nodes()) {
       StorageNode storage = node.storage();
@@ -65,7 +65,7 @@ public final class IndexesMatch {
     return leader(each -> each.table() == table && each.from().length() == 0);
   }
 
-  /// The leader of the partition that begins where that one ends.
+  /// Returns the leader of the partition that follows the given one.
   private @Nullable Led behind(Partition before) {
     return leader(each -> each.table() == before.table() && each.from().equals(before.to()));
   }
@@ -84,9 +84,9 @@ public final class IndexesMatch {
     return null;
   }
 
-  /// Compares what the leaders of all partitions have.
+  /// Compares a table with one of its indexes, using the leaders of all their partitions.
   ///
-  /// @param first partition of the table
+  /// @param first the table's first partition
   private String problem(Led first, GlobalIndex index) {
     List<Led> table = new ArrayList<>();
     Led next = first;

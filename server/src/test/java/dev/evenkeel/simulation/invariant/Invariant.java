@@ -1,7 +1,7 @@
 package dev.evenkeel.simulation.invariant;
 
-/// Something that holds after every step.
+/// A condition that must hold after every simulation step.
 public interface Invariant {
-  /// @throws AssertionError when it does not
+  /// @throws AssertionError if the invariant is violated
   void check();
 }

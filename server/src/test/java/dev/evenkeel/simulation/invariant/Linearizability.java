@@ -4,14 +4,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Says whether the operations on one key can be put in an order that explains all their outcomes
-/// and keeps each one between its call and its return.
+/// Checks whether the operations on one key have a sequential order that explains every outcome and
+/// places each operation between its invocation and its return.
 ///
-/// The search of Wing and Gong with Lowe's memory: a set of operations that were ordered together
-/// with the state they led to is never looked at twice. An operation with unknown outcome may be
-/// left out.
+/// Uses the Wing and Gong search with Lowe's memoization, which never revisits the same set of
+/// ordered operations in the same state. Operations with an unknown outcome may be omitted.
 public final class Linearizability {
-  /// Operations per history at most.
+  /// The maximum number of operations in a history.
   public static final int OPERATIONS_MAX = 62;
 
   private final List<Operation> operations;

@@ -5,7 +5,7 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.storagenode.StorageNode;
 
-/// At any moment at most one replica of a group takes itself for the one that answers alone.
+/// Checks that at any moment at most one replica of a group considers itself the leaseholder.
 public final class OneLeaseHolder implements Invariant {
   private final ZonedRegion region;
 

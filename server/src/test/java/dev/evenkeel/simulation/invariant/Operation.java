@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.invariant;
 
 import org.jspecify.annotations.Nullable;
 
-/// One operation on one key, as its client saw it.
+/// One operation on one key, as observed by its client.
 public final class Operation {
   private static final long OPEN = Long.MAX_VALUE;
 
@@ -12,34 +12,34 @@ public final class Operation {
   private long returned = OPEN;
   private boolean optional;
 
-  /// What the operation does to a state, if it can have happened there.
+  /// The effect of an operation on the key's state.
   @FunctionalInterface
   public interface Step {
-    /// The state afterwards; null when the operation cannot have had its outcome in this state.
+    /// Returns the new state, or null if the operation's outcome is impossible in the given state.
     @Nullable String apply(String state);
   }
 
-  /// @param text what was asked, for reports
-  /// @param invoked when; every moment has its own number
-  /// @param step what it does as long as its outcome is not known
+  /// @param text a description of the request, for failure reports
+  /// @param invoked the logical time of the invocation
+  /// @param step the operation's effect while its outcome is unknown
   public Operation(String text, long invoked, Step step) {
     this.text = text;
     this.invoked = invoked;
     this.step = step;
   }
 
-  /// It returned, with an outcome that only this step explains.
+  /// Records that the operation returned, with the step that matches its observed outcome.
   public void returned(long when, Step observed) {
     returned = when;
     step = observed;
   }
 
-  /// Nobody knows whether it happened; it may, at any time until [#settle].
+  /// Marks the outcome as unknown. The operation may take effect at any time until [#settle].
   public void unknown() {
     optional = true;
   }
 
-  /// If it has not happened by now, it never will.
+  /// Records that an operation with an unknown outcome can no longer take effect.
   void settle(long when) {
     if (optional && returned == OPEN) {
       returned = when;

@@ -20,7 +20,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// At rest every group is whole: three storage replicas which hold the same, byte for byte.
+/// Checks that in a quiescent cluster every group has three storage replicas with byte-identical
+/// data.
 public final class ReplicasAgree {
   private static final int REPLICAS = 3;
 
@@ -30,19 +31,20 @@ public final class ReplicasAgree {
     this.region = region;
   }
 
-  /// Whether every group that any node knows is whole, led, and applied to the same slot by all.
+  /// Whether every known group is fully replicated, has a leader, and has applied the same slot on
+  /// all replicas.
   public boolean isAtRest() {
     return problem().isEmpty();
   }
 
-  /// Whether every group has three storage replicas that are there and serve, however far each has
-  /// come. Of a group that has ended three have what is left.
+  /// Whether every group has three serving storage replicas, regardless of lag. A split parent must
+  /// also still have three replicas.
   public boolean isWhole() {
     return problem(Long.MAX_VALUE).isEmpty()
         && endedReplicas().values().stream().allMatch(n -> n > 2);
   }
 
-  /// Replicas by the group, of those that have ended.
+  /// Returns the number of replicas of each split parent, by group.
   private Map<Long, Integer> endedReplicas() {
     Map<Long, Integer> replicas = new TreeMap<>();
     for (ZonedNode node : region.nodes()) {
@@ -56,12 +58,12 @@ public final class ReplicasAgree {
     return replicas;
   }
 
-  /// What is in the way of [#isAtRest]; empty when nothing is.
+  /// Describes why [#isAtRest] is false, or returns an empty string if it is true.
   public String problem() {
     return problem(0);
   }
 
-  /// @param lag slots that a replica may be behind
+  /// @param lag the number of slots by which a replica may lag
   private String problem(long lag) {
     Map<Long, StorageReplica> leaders = new TreeMap<>();
     Map<Long, StorageReplica> groups = new TreeMap<>();
@@ -71,7 +73,7 @@ public final class ReplicasAgree {
         return "node " + node.number() + " is down";
       }
       for (StorageReplica replica : storage.replicas()) {
-        // One that has ended has no leader that serves; its children have.
+        // A split parent has no serving leader. Its children are checked instead.
         if (!replica.state().hasEnded()) {
           groups.put(replica.group(), replica);
         }
@@ -138,7 +140,7 @@ public final class ReplicasAgree {
     return null;
   }
 
-  /// @throws AssertionError when two replicas of a group differ
+  /// @throws AssertionError if two replicas of a group differ
   public void check() {
     for (ZonedNode node : region.nodes()) {
       StorageNode storage = node.storage();
@@ -161,7 +163,7 @@ public final class ReplicasAgree {
     }
   }
 
-  /// What a replica has counted is no part of its items.
+  /// Compares the replicas' totals, which are stored separately from their items.
   private static void compare(StorageReplica one, @Nullable StorageReplica other) {
     if (other != null && !totals(one.state()).equals(totals(other.state()))) {
       throw new AssertionError(

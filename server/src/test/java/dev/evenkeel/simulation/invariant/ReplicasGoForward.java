@@ -7,12 +7,13 @@ import dev.evenkeel.storagenode.StorageNode;
 import java.util.Map;
 import java.util.WeakHashMap;
 
-/// What a replica answers eventual reads from never goes back while its process lives: who reads
-/// twice at the same replica sees nothing undone.
+/// Checks that a replica's readable state never goes back in time while its process runs, so
+/// eventually consistent reads from one replica are monotonic.
 public final class ReplicasGoForward implements Invariant {
   private final ZonedRegion region;
 
-  /// A replica is of one life → the newest slot that it showed.
+  /// The latest slot served by each replica instance. An instance lasts for one incarnation of its
+  /// process.
   private final Map<StorageReplica, Long> shown = new WeakHashMap<>();
 
   public ReplicasGoForward(ZonedRegion region) {

@@ -7,21 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// Strict serializability of transactions on lists: each appends an element of its own to some
-/// lists, or reads some lists. What was read tells the order of the appends to each list; then no
-/// cycle may be among what each transaction depends on, and the order of real time.
+/// Checks strict serializability of transactions on lists. Each transaction either appends a unique
+/// element to some lists or reads some lists. The reads reveal the order of appends to each list,
+/// and the resulting dependency graph, including real-time order, must have no cycle.
 public final class Serializability {
-  /// One transaction.
-  ///
-  /// @param invoked when it was called
+  /// A transaction in the dependency graph.
   private static final class Node {
     private final String name;
     private final long invoked;
 
-    /// When it was answered; never, while nobody knows.
+    /// When the transaction returned, or `Long.MAX_VALUE` while its outcome is unknown.
     private long returned = Long.MAX_VALUE;
 
-    /// Who must come after it.
+    /// The transactions that must be ordered after this one.
     private final List<Node> next = new ArrayList<>();
 
     private int mark;
@@ -37,22 +35,22 @@ public final class Serializability {
   private final List<Map<String, List<String>>> seen = new ArrayList<>();
   private final Map<String, List<String>> longest = new LinkedHashMap<>();
 
-  /// A transaction begins that appends that element to some lists.
+  /// Records the start of a transaction that appends the element to some lists.
   public void append(String element, long now) {
     appends.put(element, new Node("append " + element, now));
   }
 
-  /// It is known to have happened.
+  /// Records that the append committed.
   public void appended(String element, long now) {
     writer(element).returned = now;
   }
 
-  /// It is known not to have happened.
+  /// Records that the append definitely did not commit.
   public void notAppended(String element) {
     appends.remove(element);
   }
 
-  /// A transaction has read those lists.
+  /// Records a transaction that read the given lists.
   public void read(Map<String, List<String>> lists, long invoked, long returned) {
     Node node = new Node("read " + lists, invoked);
     node.returned = returned;
@@ -69,12 +67,12 @@ public final class Serializability {
     });
   }
 
-  /// Transactions that read.
+  /// Returns the number of read transactions.
   public int reads() {
     return reads.size();
   }
 
-  /// To be called when every list has been read at the end.
+  /// Checks the history. Call after a final read of every list.
   public void check() {
     longest.forEach((key, list) -> {
       for (int i = 0; i < list.size(); i++) {
@@ -120,7 +118,7 @@ public final class Serializability {
     return writer;
   }
 
-  /// @param from who led to each node on the present way
+  /// @param from each node's predecessor on the current search path
   private static void visit(Node node, Map<Node, Node> from) {
     if (node.mark == 2) {
       return;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// The check itself: histories that no order of transactions explains are refused.
+/// Tests that the checker rejects histories that are not serializable.
 class SerializabilityTest {
   private final Serializability order = new Serializability();
 

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The control-plane requests on one table name, and a check that they are linearizable.
+/// Records the control-plane requests for one table name and checks that they are linearizable.
 ///
-/// The model of a table is a map of its settings. The empty map means that there is no table.
+/// A table is modeled as a map of its settings. An empty map means that the table does not exist.
 
 public final class TableHistory {
   private static final int CONTEXT = 4;
@@ -21,11 +21,12 @@ public final class TableHistory {
   /// One step of the model.
   @FunctionalInterface
   public interface Step {
-    /// @return the next state, or null if the request cannot have had its outcome in this state
+    /// Returns the next state, or null if the request's outcome is impossible in the given state.
     @Nullable Map<String, String> apply(Map<String, String> table);
   }
 
-  /// @param end [Long#MAX_VALUE] if the outcome is unknown: it may happen late, or never
+  /// @param end [Long#MAX_VALUE] if the outcome is unknown, in which case the request may take
+  ///     effect late or never
   private record Request(String description, long begin, long end, Step step) {
     boolean isUnknown() {
       return end == Long.MAX_VALUE;
@@ -61,7 +62,8 @@ public final class TableHistory {
     initial = observed;
   }
 
-  /// The unknown outcomes, and the requests around the first one that could not be ordered.
+  /// Lists the requests with unknown outcomes and those around the first one that could not be
+  /// ordered.
   private String describe(BitSet done) {
     int stuck = 0;
     while (stuck < requests.size() && (done.get(stuck) || requests.get(stuck).isUnknown())) {

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// A replica's totals are those of its items, and its local index has an entry for each item and no
-/// other: what one entry of the log changes, it changes together. Judged now and then, and whenever
+/// Checks that a replica's totals match its items and that its local index has exactly one entry
+/// per item, which shows that log entries are applied atomically. Runs periodically and whenever
 /// the node begins to serve.
 public final class TotalsMatchItems implements Invariant {
   private static final int CHECK_ONE_IN = 3_000;
@@ -46,7 +46,7 @@ public final class TotalsMatchItems implements Invariant {
     }
   }
 
-  /// Compares now, unless the node is down or closes its store.
+  /// Runs the check now, unless the node is down or shutting down.
   public void checkNow() {
     Database database = region.serves() ? region.node().service() : null;
     if (database == null) {

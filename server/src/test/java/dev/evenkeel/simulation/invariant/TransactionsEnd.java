@@ -5,9 +5,9 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.storagenode.StorageNode;
 
-/// At rest no partition has a lock or a mark of a transaction any more.
+/// Checks that in a quiescent cluster no partition has transaction locks or commit markers left.
 public final class TransactionsEnd {
-  /// A look may cost the replica an event.
+  /// The polling interval. Each poll may schedule an event on the replica.
   private static final long LOOK_NANOS = 5_000_000;
 
   private final ZonedRegion region;
@@ -17,9 +17,10 @@ public final class TransactionsEnd {
     this.region = region;
   }
 
-  /// Whether every partition is led and has nothing left, as seen at a look every few milliseconds.
+  /// Whether no leader has pending transactions. Checks at most every few milliseconds and returns
+  /// false in between.
   ///
-  /// @param groups that have to be led
+  /// @param groups the groups that must have a leader
   public boolean isSettled(long... groups) {
     if (region.simulator().nowNanos() < nextLook) {
       return false;
@@ -39,7 +40,8 @@ public final class TransactionsEnd {
     return true;
   }
 
-  /// A replica that has something left may take its time to say what.
+  /// Whether the replica has no pending transactions. One that has some may respond asynchronously,
+  /// which yields false.
   private static boolean hasNothing(StorageReplica replica) {
     boolean[] nothing = {!replica.serves()};
     if (replica.serves()) {

@@ -1,5 +1,6 @@
-/// What must hold whatever happens: histories of single keys are linearizable, what was
-/// acknowledged is on the disk, totals and indexes agree with items, nothing grows without bound.
+/// The invariants that must hold under any fault: single-key histories are linearizable,
+/// acknowledged writes are durable, totals and indexes match the items, and nothing grows without
+/// bound.
 @NullMarked
 package dev.evenkeel.simulation.invariant;
 

@@ -2,12 +2,12 @@ package dev.evenkeel.simulation.model;
 
 import java.util.Comparator;
 
-/// A ballot: ordered by round, then by node.
+/// A ballot, ordered by round and then by node.
 ///
-/// @param round 0 in [#NONE], else counted from 1
-/// @param node identity of the node that owns it
+/// @param round the round number, starting at 1; 0 only in [#NONE]
+/// @param node the identity of the node that owns the ballot
 public record AbstractBallot(long round, long node) implements Comparable<AbstractBallot> {
-  /// Below every ballot.
+  /// Lower than every real ballot.
   public static final AbstractBallot NONE = new AbstractBallot(0, 0);
 
   private static final Comparator<AbstractBallot> ORDER =

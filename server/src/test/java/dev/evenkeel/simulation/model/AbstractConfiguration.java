@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
 
-/// The members of a group from one slot on.
+/// The membership of a group, in effect from some slot onward.
 ///
-/// @param storage nodes with a storage replica
-/// @param logs nodes with a log replica
+/// @param storage the nodes with a storage replica
+/// @param logs the nodes with a log replica
 public record AbstractConfiguration(Set<Long> storage, Set<Long> logs) {
   public AbstractConfiguration {
     storage = Set.copyOf(storage);
@@ -29,13 +29,13 @@ public record AbstractConfiguration(Set<Long> storage, Set<Long> logs) {
     return storage.contains(node) || logs.contains(node);
   }
 
-  /// Whether the members that pass are a majority; nobody else counts.
+  /// Whether a majority of the members satisfy the predicate. Non-members do not count.
   boolean isQuorum(LongPredicate has) {
     Set<Long> members = members();
     return 2 * members.stream().filter(has::test).count() > members.size();
   }
 
-  /// Every smallest set of members that is a quorum.
+  /// Returns all minimal quorums.
   List<Set<Long>> quorums() {
     List<Long> members = List.copyOf(members());
     int size = members.size() / 2 + 1;
@@ -54,8 +54,8 @@ public record AbstractConfiguration(Set<Long> storage, Set<Long> logs) {
     return quorums;
   }
 
-  /// Whether one entry may lead from this configuration to the next: one member comes, goes, is
-  /// replaced, or becomes the other kind.
+  /// Whether a single entry may change this configuration to `next`: one member is added, removed,
+  /// replaced, or converted to the other kind of replica.
   boolean isOneApart(AbstractConfiguration next) {
     Set<Long> gone = members();
     gone.removeAll(next.members());

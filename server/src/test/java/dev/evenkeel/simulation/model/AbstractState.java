@@ -30,11 +30,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The state of one replication group as `spec/GroupLog.tla` sees it, and what may happen next.
+/// The state of one replication group in terms of `spec/GroupLog.tla`, and the actions allowed in
+/// that state.
 ///
-/// One thread. An action that is refused leaves the state as it was.
+/// Not thread-safe. A rejected action leaves the state unchanged.
 public final class AbstractState {
-  /// Chosen slots are compacted so many at a time.
+  /// The number of chosen slots that are compacted at a time.
   private static final int COMPACTED_AT_A_TIME = 32;
 
   private final Acceptors acceptors = new Acceptors();
@@ -44,33 +45,33 @@ public final class AbstractState {
   private final Rules rules;
   private long compacted;
 
-  /// @param first the group's configuration before its first slot
+  /// @param first the group's initial configuration
   public AbstractState(AbstractConfiguration first) {
     this.log = new ChosenLog(first);
     this.rules = new Rules(acceptors, ballots, supports, log);
   }
 
-  /// The newest slot that was acknowledged to anybody: what a read that begins now must see.
+  /// Returns the latest acknowledged slot, which any read that starts now must see.
   public long acknowledged() {
     return log.last();
   }
 
-  /// Every slot up to this is known as chosen to that node.
+  /// Returns the slot up to which the node knows all entries to be chosen.
   public long known(long node) {
     return log.known(node);
   }
 
-  /// Whether the owner of the ballot has begun to campaign with it.
+  /// Whether the ballot's owner has started a campaign with it.
   public boolean hasCampaign(AbstractBallot ballot) {
     return ballots.campaign(ballot) != null;
   }
 
-  /// Where that node's log begins.
+  /// Returns the slot up to which the node's log is truncated.
   public long truncated(long node) {
     return acceptors.truncated(node);
   }
 
-  /// Whether that node campaigns or leads.
+  /// Whether the node is a candidate or a leader.
   public boolean leads(long node) {
     return ballots.led(node) != null;
   }
@@ -79,51 +80,52 @@ public final class AbstractState {
     return acceptors.isUp(node);
   }
 
-  /// Whether that node's support for the other stands.
+  /// Whether the node currently supports the other node.
   public boolean supports(long node, long to) {
     return supports.stands(node, to);
   }
 
-  /// Whom that node supports.
+  /// Returns the nodes that the node currently supports.
   public List<Long> supported(long node) {
     return supports.standing(node);
   }
 
-  /// The epoch in which that node supports the other, or did last; 0 if it never has.
+  /// Returns the latest epoch in which the node supported the other node, or 0 if it never has.
   public long epoch(long node, long to) {
     return supports.epoch(node, to);
   }
 
-  /// Whether the slot after those that the ballot's owner knows has a quorum's votes in that
-  /// ballot.
+  /// Whether the slot has a quorum of votes in the ballot. The slot is the first one that the
+  /// ballot's owner does not know to be chosen.
   public boolean isCounted(AbstractBallot ballot, long slot) {
     Campaign campaign = ballots.campaign(ballot);
     return campaign != null && Ballots.isChosen(campaign, slot, log.configuration(slot));
   }
 
-  /// The lease that a node holds; null for none.
+  /// Returns the lease that the node holds, or null.
   public @Nullable HoldLease lease(long node) {
     return supports.lease(node);
   }
 
-  /// Whether a restarted node still waits.
+  /// Whether a restarted node is still in its waiting period.
   public boolean isWaiting(long node) {
     return supports.isWaiting(node);
   }
 
-  /// The configuration in force after everything that is chosen.
+  /// Returns the configuration in effect after the last chosen slot.
   public AbstractConfiguration configuration() {
     return log.current();
   }
 
-  /// Votes in memory: bounded by what some member has not learned yet.
+  /// Returns the number of votes in memory, which is bounded by the slots that some member has not
+  /// yet learned.
   int votes() {
     return acceptors.size();
   }
 
-  /// Does one action.
+  /// Applies one action.
   ///
-  /// @throws AssertionError if the specification does not allow it here
+  /// @throws AssertionError if the specification does not allow it in the current state
   public void step(AbstractAction action) {
     switch (action) {
       case Prepare prepare -> prepare(prepare);
@@ -177,7 +179,7 @@ public final class AbstractState {
     settle(node);
   }
 
-  /// Looks whether what its phase 1 reported leaves nothing undecided to that leader.
+  /// Marks the node's campaign as settled if its phase-1 reports leave no slot undecided.
   private void settle(long node) {
     AbstractBallot ballot = ballots.led(node);
     Campaign campaign = ballot == null ? null : ballots.campaign(ballot);
@@ -328,8 +330,9 @@ public final class AbstractState {
     supports.release(node);
   }
 
-  /// What every member knows as chosen nobody has to vote on again: only its digest is kept. Who
-  /// leads a ballot, member or not, may still count what was voted in it.
+  /// Keeps only the digests of slots that every member knows to be chosen, since they need no more
+  /// votes. Leaders are included even if they are not members, because they may still count votes
+  /// in their ballots.
   private void compact() {
     if (log.last() - compacted < COMPACTED_AT_A_TIME) {
       return;

@@ -30,7 +30,8 @@ import dev.evenkeel.simulation.model.AbstractAction.Truncate;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// Good traces pass; each rule refuses a trace that breaks it, and says which.
+/// Tests that valid traces pass, and that each rule rejects a trace that violates it with a message
+/// that identifies the rule.
 class AbstractStateTest {
   private static final AbstractConfiguration FIRST =
       new AbstractConfiguration(Set.of(1L, 2L, 3L), Set.of());
@@ -56,7 +57,7 @@ class AbstractStateTest {
         .hasMessageContaining(why);
   }
 
-  /// Node 1 is elected by itself and node 3, which supports it in epoch 1.
+  /// Elects node 1 with the promise of node 3, which supports it in epoch 1.
   private void elect() {
     run(new GrantSupport(3, 1, 1), new Prepare(ONE, 1), new Promise(3, ONE, 0, 1));
   }
@@ -66,7 +67,7 @@ class AbstractStateTest {
     run(new HoldLease(ONE, Set.of(1L, 3L)));
   }
 
-  /// The leader writes a slot, with the vote of another node.
+  /// Has the leader commit a slot with the vote of one other node.
   private void write(AbstractBallot ballot, long slot, long digest, long other) {
     run(
         new Propose(ballot, slot, digest),
@@ -280,7 +281,7 @@ class AbstractStateTest {
     run(new HoldLease(ONE, Set.of(1L, 4L)), new ConsistentRead(ONE, 2, 2));
   }
 
-  /// Node 4's log replica takes the place of node 3 in slot 1.
+  /// Replaces node 3 with a log replica on node 4, in slot 1.
   private void swap() {
     lead();
     run(new Promise(4, ONE, 0, 0), new Reconfigure(ONE, 1, CHANGE, SWAPPED));
@@ -301,7 +302,8 @@ class AbstractStateTest {
     run(new Promise(4, ONE, 0, 0), new Reconfigure(ONE, 1, CHANGE, SWAPPED));
   }
 
-  /// Nodes 2 and 4 were a quorum of the new configuration in ballot 2, had node 2 not to step down.
+  /// If node 2 did not have to step down, nodes 2 and 4 would be a quorum of the new configuration
+  /// in ballot 2.
   @Test
   void whoLeadsLearnsNothingThatAHigherBallotCounted() {
     elect();
@@ -315,7 +317,8 @@ class AbstractStateTest {
     refuses(new Propose(TWO, 2, 72), "does not lead");
   }
 
-  /// What a member that joined had accepted before was never chosen: it was no member.
+  /// Entries that a node accepted before it joined were never chosen, because it was not a member
+  /// then.
   @Test
   void aLeaderThatHasSettledOnceIsSettledOverItsOwnChanges() {
     elect();

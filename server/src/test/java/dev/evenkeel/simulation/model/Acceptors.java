@@ -5,21 +5,22 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What each node has on its disk: its promise, its votes, where its log begins.
+/// The durable state of each node: its promise, its votes and the start of its log.
 final class Acceptors {
   private final Map<Long, Acceptor> acceptors = new HashMap<>();
 
-  /// A vote; one of [AbstractBallot#NONE] is an entry that was learned and never voted for.
+  /// A vote. One with ballot [AbstractBallot#NONE] represents an entry that was learned without a
+  /// vote.
   record Vote(AbstractBallot ballot, long digest) {
     boolean counts() {
       return !ballot.equals(AbstractBallot.NONE);
     }
   }
 
-  /// What a promise reports.
+  /// The report that accompanies a promise.
   ///
-  /// @param truncated slots up to this are gone from the log
-  /// @param votes from the slot on that the candidate asked for
+  /// @param truncated slots up to this one have been removed from the log
+  /// @param votes the votes starting at the slot that the candidate requested
   record Report(long truncated, SortedMap<Long, Vote> votes) {
     boolean isEmptyAbove(long slot) {
       return truncated <= slot && votes.tailMap(slot + 1).values().stream().noneMatch(Vote::counts);
@@ -71,7 +72,7 @@ final class Acceptors {
     of(node).votes.put(slot, vote);
   }
 
-  /// A chosen entry is kept, which is no vote: the ballot of the node's own vote stays.
+  /// Stores a chosen entry. This is not a vote, so the ballot of any existing vote is preserved.
   void keep(long node, long slot, long digest) {
     of(node)
         .votes
@@ -95,7 +96,7 @@ final class Acceptors {
     of(node).up = true;
   }
 
-  /// All that is left is the promise.
+  /// Erases everything except the node's promise.
   void retire(long node, long known) {
     Acceptor acceptor = of(node);
     acceptor.votes.clear();
@@ -107,12 +108,12 @@ final class Acceptors {
     of(node).votes.clear();
   }
 
-  /// Forgets votes on slots up to this one, which the chosen log answers for.
+  /// Discards the votes for slots up to this one, which the chosen log now covers.
   void forget(long slot) {
     acceptors.values().forEach(acceptor -> acceptor.votes.headMap(slot + 1).clear());
   }
 
-  /// Votes in memory.
+  /// Returns the number of votes in memory.
   int size() {
     return acceptors.values().stream().mapToInt(acceptor -> acceptor.votes.size()).sum();
   }

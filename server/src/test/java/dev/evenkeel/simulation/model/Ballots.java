@@ -10,17 +10,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What was said in each ballot: promises with their reports, entries proposed, votes.
+/// The messages of each ballot: promises with their reports, proposals and votes.
 final class Ballots {
-  /// Ballots that are remembered at least; messages of older ones are history.
+  /// The minimum number of ballots to retain. Older ones are discarded.
   private static final int KEPT = 64;
 
   private final TreeMap<AbstractBallot, Campaign> campaigns = new TreeMap<>();
 
-  /// The ballot that a node campaigns with or leads.
+  /// The ballot with which each node is a candidate or a leader.
   private final Map<Long, AbstractBallot> leading = new HashMap<>();
 
-  /// All that was said in one ballot.
+  /// The messages of one ballot.
   static final class Campaign {
     private final long from;
     private final Map<Long, Report> reports = new HashMap<>();
@@ -60,13 +60,13 @@ final class Ballots {
       votes.computeIfAbsent(slot, _ -> new HashSet<>()).add(node);
     }
 
-    /// Whether a quorum's reports leave the proposer free in that slot.
+    /// Whether some quorum reported no vote for the slot, so that any entry may be proposed.
     boolean isFree(AbstractConfiguration configuration, long slot) {
       return configuration.quorums().stream()
           .anyMatch(quorum -> answers(quorum, slot) && highest(quorum, slot) == null);
     }
 
-    /// Whether some quorum's reports make this the entry that must be proposed again.
+    /// Whether some quorum's reports require this entry to be proposed again.
     boolean isReported(AbstractConfiguration configuration, long slot, long digest) {
       return configuration.quorums().stream()
           .filter(quorum -> answers(quorum, slot))
@@ -74,14 +74,14 @@ final class Ballots {
           .anyMatch(vote -> vote != null && vote.digest() == digest);
     }
 
-    /// Whether nothing that was chosen in a lower ballot is hidden from the leader: it is settled
-    /// for good, since all that comes behind is its own (R2).
+    /// Whether the leader knows every entry chosen in lower ballots. This stays true once set,
+    /// since all later entries are its own (R2).
     boolean isSettled() {
       return settled;
     }
 
-    /// The leader has applied everything up to that slot: it is settled if a quorum of the
-    /// configuration in force behind it reported nothing above.
+    /// Updates the settled flag after the leader has applied everything up to the slot. It is
+    /// settled if a quorum of the configuration in effect after that slot reported no later votes.
     void settle(AbstractConfiguration configuration, long slot) {
       settled =
           configuration.isQuorum(node -> {
@@ -90,7 +90,8 @@ final class Ballots {
           });
     }
 
-    /// "Truncated" is no answer about a slot (R4).
+    /// Whether every member of the quorum reported on the slot. A truncated log does not count as a
+    /// report (R4).
     private boolean answers(Set<Long> quorum, long slot) {
       return quorum.stream()
           .map(reports::get)
@@ -111,7 +112,7 @@ final class Ballots {
     return campaigns.get(ballot);
   }
 
-  /// Whether somebody campaigns, or has, with a higher ballot.
+  /// Whether any node has campaigned with a higher ballot.
   boolean isOvertaken(AbstractBallot ballot) {
     return !campaigns.isEmpty() && ballot.isBelow(campaigns.lastKey());
   }
@@ -128,12 +129,12 @@ final class Ballots {
     return campaign;
   }
 
-  /// What that node campaigns with or leads; null for nothing.
+  /// Returns the ballot with which the node is a candidate or a leader, or null.
   @Nullable AbstractBallot led(long node) {
     return leading.get(node);
   }
 
-  /// Who campaigns or leads, as far as they know.
+  /// Returns the nodes that consider themselves candidates or leaders.
   Set<Long> leaders() {
     return leading.keySet();
   }
@@ -142,7 +143,7 @@ final class Ballots {
     return ballot.equals(led(ballot.node()));
   }
 
-  /// The node leads no more, unless it is this ballot.
+  /// Ends the node's leadership, unless the ballot it adopted is its own.
   void stepDown(long node, AbstractBallot taken) {
     if (taken.node() != node) {
       leading.remove(node);
@@ -153,7 +154,7 @@ final class Ballots {
     leading.remove(node);
   }
 
-  /// Forgets what was proposed for slots up to this one.
+  /// Discards the proposals and votes for slots up to this one.
   void forget(long slot) {
     for (Campaign campaign : campaigns.values()) {
       campaign.proposals.headMap(slot + 1).clear();
@@ -161,7 +162,7 @@ final class Ballots {
     }
   }
 
-  /// Whether that slot has the votes of a quorum in that campaign.
+  /// Whether the slot has a quorum of votes in the campaign.
   static boolean isChosen(Campaign campaign, long slot, AbstractConfiguration configuration) {
     return configuration.isQuorum(node -> campaign.voted(slot, node));
   }

@@ -8,24 +8,24 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The log that the group agreed on, and how much of it each node knows.
+/// The log that the group has agreed on, and how much of it each node knows.
 final class ChosenLog {
-  /// Digest of the entry in slot `i + 1`.
+  /// Element `i` is the digest of the entry in slot `i + 1`.
   private long[] digests = new long[64];
 
-  /// The lowest ballot that has counted a quorum for slot `i + 1`.
+  /// Element `i` is the lowest ballot that counted a quorum for slot `i + 1`.
   private final List<AbstractBallot> counted = new ArrayList<>();
 
-  /// Slots up to this are chosen: a leader has counted a quorum for each.
+  /// The last chosen slot. A leader has counted a quorum for every slot up to it.
   private long last;
 
   private final Map<Long, Long> known = new HashMap<>();
   private final Map<Long, Long> stored = new HashMap<>();
 
-  /// Slot of an entry that changed the configuration → the new one, in force behind it.
+  /// Maps the slot of each configuration change to the configuration in effect after it.
   private final TreeMap<Long, AbstractConfiguration> history = new TreeMap<>();
 
-  /// Digest of an entry that changes the configuration → what it changes it to.
+  /// Maps the digest of each configuration entry to the new configuration.
   private final Map<Long, AbstractConfiguration> changes = new HashMap<>();
 
   private long archived;
@@ -47,7 +47,7 @@ final class ChosenLog {
     return digests[Math.toIntExact(slot - 1)];
   }
 
-  /// The next slot is chosen.
+  /// Records the next slot as chosen.
   void choose(long slot, long digest) {
     if (slot > digests.length) {
       digests = Arrays.copyOf(digests, digests.length * 2);
@@ -61,7 +61,7 @@ final class ChosenLog {
     }
   }
 
-  /// That ballot has counted a quorum for the slot.
+  /// Records that the ballot has counted a quorum for the slot.
   void count(long slot, AbstractBallot ballot) {
     int at = Math.toIntExact(slot - 1);
     if (at == counted.size()) {
@@ -71,22 +71,24 @@ final class ChosenLog {
     }
   }
 
-  /// The lowest ballot that has counted a quorum for a chosen slot.
+  /// Returns the lowest ballot that counted a quorum for a chosen slot.
   AbstractBallot counted(long slot) {
     return counted.get(Math.toIntExact(slot - 1));
   }
 
-  /// The configuration in force at a slot: that of the newest configuration entry before it.
+  /// Returns the configuration in effect at a slot, which is set by the latest configuration entry
+  /// before it.
   AbstractConfiguration configuration(long slot) {
     return history.lowerEntry(slot).getValue();
   }
 
-  /// The configuration in force after everything that is chosen.
+  /// Returns the configuration in effect after the last chosen slot.
   AbstractConfiguration current() {
     return history.lastEntry().getValue();
   }
 
-  /// Slot of the entry that brought it; 0 for the first.
+  /// Returns the slot of the entry that introduced the current configuration, or 0 for the initial
+  /// one.
   long configurationSlot() {
     return history.lastKey();
   }
@@ -129,8 +131,9 @@ final class ChosenLog {
     return stored.getOrDefault(node, 0L);
   }
 
-  /// Slots up to this can be had from elsewhere than the members' logs: from the archive, or they
-  /// once were in the store of each storage replica; whoever became one since began with them.
+  /// Returns the slot up to which entries can be recovered without the members' logs. They are
+  /// either archived or were once in the store of every storage replica, and any replica added
+  /// since started with them.
   long safe() {
     return Math.max(archived, safe);
   }

@@ -27,8 +27,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Whatever is allowed, in whatever order, keeps the invariants: random actions are tried, those
-/// that are refused are dropped, and none may be refused because an invariant is broken already.
+/// Tests that any sequence of allowed actions preserves the invariants. It tries random actions and
+/// drops those that are rejected. No rejection may be due to an invariant that is already broken.
 class RandomTracesTest {
   private static final int TRACES = 300;
   private static final int STEPS = 1500;
@@ -117,7 +117,7 @@ class RandomTracesTest {
       };
     }
 
-    /// Its own entry, or one that some ballot has proposed before.
+    /// Proposes either a new entry or one that some ballot has proposed before.
     private AbstractAction propose(AbstractBallot ballot) {
       long slot = 1L + random.nextInt(SLOTS);
       Propose before = before();
@@ -151,12 +151,12 @@ class RandomTracesTest {
       return proposed.isEmpty() ? null : proposed.get(random.nextInt(proposed.size()));
     }
 
-    /// Mostly the newest, so that something comes of it.
+    /// Returns a random ballot, usually the newest so that the trace makes progress.
     private AbstractBallot ballot() {
       return ballot(random.nextInt(4) == 0 ? 1L + random.nextInt(BALLOTS) : newest);
     }
 
-    /// Ballots of odd rounds are node 1's, the others node 2's.
+    /// Node 1 owns the ballots of odd rounds, and node 2 those of even rounds.
     private static AbstractBallot ballot(long round) {
       return new AbstractBallot(round, 2 - round % 2);
     }

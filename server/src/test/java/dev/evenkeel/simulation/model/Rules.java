@@ -24,13 +24,13 @@ import dev.evenkeel.simulation.model.AbstractAction.WaitedOut;
 import dev.evenkeel.simulation.model.Ballots.Campaign;
 import org.jspecify.annotations.Nullable;
 
-/// When each action is allowed: the guards of the specification. R1 to R8 are the laws of
-/// `docs/consensus.md`.
+/// The guards of the specification, which determine when each action is allowed. R1 to R8 are the
+/// rules in `docs/internals/consensus.md`.
 ///
-/// @param acceptors promises and votes
-/// @param ballots what was said in each ballot
-/// @param supports support and leases
-/// @param log what was chosen
+/// @param acceptors the nodes' promises and votes
+/// @param ballots the messages of each ballot
+/// @param supports the nodes' support and leases
+/// @param log the chosen entries
 record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog log) {
   static final String BROKEN = "INVARIANT BROKEN: ";
 
@@ -64,8 +64,8 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
     mayStamp(promise, promise.node(), promise.ballot(), promise.epoch());
   }
 
-  /// A node takes a ballot: no lower one than it promised, and none that its support or its own
-  /// lease forbids.
+  /// Checks that a node may adopt a ballot: it must not be lower than the node's promise, or be
+  /// blocked by the node's support or its own lease.
   private void mayTake(AbstractAction action, long node, AbstractBallot ballot) {
     AbstractBallot promised = acceptors.promised(node);
     require(acceptors.isUp(node), action, "the node is down, or its identity ended (R5)");
@@ -89,7 +89,8 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
     mayStamp(affirm, affirm.node(), affirm.ballot(), affirm.epoch());
   }
 
-  /// Whether that was proposed already. A leader proposes one entry for a slot.
+  /// Whether this entry was already proposed. Fails if the ballot proposed a different entry for
+  /// the slot.
   boolean isRepeated(AbstractAction action, AbstractBallot ballot, long slot, long digest) {
     Long before = campaign(action, ballot).proposal(slot);
     require(before == null || before == digest, action, "two entries for one ballot and slot");
@@ -132,12 +133,14 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
         "who joins has not promised the ballot (R8)");
   }
 
-  /// What is chosen may be proposed again, whatever this leader's phase 1 reported.
+  /// Whether this entry is chosen, in which case it may be proposed again regardless of the phase-1
+  /// reports.
   private boolean isChosen(long slot, long digest) {
     return log.isChosen(slot) && log.digest(slot) == digest;
   }
 
-  /// @return the configuration in force at the slot, as the leader knows it
+  /// Checks that the leader may propose in the slot, and returns the configuration that it knows to
+  /// be in effect there.
   private AbstractConfiguration mayFill(AbstractAction action, AbstractBallot ballot, long slot) {
     long known = log.known(ballot.node());
     mayLead(action, ballot);
@@ -161,7 +164,7 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
     require(ballots.leads(ballot), action, "the node does not lead this ballot");
   }
 
-  /// A ballot that is led, or will be by nobody any more.
+  /// Checks that the ballot is durable at its owner, so that it cannot be reused after a crash.
   void mayGiveUp(Transfer transfer) {
     AbstractBallot ballot = transfer.ballot();
     require(acceptors.isUp(ballot.node()), transfer, "the node is down");
@@ -182,7 +185,7 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
     mayTake(accept, accept.node(), accept.ballot());
   }
 
-  /// @return the digest of the entry
+  /// Checks that the slot may be chosen, and returns the digest of its entry.
   long mayChoose(Choose choose) {
     long node = choose.ballot().node();
     long slot = choose.slot();
@@ -341,8 +344,8 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
     }
   }
 
-  /// What the guards of all actions together are there for: it can fail only if one of them is
-  /// missing, so that would be an error of this relation.
+  /// Checks a safety property that the guards together should guarantee. A failure means that this
+  /// model is missing a guard.
   private static void invariant(boolean holds, AbstractAction action, String otherwise) {
     require(holds, action, BROKEN + otherwise);
   }

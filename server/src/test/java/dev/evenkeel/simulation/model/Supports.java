@@ -9,27 +9,28 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Support between nodes, in epochs, and what stands on it: the leaders' leases.
+/// The epoch-based support between nodes, and the leader leases that depend on it.
 final class Supports {
   private final Map<Pair, Grant> grants = new HashMap<>();
 
-  /// Node → whom it supports: asked far more often than changed.
+  /// Maps each node to the nodes it currently supports. Kept separately because it is read far more
+  /// often than it changes.
   private final Map<Long, List<Long>> standing = new HashMap<>();
 
-  /// Ballot and node → the epoch under which the node took that ballot last.
+  /// The support epoch in which each node last adopted each ballot.
   private final Map<Taken, Long> stamps = new HashMap<>();
 
-  /// Leader → its lease.
+  /// The leases by leader.
   private final Map<Long, Held> leases = new HashMap<>();
 
-  /// Restarted nodes that have not waited out what they may have promised.
+  /// Restarted nodes that are still waiting for their earlier support to expire.
   private final Set<Long> waiting = new HashSet<>();
 
-  /// Support that stood when a node's former lives ended → its epochs. It binds until the node has
-  /// waited it out.
+  /// The epochs of support that was active when a node crashed. It remains binding until the node's
+  /// waiting period ends.
   private final Map<Pair, Set<Long>> former = new HashMap<>();
 
-  /// Node → the newest ballot of its own that it gave up in a transfer.
+  /// The newest of its own ballots that each node has given up in a transfer.
   private final Map<Long, AbstractBallot> released = new HashMap<>();
 
   private record Pair(long node, long to) {}
@@ -40,7 +41,7 @@ final class Supports {
     static final Grant NONE = new Grant(0, false);
   }
 
-  /// @param counted the nodes whose support it counts
+  /// @param counted the nodes whose support the lease counts
   private record Held(AbstractBallot ballot, Set<Long> counted) {}
 
   private Grant grant(long node, long to) {
@@ -51,12 +52,12 @@ final class Supports {
     return standing(node).contains(to);
   }
 
-  /// Whom that node supports.
+  /// Returns the nodes that the node currently supports.
   List<Long> standing(long node) {
     return standing.getOrDefault(node, List.of());
   }
 
-  /// The epoch in which a node supports another, or did last; 0 if it never has.
+  /// Returns the latest epoch in which the node supported the other node, or 0 if it never has.
   long epoch(long node, long to) {
     return grant(node, to).epoch();
   }
@@ -96,7 +97,7 @@ final class Supports {
     return waiting.contains(node);
   }
 
-  /// Whether some lease stands on what that node granted in a former life.
+  /// Whether any lease depends on support that the node granted in a previous incarnation.
   boolean isFormerCounted(long node) {
     return leases.values().stream()
         .anyMatch(held -> held.counted().contains(node) && isFormer(held.ballot(), node));
@@ -107,15 +108,15 @@ final class Supports {
     return former.getOrDefault(new Pair(node, ballot.node()), Set.of()).contains(taken);
   }
 
-  /// The node has taken the ballot under that epoch.
+  /// Records that the node adopted the ballot in the given epoch.
   void stamp(AbstractBallot ballot, long node, long epoch) {
     if (epoch != 0) {
       stamps.put(new Taken(ballot, node), epoch);
     }
   }
 
-  /// Whether the node's support for the ballot's leader stands in the epoch in which the node took
-  /// the ballot. The leader supports itself.
+  /// Whether the node still supports the ballot's leader in the epoch in which it adopted the
+  /// ballot. A leader always supports itself.
   boolean counts(AbstractBallot ballot, long node) {
     long leader = ballot.node();
     return node == leader
@@ -150,7 +151,7 @@ final class Supports {
     return leases.keySet().stream().anyMatch(holder -> holder != node);
   }
 
-  /// Whether the other's lease counts that node's support.
+  /// Whether the lease of `to` counts the support of `node`.
   boolean isCounted(long node, long to) {
     Held held = leases.get(to);
     return held != null && held.counted().contains(node);
@@ -165,8 +166,8 @@ final class Supports {
     return newest != null && !newest.isBelow(ballot);
   }
 
-  /// Whether what a node promised before forbids it to take that ballot: its support for the owner
-  /// of its newest promise, in the epoch that it named then, or a lease of its own.
+  /// Whether the node is prevented from adopting the ballot, either by its own lease or by still
+  /// supporting the owner of its latest promise in the epoch that it reported.
   boolean blocks(long node, AbstractBallot promised, AbstractBallot ballot) {
     long owner = promised.node();
     if (promised.equals(AbstractBallot.NONE) || owner == ballot.node()) {

@@ -1,35 +1,35 @@
-/// The next-state relation of `spec/GroupLog.tla` in Java: one [AbstractState] per replication
-/// group watches what the running protocol does and refuses what the specification does not allow.
-/// So code and specification cannot drift apart unnoticed.
+/// The next-state relation of `spec/GroupLog.tla`, in Java. One [AbstractState] per replication
+/// group observes the running protocol and rejects any step that the specification does not allow,
+/// so the code and the specification cannot drift apart unnoticed.
 ///
-/// Each [AbstractAction] is one action of the specification, under its name. Whoever runs the
-/// protocol feeds the actions in the order in which they take effect: what an acceptor does when it
-/// is durable, the rest when it happens. An action that is not allowed throws an [AssertionError]
-/// that names the action, the rule and the state it met.
+/// Each [AbstractAction] corresponds to the specification's action of the same name. The caller
+/// feeds actions in the order in which they take effect: an acceptor's actions once they are
+/// durable, and all others as they happen. A disallowed action throws an [AssertionError] that
+/// names the action, the violated rule and the state.
 ///
 /// ```
-/// AbstractState     dispatch; faults; what leaders do
-///   Acceptors       promises and votes per node                  (prom, acc, tr)
-///   Ballots         what phase 1 reported, what was proposed     (promised, prop, votes, lb)
-///   ChosenLog       digests of chosen entries, configurations    (chosen, app, arch)
-///   Supports        epochs, stamps, leases, ballots given up,
-///                   nodes that wait after a restart              (sup, stamp, lease, released)
+/// AbstractState   dispatch, faults, leader actions
+///   Acceptors     promises and votes per node                (prom, acc, tr)
+///   Ballots       phase-1 reports and proposals              (promised, prop, votes, lb)
+///   ChosenLog     chosen entries' digests, configurations    (chosen, app, arch)
+///   Supports      epochs, stamps, leases, released ballots,  (sup, stamp, lease, released)
+///                 nodes waiting after a restart
 /// ```
 ///
-/// Every step of the protocol's world (`paxos.world`) is fed to it, by `GroupTrace`.
+/// `GroupTrace` feeds it every step of the protocol simulation.
 ///
 /// Differences from the specification:
 ///
-/// * A message that is sent twice is the same action twice and changes nothing. Slots that every
-///   member knows as chosen are kept as digests only, so a long run costs eight bytes a slot.
-/// * A promise or vote binds its acceptor to the leader when that is told (Affirm), not when it is
-///   durable: a crash may come in between.
-/// * A restarted node acts at once, as far as the ballot that it holds to allows; it takes
-///   another's when it has waited. The specification lets it wait before it does anything.
-/// * An entry that is chosen may be proposed, and voted for, in any later ballot: a leader streams
-///   its log to whoever lacks it, whatever its phase 1 reported.
-/// * A member that was removed and has emptied its disk may come back with the promise that is
-///   left.
+/// * A duplicated message repeats an action and changes nothing. Slots that every member knows to
+///   be chosen are kept only as digests, so a long run costs eight bytes per slot.
+/// * A promise or vote binds its acceptor to the leader when it is sent (Affirm), not when it
+///   becomes durable, because a crash may occur in between.
+/// * A restarted node acts immediately within the ballot that it has promised, and adopts another
+///   node's ballot only after its waiting period. In the specification, it waits before doing
+///   anything.
+/// * A chosen entry may be proposed and voted for in any later ballot, because a leader streams its
+///   log to lagging members regardless of its phase-1 reports.
+/// * A removed member that has erased its data may rejoin with the promise that it retained.
 @NullMarked
 package dev.evenkeel.simulation.model;
 

@@ -8,10 +8,11 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Accounts in several tables, between which transactions move money: the total stays, and each
-/// token has one effect, which a counter of its own tells.
+/// Transfers money in transactions between accounts in several tables. The total must stay
+/// constant, and each idempotency token must take effect at most once, which a per-token counter
+/// verifies.
 public final class Bank implements Workload {
-  /// Tables of the bank.
+  /// The number of tables that hold accounts.
   public static final int TABLES = 3;
 
   private static final int ACCOUNTS = 9;
@@ -27,7 +28,7 @@ public final class Bank implements Workload {
   private int totals;
   private int left;
 
-  /// Whether each transfer is known to have happened, by its token.
+  /// Whether each transfer is known to have committed, by token.
   private final Map<String, Boolean> transfers = new TreeMap<>();
 
   private final Map<String, String> counters = new TreeMap<>();
@@ -37,7 +38,7 @@ public final class Bank implements Workload {
     this.clients = clients;
   }
 
-  /// The bank's tables.
+  /// Returns the name of the bank table with the given index.
   public static String table(int number) {
     return "Bank" + number;
   }
@@ -46,7 +47,7 @@ public final class Bank implements Workload {
     return "\"pk\":{\"S\":\"a%d\"},\"sk\":{\"S\":\"x\"}".formatted(account);
   }
 
-  /// Fills the accounts, before anything goes wrong.
+  /// Creates the accounts. Call before faults are injected.
   public void openAccounts() {
     List<String> puts = new ArrayList<>();
     for (int i = 0; i < ACCOUNTS; i++) {
@@ -118,7 +119,7 @@ public final class Bank implements Workload {
 
   private void transfer(Client client) {
     int from = client.random().nextInt(ACCOUNTS);
-    // Every third one stays within one table.
+    // One in three transfers stays within a single table.
     int step =
         client.random().nextInt(3) == 0
             ? TABLES * (1 + client.random().nextInt(ACCOUNTS / TABLES - 1))
@@ -156,7 +157,8 @@ public final class Bank implements Workload {
     return "\"pk\":{\"S\":\"%s\"},\"sk\":{\"S\":\"x\"}".formatted(token);
   }
 
-  /// Sends it again, with its token, until it is known what became of it; and sometimes when it is.
+  /// Sends a transfer and retries it with the same token until its outcome is known. Sometimes it
+  /// is resent even after it succeeded.
   private void send(Client client, String token, String body, int attempt) {
     client
         .region()
@@ -186,7 +188,7 @@ public final class Bank implements Workload {
             });
   }
 
-  /// Asks how often each transfer had its effect, when nothing goes wrong any more.
+  /// Checks the total and how often each transfer was applied. Call after the faults have ended.
   public void audit() {
     left = transfers.size() + 1;
     call("TransactGetItems", totalBody(), this::checkTotal);
@@ -231,7 +233,7 @@ public final class Bank implements Workload {
     return left == 0;
   }
 
-  /// Totals that were read.
+  /// Returns the number of times the total was read.
   public int totals() {
     return totals;
   }

@@ -5,7 +5,7 @@ import dev.evenkeel.simulation.Service;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// One client: one request at a time, a pause, the next.
+/// A simulated client that sends one request at a time, with a pause in between.
 final class Client {
   private static final long THINK_NANOS_MAX = 2_000_000;
   private static final long BACK_OFF_NANOS = 20_000_000;
@@ -14,7 +14,7 @@ final class Client {
   private final RandomGenerator random;
   private final Consumer<Client> act;
 
-  /// @param act makes one call of [#call], directly or later
+  /// @param act must call [#call] once, immediately or later
   Client(Session session, String name, Consumer<Client> act) {
     this.session = session;
     this.random = session.region().simulator().stream(name);
@@ -42,7 +42,7 @@ final class Client {
             });
   }
 
-  /// Goes on after a pause; for those that do not use [#call].
+  /// Schedules the next action, for workloads that do not use [#call].
   void again() {
     next(random.nextLong(THINK_NANOS_MAX));
   }
@@ -51,12 +51,13 @@ final class Client {
     return session.region();
   }
 
-  /// @param settled told of the answer, before the client goes on
+  /// @param settled receives the response before the client continues
   void call(String operation, String body, Consumer<Answer> settled) {
     region().call(operation, body, reply(operation, settled));
   }
 
-  /// For those who ask a certain node: what takes its answer.
+  /// Returns a response callback that also schedules the next action, for workloads that call a
+  /// specific node.
   Consumer<Answer> reply(String operation, Consumer<Answer> settled) {
     return answer -> {
       settled.accept(answer);

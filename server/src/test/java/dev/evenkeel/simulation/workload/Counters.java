@@ -5,8 +5,7 @@ import dev.evenkeel.simulation.invariant.History;
 import dev.evenkeel.simulation.invariant.Operation;
 import org.jspecify.annotations.Nullable;
 
-/// Counters that are added to, read, and advanced on condition of what they were. State: the
-/// number.
+/// Increments, reads and conditionally advances counters. The model state is the counter's value.
 public final class Counters implements Workload {
   private static final String ABSENT = "0";
 
@@ -41,7 +40,7 @@ public final class Counters implements Workload {
     client.call("GetItem", get(history), answer -> settleRead(history, read, answer));
   }
 
-  /// Settles a read; the number read, or null where there is no answer.
+  /// Records the outcome of a read. Returns the value read, or null if the read failed.
   private @Nullable String settleRead(History history, Operation read, Answer answer) {
     if (!answer.isOk()) {
       history.forget(read);

@@ -14,10 +14,9 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Items that are put and read by whatever replica is near: a read may be behind, but what it sees
-/// was written once, under that key. And no replica goes back, in the life of its process: of items
-/// whose number one client raises, a client that reads twice there sees no number below the one
-/// that it has seen.
+/// Checks eventually consistent reads. A read may be stale, but must return a value that was once
+/// written to that key. Reads from one replica must also be monotonic while its process runs, which
+/// is checked on counters that only increase.
 public final class EventualReads implements Workload {
   private static final int KEYS = 3;
 
@@ -84,19 +83,20 @@ public final class EventualReads implements Workload {
         });
   }
 
-  /// One client's own number, and which numbers it has seen where.
+  /// One client's increasing counter, and the values that the client has read from each replica.
   private final class Raised {
     private final int client;
     private long number;
 
-    /// By replica, which is of one life of a node, and key. One that comes back begins anew.
+    /// The highest value read, by replica and key. A restarted node has new replica instances and
+    /// starts afresh.
     private final Map<StorageReplica, Map<Integer, Long>> seen = new WeakHashMap<>();
 
     Raised(int client) {
       this.client = client;
     }
 
-    /// A write of unknown outcome may happen later: then it is refused.
+    /// Increases the counter conditionally, so that a delayed earlier write cannot lower it.
     void raise(Client by) {
       String marker = by.region().markers().create();
       String body =
@@ -147,10 +147,10 @@ public final class EventualReads implements Workload {
     }
   }
 
-  /// The replica of a node that answers eventual reads there: the same before and after a read has
-  /// answered it, unless another one is asked in its place.
+  /// The replica that serves eventually consistent reads on a node. If it is the same before and
+  /// after a read, it served that read, unless the read was sent to another replica instead.
   ///
-  /// @param restoredBytes tells whether it was rebuilt in between
+  /// @param restoredBytes reveals whether the replica was rebuilt in between
   private record Answering(StorageReplica replica, long restoredBytes) {
     static @Nullable Answering at(ZonedNode node, byte[] key) {
       StorageNode storage = node.storage();
@@ -159,7 +159,7 @@ public final class EventualReads implements Workload {
         return null;
       }
       long group = replica.group();
-      // One that has a log replica's place, or none, lets others answer.
+      // A node that has only a log replica, or is not a member, forwards reads to other nodes.
       List<Long> nodes = new RegionReplicas(List.of(storage)).nodes(group, false);
       return !nodes.isEmpty() && nodes.getFirst() == storage.self()
           ? new Answering(replica, replica.restoredBytes())

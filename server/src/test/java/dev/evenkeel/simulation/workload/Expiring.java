@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One client whose items have expired as soon as they are put, and are renewed now and then: what
-/// was renewed stays, whenever the region looked at it before.
+/// A single client that writes items with an already expired TTL and sometimes renews them. A
+/// renewed item must survive, even if the TTL scan had already seen it as expired.
 public final class Expiring implements Workload {
-  /// The attribute by which items expire, seconds since 1970.
+  /// The TTL attribute, in seconds since the epoch.
   public static final String ATTRIBUTE = "until";
 
-  /// Weeks before the simulated clocks begin, however they are set.
+  /// A time weeks before the simulated clocks start, so that it is in the past despite clock jumps.
   static final long PAST = 1_764_000_000L;
 
   private static final long FUTURE = PAST + 100_000_000L;
@@ -21,11 +21,11 @@ public final class Expiring implements Workload {
   private final List<Key> keys = new ArrayList<>();
   private int created;
 
-  /// An item, and what is known of it: only this client writes it.
+  /// An item and its known state. Only this client writes it.
   private static final class Key {
     private final String name;
 
-    /// Of the renewed item that must be there; null where nothing is certain.
+    /// The marker of the renewed item that must exist, or null if the state is uncertain.
     private @Nullable String kept;
 
     Key(String name) {
@@ -73,7 +73,7 @@ public final class Expiring implements Workload {
             session.acknowledged(marker);
             key.kept = until == FUTURE ? marker : null;
           } else if (answer.kind() != Answer.Kind.NEVER_SENT) {
-            // It may still come to light.
+            // The write may still take effect later, so switch to a new key.
             keys.set(place, fresh());
           }
         });

@@ -3,12 +3,12 @@ package dev.evenkeel.simulation.workload;
 import dev.evenkeel.simulation.Answer;
 import java.util.random.RandomGenerator;
 
-/// Items that come into global indexes, move in them, and leave them: they are put, changed in
-/// place and in the keys of indexes, lose those keys, and are deleted. One index is there from the
-/// beginning, another is added meanwhile, and filled while its table changes, and while the table's
-/// stream is turned on and off.
+/// Writes items so that they enter, move within and leave global indexes: it puts, updates and
+/// deletes items, and sets and removes their index keys. One index exists from the start. A second
+/// is added during the run and backfilled while the table changes and its stream is turned on and
+/// off.
 ///
-/// What the indexes have to hold is told by `IndexesMatch`.
+/// `IndexesMatch` checks the resulting index contents.
 public final class IndexedItems implements Workload {
   public static final String TABLE = "Indexed";
 
@@ -18,10 +18,10 @@ public final class IndexedItems implements Workload {
   private static final int LARGE_ONE_IN = 3;
   private static final int PADDING_MAX = 6_000;
 
-  /// The second index comes up to so much later than the first.
+  /// The maximum delay before the second index is added.
   private static final long ADDED_WITHIN_NANOS = 1_500_000_000;
 
-  /// Until the table's stream is turned on or off again.
+  /// The maximum delay before the table's stream is toggled again.
   private static final long CHANGED_WITHIN_NANOS = 20_000_000;
 
   private static final String DEFINITIONS =
@@ -48,7 +48,7 @@ public final class IndexedItems implements Workload {
     this.random = session.region().simulator().stream("indexed/another");
   }
 
-  /// The body of the request that creates the table, with its first index.
+  /// Returns the CreateTable request body, including the first index.
   public static String creation() {
     return """
     {"TableName":"%s","BillingMode":"PAY_PER_REQUEST","AttributeDefinitions":[%s],"KeySchema":[\
@@ -76,7 +76,7 @@ public final class IndexedItems implements Workload {
             });
   }
 
-  /// Asks until it is known to be there, or the run ends.
+  /// Retries until the second index is known to exist or the run ends.
   private void addIndex() {
     if (!session.isRunning()) {
       return;
@@ -101,8 +101,8 @@ public final class IndexedItems implements Workload {
             });
   }
 
-  /// Turns a stream on and off, which the table's partition has to be told, until the new index is
-  /// seen to be filled.
+  /// Toggles the table's stream, which forces schema updates on its partitions, until the new index
+  /// is active.
   private void changeStream(boolean on) {
     if (!session.isRunning()) {
       return;

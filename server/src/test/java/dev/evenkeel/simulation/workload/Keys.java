@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// A few keys that clients contend for; one whose history is full makes way for a fresh one.
+/// A few keys that clients contend for. A key whose history is full is replaced by a new one.
 final class Keys {
   private final Session session;
   private final String prefix;
@@ -32,7 +32,7 @@ final class Keys {
     return present.get(number);
   }
 
-  /// Several different ones.
+  /// Returns up to `count` distinct keys.
   List<History> some(RandomGenerator random, int count) {
     List<History> chosen = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -48,13 +48,13 @@ final class Keys {
     return session.histories().open(prefix + created++, initial);
   }
 
-  /// Where a table stores the item of that key.
+  /// Returns the stored form of an item's key.
   static byte[] stored(long table, String key) {
     return StoredKeys.item(
         table, new AttributeValue.S(key.substring(0, 2)), new AttributeValue.S(key));
   }
 
-  /// The primary key of an item, as members of a JSON object; several keys share a collection.
+  /// Returns an item's primary key as JSON members. Several keys share one item collection.
   static String json(String key) {
     return "\"pk\":{\"S\":\"" + key.substring(0, 2) + "\"},\"sk\":{\"S\":\"" + key + "\"}";
   }

@@ -5,7 +5,7 @@ import dev.evenkeel.simulation.invariant.Operation;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Lists that are appended to and read. State: the elements in order, each with a comma behind it.
+/// Appends to and reads lists. The model state is the elements in order, each followed by a comma.
 public final class Lists implements Workload {
   private static final Pattern ELEMENT = Pattern.compile("\"S\":\"(~w[0-9]+)\"");
 

@@ -6,8 +6,8 @@ import dev.evenkeel.simulation.invariant.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Items that are put, replaced on condition, deleted and read, one by one and in batches. Every
-/// put has a value of its own. State: the value, or [#ABSENT].
+/// Puts, conditionally creates, deletes and reads items, individually and in batches. Every put
+/// writes a unique value. The model state is the value, or [#ABSENT].
 public final class Registers implements Workload {
   private static final String ABSENT = "-";
 
@@ -62,7 +62,7 @@ public final class Registers implements Workload {
     }
   }
 
-  /// @param condition empty, or that there is no such item
+  /// @param condition empty, or a condition that the item does not exist
   private void put(Client client, History history, String condition) {
     String marker = client.region().markers().create();
     boolean always = condition.isEmpty();
@@ -120,7 +120,7 @@ public final class Registers implements Workload {
     client.call("BatchWriteItem", body, answer -> puts.forEach(put -> settleBatch(put, answer)));
   }
 
-  /// One put of a batch that failed as a whole may have happened all the same.
+  /// Records the outcome of one put in a batch. It may have been applied even if the batch failed.
   private void settleBatch(Put put, Answer answer) {
     if (answer.kind() == Answer.Kind.NEVER_SENT) {
       put.history.forget(put.operation);

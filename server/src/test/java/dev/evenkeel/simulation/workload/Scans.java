@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Walks over the whole table, page by page, while it changes: every item that nobody touches is
-/// seen exactly once, and none is seen twice. Queries walk a collection, in order.
+/// Scans the table page by page while it changes. Every unmodified item must be seen exactly once,
+/// and no item twice. Queries of an item collection must also return the items in order.
 public final class Scans implements Workload {
   private static final Pattern LAST = Pattern.compile("\"LastEvaluatedKey\":(\\{.*?\\}\\})");
 
@@ -29,7 +29,8 @@ public final class Scans implements Workload {
     new Client(session, "scans/queries", client -> page(client, new Walk("Query"))).start();
   }
 
-  /// Puts the stable items, each until it is acknowledged; then reads one.
+  /// Writes the stable items, retrying each until it is acknowledged. After that, reads a random
+  /// one.
   private void write(Client client) {
     String key = "s" + (stable.size() < items ? stable.size() : client.random().nextInt(items));
     if (stable.contains(key)) {
@@ -53,7 +54,7 @@ public final class Scans implements Workload {
         });
   }
 
-  /// One walk from the first page to the last.
+  /// One pass from the first page to the last.
   private final class Walk {
     private final String operation;
     private final TreeSet<String> expected = new TreeSet<>(stable);
@@ -73,7 +74,7 @@ public final class Scans implements Workload {
           .formatted(Session.TABLE, limit, range, from);
     }
 
-    /// True when there is another page.
+    /// Records a page and returns whether another one follows.
     boolean take(Answer answer) {
       seen.addAll(answer.strings("sk"));
       Matcher last = LAST.matcher(answer.body());

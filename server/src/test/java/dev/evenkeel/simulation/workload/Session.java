@@ -7,12 +7,13 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// What the workloads of one run share: the region, the table, the histories, and whether to go on.
+/// The state shared by the workloads of one run: the region, the table, the histories and the stop
+/// flag.
 public final class Session {
-  /// The table that every workload but one uses.
+  /// The name of the main test table.
   public static final String TABLE = "Sim";
 
-  /// Its number, in a region that has it as its first.
+  /// The ID of that table when it is the first one created in the region.
   static final long TABLE_NUMBER = 2;
 
   private static final String UNAVAILABLE = "ServiceUnavailable";
@@ -24,7 +25,7 @@ public final class Session {
           "TransactionConflictException",
           "TransactionInProgressException",
           UNAVAILABLE,
-          // While a disk takes nothing the table that is used most gives way.
+          // While a disk rejects writes, the most heavily used table is throttled.
           "ThrottlingException",
           "InternalServerError");
   private static final int LARGE_ONE_IN = 30;
@@ -38,8 +39,8 @@ public final class Session {
   private boolean running = true;
   private long answers;
 
-  /// @param paddingMax bytes that are added to an item now and then
-  /// @param quiet nothing goes wrong in this run, so no request may fail
+  /// @param paddingMax the maximum padding occasionally added to an item, in bytes
+  /// @param quiet whether the run has no faults, in which case no request may fail
   public Session(Service region, Histories histories, int paddingMax, boolean quiet) {
     this.region = region;
     this.histories = histories;
@@ -60,22 +61,22 @@ public final class Session {
     return running;
   }
 
-  /// Has all clients stop after the request they are in.
+  /// Stops all clients after their current request.
   public void stop() {
     running = false;
   }
 
-  /// Answers so far.
+  /// Returns the number of responses so far.
   public long answers() {
     return answers;
   }
 
-  /// A string without meaning, mostly short.
+  /// Returns random-length padding, usually short.
   String padding() {
     return "p".repeat(random.nextInt(random.nextInt(LARGE_ONE_IN) == 0 ? paddingMax : 50));
   }
 
-  /// The body of a request that creates a table with a local index.
+  /// Returns the CreateTable request body for a table with a local index.
   public static String creation(String name) {
     return """
     {"TableName":"%s","BillingMode":"PAY_PER_REQUEST","AttributeDefinitions":[\
@@ -89,7 +90,7 @@ public final class Session {
         .formatted(name);
   }
 
-  /// Counts an answer to a request on items of the table that stays.
+  /// Counts a response to an item request on the main table, and fails on an unexpected error.
   void answered(String operation, Answer answer) {
     counted(operation, answer);
     if (!EXPECTED_ERRORS.contains(answer.error())) {
@@ -108,7 +109,7 @@ public final class Session {
     }
   }
 
-  /// The body of a request that creates such a table with a stream.
+  /// Returns the CreateTable request body for a table with a local index and a stream.
   public static String followedCreation(String name) {
     String plain = creation(name);
     return plain.substring(0, plain.lastIndexOf('}'))
@@ -116,7 +117,8 @@ public final class Session {
         + "\"StreamViewType\":\"NEW_AND_OLD_IMAGES\"}}";
   }
 
-  /// The same with a global index, into which every write comes.
+  /// Like [#followedCreation], but adds a global index on the attribute that holds the write
+  /// markers.
   public static String indexedCreation(String name) {
     String followed = followedCreation(name);
     return followed.substring(0, followed.lastIndexOf('}'))
@@ -125,18 +127,18 @@ public final class Session {
         + "\"Projection\":{\"ProjectionType\":\"ALL\"}}]}";
   }
 
-  /// Markers of all writes to the followed table that were acknowledged.
+  /// Returns the markers of all acknowledged writes to the streamed table.
   Set<String> acknowledged() {
     return acknowledged;
   }
 
-  /// A write with that marker was acknowledged.
+  /// Records that the write with this marker was acknowledged, and checks that it is durable.
   void acknowledged(String marker) {
     acknowledged.add(marker);
     requireDurable(marker);
   }
 
-  /// What is acknowledged is durable.
+  /// Fails unless the acknowledged write with this marker is durable.
   void requireDurable(String marker) {
     if (!region.markers().isDurable(marker)) {
       throw new AssertionError("a write was acknowledged before it was durable: " + marker);

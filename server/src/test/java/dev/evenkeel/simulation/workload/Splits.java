@@ -6,8 +6,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Has partitions of a table, and of its global indexes, split now and then, at any key, while
-/// others work.
+/// Periodically splits partitions of a table and its global indexes at random keys, while other
+/// workloads run.
 public final class Splits implements Workload {
   private static final long PAUSE_NANOS_MAX = 400_000_000;
   private static final int BYTES_MAX = 20;
@@ -18,8 +18,8 @@ public final class Splits implements Workload {
   private final RandomGenerator random;
   private int splits;
 
-  /// @param targets members of the request that name the table, and an index
-  /// @param splitsMax how many at most
+  /// @param targets the JSON members that name each table or index to split
+  /// @param splitsMax the maximum number of splits
   public Splits(Session session, List<String> targets, int splitsMax) {
     this.session = session;
     this.targets = targets;
@@ -32,7 +32,7 @@ public final class Splits implements Workload {
     later();
   }
 
-  /// How many were done.
+  /// Returns the number of successful splits.
   public int done() {
     return splits;
   }

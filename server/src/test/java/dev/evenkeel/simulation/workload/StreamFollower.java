@@ -17,12 +17,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// One client that follows the stream of the table, from any node, now and then from where it was
-/// by a new iterator. Where a shard has a parent it reads that to its end first.
+/// A client that reads the table's stream through random nodes, occasionally resuming with a new
+/// iterator. It reads a parent shard to its end before the children.
 ///
-/// Each record has to continue its key where the record before left it: so none is lost, doubled or
-/// out of its order. In the end the records make up the table, and every acknowledged write is
-/// among them.
+/// Each record's old image must match the previous record for its key, so no record can be lost,
+/// duplicated or reordered. At the end, replaying the records must reproduce the table and include
+/// every acknowledged write.
 public final class StreamFollower implements Workload {
   private static final Pattern ARN = Pattern.compile("\"LatestStreamArn\":\"([^\"]*)\"");
   private static final Pattern SHARD =
@@ -44,36 +44,35 @@ public final class StreamFollower implements Workload {
   private final List<SimulatedNode<Database>> machines;
   private final RandomGenerator random;
 
-  /// What the records make of the items, by key.
+  /// The items reconstructed from the records, by key.
   private final Map<String, String> items = new TreeMap<>();
 
-  /// All strings that items had.
+  /// Every string value that has appeared in an item.
   private final Set<String> strings = new HashSet<>();
 
   private String arn = "";
 
-  /// Up to which shard the stream was described, a page of them at a time; empty when there are no
-  /// more.
+  /// The last shard of the previous DescribeStream page, or empty if there are no more pages.
   private String describedUpTo = "";
 
-  /// The shards as they were described last, by id.
+  /// The known shards by ID.
   private final Map<String, Shard> shards = new TreeMap<>();
 
-  /// Where the follower is in a shard.
+  /// The read position in one shard.
   private static final class Shard {
     private final String id;
     private final @Nullable String parent;
     private @Nullable String iterator;
 
-    /// It is closed, and all was read.
+    /// Whether the shard is closed and fully read.
     private boolean ended;
 
     private String last = "";
 
-    /// The next page begins with the last record once more.
+    /// Whether the next page starts by repeating the last record.
     private boolean again;
 
-    /// The last page had nothing.
+    /// Whether the last page was empty.
     private boolean drained;
 
     Shard(String id, @Nullable String parent) {
@@ -82,13 +81,13 @@ public final class StreamFollower implements Workload {
     }
   }
 
-  /// Records went before they were read; from there on nothing can be said.
+  /// Whether records were trimmed before they were read, which makes further checks impossible.
   private boolean trimmed;
 
-  /// The least that the middle one of all clocks has shown.
+  /// The earliest time shown by the median of the nodes' clocks.
   private long earliestMicros = Long.MAX_VALUE;
 
-  /// Whether it has since shown a time at which records of then were too old.
+  /// Whether the median clock has since advanced by more than the stream's retention period.
   private boolean hasDayPassed;
 
   private long lookedAtNanos;
@@ -121,10 +120,10 @@ public final class StreamFollower implements Workload {
             });
   }
 
-  /// @param shard of which something is asked; null for the stream
+  /// @param shard the shard that the request is for, or null if it is for the whole stream
   private record Step(String operation, String body, @Nullable Shard shard) {}
 
-  /// Those that can be read on now.
+  /// Returns the shards that can be read now.
   private List<Shard> open() {
     return shards.values().stream()
         .filter(shard -> {
@@ -134,8 +133,8 @@ public final class StreamFollower implements Workload {
         .toList();
   }
 
-  /// @param anew whether to ask for a new iterator
-  /// @param at whether that begins at the last record once more
+  /// @param anew whether to request a new iterator
+  /// @param at whether that iterator starts at the last record instead of after it
   private Step next(boolean anew, boolean at) {
     if (arn.isEmpty()) {
       return new Step("DescribeTable", "{\"TableName\":\"" + Session.TABLE + "\"}", null);
@@ -193,7 +192,7 @@ public final class StreamFollower implements Workload {
   }
 
   private void take(Step step, Answer answer) {
-    // Who asks for the oldest record is not told of those that have gone.
+    // A TRIM_HORIZON iterator skips trimmed records without an error.
     trimmed |= hasDayPassed && step.body.contains("TRIM_HORIZON");
     if (!answer.isOk()) {
       refused(step, answer);
@@ -231,8 +230,7 @@ public final class StreamFollower implements Workload {
     shard.iterator = found(ITERATOR, body);
   }
 
-  /// Where somebody has set a node's clock, an iterator may be old, and records gone, before their
-  /// time.
+  /// Handles an error. After a clock jump, iterators can expire and records can be trimmed early.
   private void refused(Step step, Answer answer) {
     if (step.shard != null) {
       step.shard.iterator = null;
@@ -285,9 +283,9 @@ public final class StreamFollower implements Workload {
     }
   }
 
-  /// Reads on to the end of every shard, which have to be still.
+  /// Reads every shard to its end. Writes must have stopped.
   ///
-  /// @param done called at the end
+  /// @param done called when finished
   public void drain(Runnable done) {
     shards.values().forEach(shard -> shard.drained = shard.ended);
     describedUpTo = "";
@@ -320,9 +318,9 @@ public final class StreamFollower implements Workload {
             });
   }
 
-  /// Compares what the stream has told with the table, at rest.
+  /// Compares the items reconstructed from the stream with the quiescent table.
   ///
-  /// @param scanned all items, as JSON, each once
+  /// @param scanned all of the table's items as JSON
   public void check(Set<String> scanned) {
     if (trimmed) {
       session.region().hit("simulation.records-trimmed");
@@ -350,7 +348,7 @@ public final class StreamFollower implements Workload {
     }
   }
 
-  /// The items of an answer to a Scan, or the records of one to GetRecords.
+  /// Returns the items of a Scan response or the records of a GetRecords response.
   public static List<String> objects(String body) {
     List<String> objects = new ArrayList<>();
     int from = body.indexOf('[') + 1;
@@ -368,7 +366,7 @@ public final class StreamFollower implements Workload {
     return at < 0 ? "" : balanced(record, at + member.length() + 3);
   }
 
-  /// No string in these answers has a brace.
+  /// Returns the JSON object that starts at `from`. Assumes that no string contains a brace.
   private static String balanced(String text, int from) {
     int depth = 0;
     for (int at = from; at < text.length(); at++) {

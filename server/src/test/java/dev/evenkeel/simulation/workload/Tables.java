@@ -4,9 +4,8 @@ import dev.evenkeel.simulation.Answer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// One client that creates a table, fills it, counts it, deletes it, and begins again under the
-/// same name: a new table must be empty, and every step must come to its end whatever happens
-/// meanwhile.
+/// A single client that repeatedly creates, fills, counts and deletes a table with the same name.
+/// Each new table must be empty, and every step must complete despite faults.
 public final class Tables implements Workload {
   private static final String NAME = "Passing";
   private static final Pattern COUNT = Pattern.compile("\"Count\":([0-9]+)");
@@ -27,7 +26,7 @@ public final class Tables implements Workload {
     new Client(session, "tables", this::create).start();
   }
 
-  /// Whether a table went through its whole life since the workload began.
+  /// Returns the number of completed create-and-delete cycles.
   public int cycles() {
     return cycles;
   }
@@ -56,7 +55,7 @@ public final class Tables implements Workload {
         });
   }
 
-  /// Counts what is there, then puts one more; in the end deletes the table.
+  /// Checks the item count and puts one more item, or deletes the table once it is full.
   private void count(Client client) {
     String scan = "{\"TableName\":\"" + NAME + "\",\"Select\":\"COUNT\",\"ConsistentRead\":true}";
     call(
@@ -122,7 +121,7 @@ public final class Tables implements Workload {
         });
   }
 
-  /// What happens with an answer, on the same client.
+  /// The client's next step after a response.
   private interface Next {
     void go(Client client, Answer answer);
   }

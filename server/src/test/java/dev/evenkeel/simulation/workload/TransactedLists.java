@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Lists in several tables: transactions append to some of them, and read some of them. The order
-/// in which that happened must be one of transactions.
+/// Appends to and reads lists in several tables, using transactions. The history must be strictly
+/// serializable.
 public final class TransactedLists implements Workload {
   private static final int LISTS = 4;
   private static final int TRANSACTIONS_MAX = 400;
@@ -62,7 +62,7 @@ public final class TransactedLists implements Workload {
     return session.histories().now();
   }
 
-  /// Two or more of them.
+  /// Returns a random selection of at least two lists.
   private static List<Integer> some(Client client) {
     List<Integer> some = new ArrayList<>();
     for (int i = 0; i < LISTS; i++) {
@@ -125,7 +125,7 @@ public final class TransactedLists implements Workload {
     return found;
   }
 
-  /// Reads all lists when nothing goes wrong any more.
+  /// Reads all lists. Call after the faults have ended.
   public void audit() {
     List<Integer> all = new ArrayList<>();
     for (int i = 0; i < LISTS; i++) {

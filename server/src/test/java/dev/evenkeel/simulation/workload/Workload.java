@@ -1,11 +1,11 @@
 package dev.evenkeel.simulation.workload;
 
-/// What some clients do.
+/// A group of simulated clients and the checks on their results.
 public interface Workload {
-  /// Starts the clients; they go on until the run is told to stop.
+  /// Starts the clients, which run until the session is stopped.
   void start();
 
-  /// Checks what can only be checked when all clients have stopped and the region is healthy. The
-  /// region answers requests made here; they may fail the run.
+  /// Runs the checks that require all clients to have stopped and the region to be healthy.
+  /// Requests sent from here are still served and can fail the run.
   default void finish() {}
 }

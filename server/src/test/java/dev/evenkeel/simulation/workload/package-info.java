@@ -1,5 +1,5 @@
-/// What clients do. One class each; a scenario runs several at the same time. Every write carries a
-/// marker of its own, so that it can be found again in answers and on the disk.
+/// The client workloads, one class each. A scenario runs several at once. Writes carry a unique
+/// marker, so that they can be identified in responses and on disk.
 @NullMarked
 package dev.evenkeel.simulation.workload;
 

@@ -3,7 +3,7 @@ package dev.evenkeel.architecture.offenders.model;
 import dev.evenkeel.architecture.offenders.wal.Downward;
 import org.jspecify.annotations.Nullable;
 
-/// Uses a package above its own.
+/// Violates the layering by using a package in a higher layer.
 public class Upward {
   @Nullable Downward[] above = {};
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.assertj.core.api.Assertions;
 
-/// One method per rule, each of which breaks it.
+/// Violates every rule on banned calls and synchronization, with one method per rule.
 class Banned {
   static long clocks() {
     return System.nanoTime();

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// Neighbours of the banned calls that are harmless.
+/// Harmless calls that resemble banned ones and must not be reported.
 class Permitted {
   private static final Set<String> TABLE = Set.of("a", "b");
 

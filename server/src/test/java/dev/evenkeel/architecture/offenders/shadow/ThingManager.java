@@ -1,4 +1,4 @@
 package dev.evenkeel.architecture.offenders.shadow;
 
-/// A vague name, in a package without package-info that is not on the map.
+/// A vaguely named class in an unlisted package that has no `package-info`.
 class ThingManager {}
