@@ -191,7 +191,7 @@ public final class Autoadmin implements AutoCloseable {
         new FormerPartitions(region.here(), splits, unneeded, environment.tasks());
     ends.add(former::close);
     former.start();
-    Upkeep upkeep = new Upkeep(setup, jobs, surveyor);
+    Upkeep upkeep = new Upkeep(environment, region, setup.router, jobs, surveyor, setup.evens);
     ends.add(upkeep::close);
     upkeep.start();
   }

@@ -5,6 +5,7 @@ import dev.evenkeel.autoadmin.Job.State;
 import dev.evenkeel.autoadmin.Job.Subject;
 import dev.evenkeel.catalogue.ReservedGroups;
 import dev.evenkeel.environment.Clock;
+import dev.evenkeel.environment.Environment;
 import dev.evenkeel.environment.Routine;
 import dev.evenkeel.message.Route;
 import dev.evenkeel.model.ApiException;
@@ -69,14 +70,14 @@ public final class Upkeep implements AutoCloseable {
   /// @param changes the change counter of the routes
   private record Seen(long changes, Set<Long> steady) {}
 
-  Upkeep(Autoadmin.Setup setup, Jobs jobs, Surveyor surveyor) {
-    this.evens = setup.evens();
-    this.region = setup.region();
+  Upkeep(Environment environment, RegionView region, RequestRouter router, Jobs jobs, Surveyor surveyor, boolean evens) {
+    this.evens = evens;
+    this.region = region;
     this.jobs = jobs;
     this.surveyor = surveyor;
-    this.router = setup.router();
-    this.clock = setup.environment().clock();
-    this.routine = new Routine(setup.environment().tasks(), "upkeep", LOOK, this::look);
+    this.router = router;
+    this.clock = environment.clock();
+    this.routine = new Routine(environment.tasks(), "upkeep", LOOK, this::look);
   }
 
   void start() {

@@ -17,7 +17,7 @@ final class Banner {
     return String.join(
         System.lineSeparator(),
         "",
-        "Evenkeel " + Program.Version.number() + ", ready" + age(),
+        "Evenkeel " + Version.number() + ", ready" + age(),
         "",
         "  endpoint   " + endpoint,
         "  browser    " + endpoint + "/console",

@@ -67,9 +67,9 @@ final class JobLines {
     boolean isBytes = text(job, "kind").equals("move");
     return 100 * Math.min(done, total) / total
         + " %, "
-        + (isBytes ? TablesCommand.size(done) : done)
+        + (isBytes ? ByteSizes.format(done) : done)
         + " of "
-        + (isBytes ? TablesCommand.size(total) : total);
+        + (isBytes ? ByteSizes.format(total) : total);
   }
 
   static String text(AttributeValue object, String name) {

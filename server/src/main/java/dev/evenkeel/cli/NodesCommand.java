@@ -50,7 +50,7 @@ final class NodesCommand extends TableTask {
               Answers.text(members.get("state")),
               Long.toString(Answers.number(members.get("replicas"))),
               Long.toString(Answers.number(members.get("leads"))),
-              TablesCommand.size(Answers.number(members.get("bytes"))),
+              ByteSizes.format(Answers.number(members.get("bytes"))),
               Answers.text(members.get("address"))));
     }
     return table;

@@ -66,7 +66,7 @@ final class PartitionsCommand extends PartitionTask {
       row.add(text(partition, "partition"));
       row.add(from.isEmpty() ? "start" : from);
       row.add(Long.toString(number(partition, "items")));
-      row.add(TablesCommand.size(number(partition, "bytes")));
+      row.add(ByteSizes.format(number(partition, "bytes")));
       zones.forEach(zone -> row.add(replicas(partition, zone)));
       table.add(row);
     }

@@ -24,7 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     description = "A replicated, DynamoDB-compatible database.",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true,
-    versionProvider = Program.Version.class)
+    versionProvider = Version.class)
 public final class Program implements Runnable {
   /// The replacement character that Java substitutes for input it cannot decode.
   private static final char UNREADABLE = '\uFFFD';
@@ -144,21 +144,5 @@ public final class Program implements Runnable {
 
   private static PrintWriter writer(PrintStream stream) {
     return new PrintWriter(stream, true, StandardCharsets.UTF_8);
-  }
-
-  /// Provides the version from the JAR manifest.
-  static final class Version implements IVersionProvider {
-    /// Returns the version number, or `development` if not running from a JAR.
-    static String number() {
-      String version = Program.class.getPackage().getImplementationVersion();
-      return version == null ? "development" : version;
-    }
-
-    @Override
-    public String[] getVersion() {
-      return new String[] {
-        "evenkeel " + number() + " (Java " + Runtime.version() + ")",
-      };
-    }
   }
 }

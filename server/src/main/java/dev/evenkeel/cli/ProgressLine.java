@@ -56,7 +56,7 @@ final class ProgressLine implements AutoCloseable {
     long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
     return millis < 1_000
         ? items
-        : items + ", " + TablesCommand.size(tally.bytes().get() * 1_000 / millis) + "/s";
+        : items + ", " + ByteSizes.format(tally.bytes().get() * 1_000 / millis) + "/s";
   }
 
   /// Prints a line above the progress line.

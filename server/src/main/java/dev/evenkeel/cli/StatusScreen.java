@@ -121,7 +121,7 @@ final class StatusScreen {
               JobLines.text(same.getFirst(), "state"),
               sum(same, "replicas"),
               sum(same, "leads"),
-              TablesCommand.size(total(same, "bytes"))));
+              ByteSizes.format(total(same, "bytes"))));
     });
     return table;
   }

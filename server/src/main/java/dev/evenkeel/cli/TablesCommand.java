@@ -30,8 +30,6 @@ import picocli.CommandLine.Parameters;
       "On AWS, item counts and sizes are updated only about every six hours.",
     })
 final class TablesCommand extends TableTask {
-  private static final int UNIT = 1024;
-  private static final List<String> UNITS = List.of("KB", "MB", "GB", "TB");
 
   @Parameters(
       index = "0",
@@ -73,7 +71,7 @@ final class TablesCommand extends TableTask {
                 name,
                 key(shape, shape.keys()),
                 Long.toString(shape.items()),
-                size(shape.bytes()),
+                ByteSizes.format(shape.bytes()),
                 shape.status()));
       }
     }
@@ -93,7 +91,7 @@ final class TablesCommand extends TableTask {
     lines.add(List.of("status", shape.status()));
     lines.add(List.of("key", key(shape, shape.keys())));
     lines.add(List.of("items", Long.toString(shape.items())));
-    lines.add(List.of("size", size(shape.bytes())));
+    lines.add(List.of("size", ByteSizes.format(shape.bytes())));
     shape.indexes().forEach((name, keys) -> lines.add(List.of("index", name, key(shape, keys))));
     return lines;
   }
@@ -108,19 +106,5 @@ final class TablesCommand extends TableTask {
                     ? name
                     : name + ":" + shape.types().get(name))
             .toList());
-  }
-
-  /// Formats a byte count for display, with about three digits.
-  static String size(long bytes) {
-    if (bytes < UNIT) {
-      return bytes + " B";
-    }
-    double size = bytes;
-    int unit = -1;
-    while (size >= UNIT && unit < UNITS.size() - 1) {
-      size /= UNIT;
-      unit++;
-    }
-    return String.format(Locale.ROOT, size < 10 ? "%.1f %s" : "%.0f %s", size, UNITS.get(unit));
   }
 }

@@ -238,6 +238,11 @@ public final class Database implements AutoCloseable {
     return archive;
   }
 
+  /// Creates the source of the `/status` report.
+  RegionStatus status(String region, Zones zones) {
+    return new RegionStatus(region, zones, nodes, this::indexes, fleet, archive);
+  }
+
   /// Returns the operator's view of the region's nodes and jobs.
   RegionFleet fleet() {
     return fleet;

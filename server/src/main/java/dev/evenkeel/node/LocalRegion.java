@@ -8,6 +8,7 @@ import dev.evenkeel.runtime.RealEnvironment;
 import dev.evenkeel.storage.CorruptStoreException;
 import dev.evenkeel.storagenode.NodeFile;
 import dev.evenkeel.storagenode.StorageNode;
+import dev.evenkeel.storagenode.StorageOptions;
 import dev.evenkeel.telemetry.Telemetry;
 import dev.evenkeel.wal.CorruptLogException;
 import java.io.IOException;
@@ -32,6 +33,7 @@ final class LocalRegion implements Region {
   private static final int ZONES_MAX = 3;
 
   private final Settings settings;
+  private final StorageOptions storage;
   private final Path directory;
   private final Telemetry telemetry;
   private final Ends ends;
@@ -45,8 +47,9 @@ final class LocalRegion implements Region {
   /// Creates the topology without opening any node.
   ///
   /// @param parts takes ownership of the environments, which outlive the nodes
-  LocalRegion(Settings settings, Path directory, Telemetry telemetry, Ends ends, Parts parts) {
+  LocalRegion(Settings settings, StorageOptions storage, Path directory, Telemetry telemetry, Ends ends, Parts parts) {
     this.settings = settings;
+    this.storage = storage;
     this.directory = directory;
     this.telemetry = telemetry;
     this.ends = ends;
@@ -75,7 +78,7 @@ final class LocalRegion implements Region {
         new LocalNode.Shared(
             settings.region(),
             zones(),
-            ArchiveRole.storage(settings),
+            storage,
             settings.inMemory() ? null : parts.add(StoreFolder.memory()),
             new LocalExchange<>(),
             telemetry,

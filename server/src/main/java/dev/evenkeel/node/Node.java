@@ -161,7 +161,7 @@ final class Node implements Launcher.Running {
       requireKeys(areHeard(region, accessKeys, environment));
     }
     region.ready();
-    RegionStatus status = new RegionStatus(settings.region(), region.zones(), database);
+    RegionStatus status = database.status(settings.region(), region.zones());
     RegionWatch watch =
         new RegionWatch(
             () -> status.health().report(database.verdicts().recent()),
@@ -228,7 +228,7 @@ final class Node implements Launcher.Running {
     RegionMember member = settings.member();
     Region.Ends ends = new Region.Ends(this::fatal, this::mustStop);
     return member == null
-        ? new LocalRegion(settings, directory, telemetry, ends, parts)
+        ? new LocalRegion(settings, ArchiveRole.storage(settings), directory, telemetry, ends, parts)
         : new RegionNode(
             new RegionNode.Setup(
                 settings.region(), member, directory, telemetry, ArchiveRole.storage(settings)),

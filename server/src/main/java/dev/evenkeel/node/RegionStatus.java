@@ -66,13 +66,13 @@ final class RegionStatus {
   private final RegionFleet fleet;
   private final ArchiveStatus archive;
 
-  RegionStatus(String region, Zones zones, Database database) {
+  RegionStatus(String region, Zones zones, List<StorageNode> nodes, Supplier<List<Propagator.Following>> indexes, RegionFleet fleet, ArchiveStatus archive) {
     this.region = region;
     this.zones = zones;
-    this.nodes = database.nodes();
-    this.indexes = database::indexes;
-    this.fleet = database.fleet();
-    this.archive = database.archive();
+    this.nodes = nodes;
+    this.indexes = indexes;
+    this.fleet = fleet;
+    this.archive = archive;
     this.health = new RegionHealth(zones, nodes, fleet);
   }
 

@@ -49,7 +49,7 @@ class ArchiveStatusTest {
 
   private String status(ZonedNode node) {
     Database database = Objects.requireNonNull(node.machine().service());
-    String json = new RegionStatus("local", calls.region().zones(), database).json(HEALTHY);
+    String json = database.status("local", calls.region().zones()).json(HEALTHY);
     return json.substring(json.indexOf("\"archive\":"));
   }
 

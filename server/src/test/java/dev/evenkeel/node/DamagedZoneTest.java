@@ -31,7 +31,7 @@ class DamagedZoneTest {
     try (Parts parts = new Parts()) {
       Region.Ends ends = new Region.Ends(_ -> {}, _ -> {});
       List<StorageNode> nodes =
-          new LocalRegion(settings, folder, new Telemetry(), ends, parts).open().nodes();
+          new LocalRegion(settings, ArchiveRole.storage(settings), folder, new Telemetry(), ends, parts).open().nodes();
       List<Long> identities = new ArrayList<>();
       for (StorageNode node : nodes) {
         identities.add(node.self());
@@ -82,7 +82,7 @@ class DamagedZoneTest {
     try (Parts parts = new Parts()) {
       Region.Ends ends = new Region.Ends(_ -> {}, why::add);
       List<StorageNode> nodes =
-          new LocalRegion(settings, folder, new Telemetry(), ends, parts).open().nodes();
+          new LocalRegion(settings, ArchiveRole.storage(settings), folder, new Telemetry(), ends, parts).open().nodes();
       ItemStore store = nodes.get(2).store();
       byte[] key = {1, 2, 3};
       try (Batch batch = store.batch()) {

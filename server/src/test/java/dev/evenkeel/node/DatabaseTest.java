@@ -133,7 +133,7 @@ class DatabaseTest {
 
   @Test
   void theStatusTellsOfGroupsAndOfIndexes() throws Exception {
-    RegionStatus status = new RegionStatus("local", new Zones(Map.of(1, "a")), database);
+    RegionStatus status = database.status("local", new Zones(Map.of(1, "a")));
     createMusic();
     assertThat(status.json(database.verdicts().fresh()))
         .startsWith("{\"region\":\"local\",\"nodes\":[{\"node\":1,")

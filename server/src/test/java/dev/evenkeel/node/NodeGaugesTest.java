@@ -27,7 +27,7 @@ class NodeGaugesTest {
   void open() throws Exception {
     Settings settings = new Settings("127.0.0.1", 0, Path.of("unused"), true, "local", 3);
     Region.Ends ends = new Region.Ends(_ -> {}, _ -> {});
-    nodes = new LocalRegion(settings, Path.of("unused"), telemetry, ends, parts).open().nodes();
+    nodes = new LocalRegion(settings, ArchiveRole.storage(settings), Path.of("unused"), telemetry, ends, parts).open().nodes();
     RegionStatus.meter(telemetry, nodes, new Zones(Map.of(1, "a", 2, "b", 3, "c")));
   }
 

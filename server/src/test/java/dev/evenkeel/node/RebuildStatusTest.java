@@ -53,7 +53,7 @@ class RebuildStatusTest {
     Database database = node.machine().service();
     return database == null
         ? ""
-        : new RegionStatus("local", region.zones(), database).json(verdict);
+        : database.status("local", region.zones()).json(verdict);
   }
 
   private static Set<String> groups(Pattern pattern, String status) {
