@@ -9,12 +9,12 @@ import io.netty.util.ReferenceCountUtil;
 
 /// Copies and sums each request body, then sends a fixed response.
 final class BareHandler extends ChannelInboundHandlerAdapter {
-  private final FixedAnswer answer;
+  private final FixedResponse fixedResponse;
   private final byte[] copy = new byte[64 * 1024];
   private long sum;
 
-  BareHandler(FixedAnswer answer) {
-    this.answer = answer;
+  BareHandler(FixedResponse fixedResponse) {
+    this.fixedResponse = fixedResponse;
   }
 
   /// Returns the sum of all body bytes, which keeps the copies from being optimized away.
@@ -30,7 +30,7 @@ final class BareHandler extends ChannelInboundHandlerAdapter {
         add(content.content());
       }
       if (message instanceof LastHttpContent) {
-        context.write(answer.response());
+        context.write(fixedResponse.response());
       }
     } finally {
       ReferenceCountUtil.release(message);
@@ -43,7 +43,8 @@ final class BareHandler extends ChannelInboundHandlerAdapter {
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // the client disconnects when it has finished measuring
+  @SuppressWarnings(
+      "FutureReturnValueIgnored") // the client disconnects when it has finished measuring
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     context.close();
   }

@@ -32,8 +32,8 @@ public final class Ceiling {
             Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     List<Channel> channels = new ArrayList<>();
     for (int i = 0; i + 1 < arguments.length; i += 2) {
-      FixedAnswer answer = FixedAnswer.parse(Files.readAllBytes(Path.of(arguments[i + 1])));
-      channels.add(serve(loops, Integer.parseInt(arguments[i]), answer));
+      FixedResponse response = FixedResponse.parse(Files.readAllBytes(Path.of(arguments[i + 1])));
+      channels.add(serve(loops, Integer.parseInt(arguments[i]), response));
     }
     System.out.println("ready");
     for (Channel channel : channels) {
@@ -41,7 +41,7 @@ public final class Ceiling {
     }
   }
 
-  private static Channel serve(EventLoopGroup loops, int port, FixedAnswer answer)
+  private static Channel serve(EventLoopGroup loops, int port, FixedResponse response)
       throws InterruptedException {
     return new ServerBootstrap()
         .group(loops)
@@ -53,7 +53,7 @@ public final class Ceiling {
             new ChannelInitializer<>() {
               @Override
               protected void initChannel(Channel channel) {
-                channel.pipeline().addLast(new HttpServerCodec(), new BareHandler(answer));
+                channel.pipeline().addLast(new HttpServerCodec(), new BareHandler(response));
               }
             })
         .bind(InetAddress.getLoopbackAddress(), port)

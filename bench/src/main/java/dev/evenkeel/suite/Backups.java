@@ -1,8 +1,8 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.Operation;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Operation;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
 /// items through BatchWriteItem.
 final class Backups {
   private static final long ITEMS = 200_000;
-  private static final double ANSWER_SECONDS_MAX = 2;
+  private static final double RESPONSE_SECONDS_MAX = 2;
   private static final double RESTORED_MIN = 3;
   private static final int ZONES = 3;
   private static final String SOURCE = "source";
   private static final Duration WAIT_MAX = Duration.ofMinutes(5);
   private static final long POLL_NANOS = 10_000_000;
-  private static final long REST_NANOS = 500_000_000;
+  private static final long IDLE_CHECK_NANOS = 500_000_000;
   private static final double IDLE = 0.1;
   private static final Pattern ARN = Pattern.compile("\"BackupArn\":\"([^\"]+)\"");
 
@@ -49,7 +49,7 @@ final class Backups {
         ARN.matcher(
             server.call(
                 "CreateBackup", "{\"TableName\":\"" + SOURCE + "\",\"BackupName\":\"backup\"}"));
-    double answered = seconds(from);
+    double responseSeconds = seconds(from);
     if (!arn.find()) {
       throw new BenchFailure("%s", "the CreateBackup response has no BackupArn");
     }
@@ -68,9 +68,9 @@ final class Backups {
     return List.of(
         new Figure(
             "CreateBackup response time",
-            Text.of("%.1f s", answered),
+            Text.of("%.1f s", responseSeconds),
             "≤ 2 s",
-            answered <= ANSWER_SECONDS_MAX,
+            responseSeconds <= RESPONSE_SECONDS_MAX,
             Text.of("%,d items of 1 KB; available after %.1f s", ITEMS, available)),
         rate());
   }
@@ -129,16 +129,16 @@ final class Backups {
     while (server.call("ListTables", "{}").contains("\"" + table + "\"")) {
       pause(from, table + " is not deleted");
     }
-    rest();
+    awaitIdle();
   }
 
   /// Waits until the server has finished cleaning up, which would otherwise slow down the next
   /// round.
-  private void rest() throws IOException {
-    long used = REST_NANOS;
-    while (used > REST_NANOS * IDLE) {
+  private void awaitIdle() throws IOException {
+    long used = IDLE_CHECK_NANOS;
+    while (used > IDLE_CHECK_NANOS * IDLE) {
       long before = server.process().cpuNanos();
-      LockSupport.parkNanos(REST_NANOS);
+      LockSupport.parkNanos(IDLE_CHECK_NANOS);
       used = server.process().cpuNanos() - before;
     }
   }
@@ -150,9 +150,9 @@ final class Backups {
     }
   }
 
-  private static void pause(long from, String otherwise) throws BenchFailure {
+  private static void pause(long from, String timeoutMessage) throws BenchFailure {
     if (System.nanoTime() - from > WAIT_MAX.toNanos()) {
-      throw new BenchFailure("%s after %s", otherwise, WAIT_MAX);
+      throw new BenchFailure("%s after %s", timeoutMessage, WAIT_MAX);
     }
     LockSupport.parkNanos(POLL_NANOS);
   }

@@ -2,8 +2,8 @@ package dev.evenkeel.suite;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,24 +50,24 @@ public final class BenchSuite {
     parts.put("query", few -> List.of(QueryPage.measure(plan, few)));
     parts.put("many", few -> ManyItems.measure(plan, few));
     parts.put("routers", _ -> Routers.measure(plan));
-    parts.put("emptied", _ -> Emptied.measure(plan));
+    parts.put("emptied", _ -> EmptyRouteCache.measure(plan));
     parts.put("indexes", few -> Indexes.measure(plan, few));
     parts.put("backups", _ -> Backups.measure(plan));
     parts.put("archiving", _ -> Archiving.measure(plan));
-    parts.put("against", _ -> Against.measure(plan, commit));
+    parts.put("against", _ -> CommitComparison.measure(plan, commit));
   }
 
   /// Runs the suite and prints the report.
   ///
   /// @param arguments the repository root, optionally followed by `--quick` for a short run,
-  ///     `--only=PART,PART` to select parts, and `--commit=COMMIT` for the `against` part
+  ///   `--only=PART,PART` to select parts, and `--commit=COMMIT` for the `against` part
   public static void main(String[] arguments) throws IOException {
     Path root = Path.of(arguments[0]).toAbsolutePath().normalize();
     Path work = root.resolve("bench/target/suite");
     boolean isQuick = false;
     Set<String> chosen = new TreeSet<>();
     String commit = "";
-    List<String> wrong = new ArrayList<>();
+    List<String> invalid = new ArrayList<>();
     for (String flag : Arrays.asList(arguments).subList(1, arguments.length)) {
       if (flag.equals("--quick")) {
         isQuick = true;
@@ -76,20 +76,20 @@ public final class BenchSuite {
       } else if (flag.startsWith(COMMIT)) {
         commit = flag.substring(COMMIT.length());
       } else {
-        wrong.add(flag);
+        invalid.add(flag);
       }
     }
     BenchSuite suite =
         new BenchSuite(isQuick ? Plan.quick(root, work) : Plan.full(root, work), chosen, commit);
-    chosen.stream().filter(name -> !suite.parts.containsKey(name)).forEach(wrong::add);
+    chosen.stream().filter(name -> !suite.parts.containsKey(name)).forEach(invalid::add);
     if (chosen.contains("against") == commit.isEmpty()) {
-      wrong.add("'against' without --commit, or vice versa");
+      invalid.add("'against' without --commit, or vice versa");
     }
-    if (!wrong.isEmpty()) {
+    if (!invalid.isEmpty()) {
       System.err.println(
           Text.of(
               "bench: options are --quick, --only=PART,PART of %s, and --commit=COMMIT; not %s",
-              String.join(", ", suite.parts.keySet()), String.join(" ", wrong)));
+              String.join(", ", suite.parts.keySet()), String.join(" ", invalid)));
       System.exit(2);
     }
     try {
@@ -109,8 +109,8 @@ public final class BenchSuite {
     try (Server few = Server.start(plan, "few")) {
       Load.of(few.process(), few.port(), Workload.LOAD, "few", plan.fewItems()).prepare();
       for (Map.Entry<String, Part> part : parts.entrySet()) {
-        boolean isUsual = chosen.isEmpty() && !EXTRA.contains(part.getKey());
-        if (isUsual || chosen.contains(part.getKey())) {
+        boolean isDefault = chosen.isEmpty() && !EXTRA.contains(part.getKey());
+        if (isDefault || chosen.contains(part.getKey())) {
           System.err.println("bench: " + part.getKey());
           figures.addAll(part.getValue().measure(few));
         }

@@ -2,7 +2,7 @@ package dev.evenkeel.suite;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.bench.BenchFailure;
+import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

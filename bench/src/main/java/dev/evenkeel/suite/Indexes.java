@@ -1,7 +1,7 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 final class Indexes {
   private static final double THROUGHPUT_MIN = 0.6;
   private static final double LAG_MILLIS_MAX = 100;
-  private static final double FILLED_PER_SECOND_MIN = 20_000;
+  private static final double BACKFILL_RATE_MIN = 20_000;
   private static final double FOREGROUND_MAX = 2;
   private static final int SMALL_ITEM_BYTES = 100;
 
@@ -23,7 +23,7 @@ final class Indexes {
   private static final double FOREGROUND_SHARE = 0.25;
 
   private static final Duration SLICE = Duration.ofSeconds(2);
-  private static final Duration FILLING_MAX = Duration.ofMinutes(5);
+  private static final Duration BACKFILL_MAX = Duration.ofMinutes(5);
   private static final Duration LAG_MAX = Duration.ofSeconds(30);
   private static final long POLL_NANOS = 1_000_000;
 
@@ -32,7 +32,7 @@ final class Indexes {
   private final List<Figure> figures = new ArrayList<>();
 
   /// When the new index was first seen as active.
-  private volatile long filledAt;
+  private volatile long backfilledAt;
 
   private Indexes(Plan plan, Server server) {
     this.plan = plan;
@@ -43,7 +43,7 @@ final class Indexes {
   static List<Figure> measure(Plan plan, Server server) throws IOException, BenchFailure {
     Indexes self = new Indexes(plan, server);
     self.writes();
-    self.filling();
+    self.backfill();
     return self.figures;
   }
 
@@ -111,7 +111,7 @@ final class Indexes {
     return (System.nanoTime() - from) / 1e6;
   }
 
-  private void filling() throws IOException, BenchFailure {
+  private void backfill() throws IOException, BenchFailure {
     Load load =
         Load.of(server.process(), server.port(), Workload.LOAD, "filled", plan.smallItems())
             .withItemBytes(SMALL_ITEM_BYTES);
@@ -125,13 +125,13 @@ final class Indexes {
     }
     long from = System.nanoTime();
     server.call("UpdateTable", addition());
-    CompletableFuture<Void> filling = inBackground(this::awaitFilled);
+    CompletableFuture<Void> backfill = inBackground(this::awaitBackfill);
     List<Load.Sample> during = new ArrayList<>();
     do {
       during.add(foreground.run(SLICE, rate));
-    } while (!filling.isDone());
-    join(filling);
-    double seconds = (filledAt - from) / 1e9;
+    } while (!backfill.isDone());
+    join(backfill);
+    double seconds = (backfilledAt - from) / 1e9;
     double perSecond = plan.smallItems() / seconds;
     double before = Median.of(normal, each -> each.millis(99));
     double meanwhile = Median.of(during, each -> each.millis(99));
@@ -140,7 +140,7 @@ final class Indexes {
             "backfill of a new global index, 100-byte items",
             Text.of("%,.0f items/s", perSecond),
             "≥ 20,000/s",
-            perSecond >= FILLED_PER_SECOND_MIN,
+            perSecond >= BACKFILL_RATE_MIN,
             Text.of("%,d items in %.1f s, %,.0f PutItem/s due", plan.smallItems(), seconds, rate)));
     figures.add(
         new Figure(
@@ -151,17 +151,17 @@ final class Indexes {
             Text.of("%.1f ms, before %.1f ms", meanwhile, before)));
   }
 
-  private void awaitFilled() throws IOException, BenchFailure {
-    long deadline = System.nanoTime() + FILLING_MAX.toNanos();
+  private void awaitBackfill() throws IOException, BenchFailure {
+    long deadline = System.nanoTime() + BACKFILL_MAX.toNanos();
     while (!server
         .call("DescribeTable", "{\"TableName\":\"filled\"}")
         .contains("\"IndexStatus\":\"ACTIVE\"")) {
       if (System.nanoTime() - deadline > 0) {
-        throw new BenchFailure("index backfill did not finish within %s", FILLING_MAX);
+        throw new BenchFailure("index backfill did not finish within %s", BACKFILL_MAX);
       }
       LockSupport.parkNanos(50 * POLL_NANOS);
     }
-    filledAt = System.nanoTime();
+    backfilledAt = System.nanoTime();
   }
 
   private static String addition() {
@@ -173,17 +173,17 @@ final class Indexes {
   }
 
   /// Creates a table with an index on the given attribute.
-  private void create(String table, String by) throws IOException, BenchFailure {
+  private void create(String table, String keyAttribute) throws IOException, BenchFailure {
     server.call(
         "CreateTable",
         "{\"TableName\":\""
             + table
             + "\",\"BillingMode\":\"PAY_PER_REQUEST\",\"AttributeDefinitions\":["
             + attribute("pk")
-            + (by.equals("pk") ? "" : "," + attribute(by))
+            + (keyAttribute.equals("pk") ? "" : "," + attribute(keyAttribute))
             + "],\"KeySchema\":[{\"AttributeName\":\"pk\",\"KeyType\":\"HASH\"}],"
             + "\"GlobalSecondaryIndexes\":["
-            + index(by)
+            + index(keyAttribute)
             + "]}");
   }
 
@@ -191,9 +191,9 @@ final class Indexes {
     return "{\"AttributeName\":\"" + name + "\",\"AttributeType\":\"S\"}";
   }
 
-  private static String index(String by) {
+  private static String index(String keyAttribute) {
     return "{\"IndexName\":\"index\",\"KeySchema\":[{\"AttributeName\":\""
-        + by
+        + keyAttribute
         + "\",\"KeyType\":\"HASH\"}],\"Projection\":{\"ProjectionType\":\"ALL\"}}";
   }
 

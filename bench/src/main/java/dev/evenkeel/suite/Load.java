@@ -1,10 +1,10 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.Bench;
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.BenchOptions;
-import dev.evenkeel.bench.BenchResult;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.Bench;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.BenchOptions;
+import dev.evenkeel.tools.bench.BenchResult;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -98,7 +98,7 @@ record Load(ChildProcess process, BenchOptions options) {
   }
 
   /// Runs a finite workload to completion on the given number of connections.
-  Sample runToItsEnd(int connections) throws BenchFailure, IOException {
+  Sample runToCompletion(int connections) throws BenchFailure, IOException {
     return run(pace(connections, 0, Duration.ZERO));
   }
 

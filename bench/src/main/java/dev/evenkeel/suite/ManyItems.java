@@ -1,8 +1,8 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.Operation;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Operation;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.util.List;
 
@@ -41,15 +41,15 @@ final class ManyItems {
             SPREAD_MIN));
   }
 
-  private Figure figure(String name, Workload workload, int items, double least)
+  private Figure figure(String name, Workload workload, int items, double minRatio)
       throws IOException, BenchFailure {
     Rounds rounds = Rounds.of(plan, load(Workload.WRITE_ONLY, TABLE), load(workload, TABLE));
     double ratio = items * rounds.throughputRatio();
     return new Figure(
         "items/s of " + name + ", against PutItem",
         Text.of("%.2f ×", ratio),
-        Text.of("≥ %.1f ×", least),
-        ratio >= least,
+        Text.of("≥ %.1f ×", minRatio),
+        ratio >= minRatio,
         rounds.throughputDetail("PutItem", "requests") + conflicts(rounds));
   }
 

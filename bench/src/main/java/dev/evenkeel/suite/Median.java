@@ -9,8 +9,8 @@ final class Median {
   private Median() {}
 
   /// Returns the median of `value` over a non-empty collection.
-  static <T> double of(Collection<T> things, ToDoubleFunction<T> value) {
-    double[] sorted = things.stream().mapToDouble(value).sorted().toArray();
+  static <T> double of(Collection<T> elements, ToDoubleFunction<T> value) {
+    double[] sorted = elements.stream().mapToDouble(value).sorted().toArray();
     int middle = sorted.length / 2;
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }

@@ -67,8 +67,8 @@ record Plan(
   }
 
   /// Returns a copy with the given number of rounds per comparison.
-  Plan withRounds(int more) {
+  Plan withRounds(int count) {
     return new Plan(
-        root, work, starts, warmup, more, round, halfLoad, fewItems, manyItems, smallItems);
+        root, work, starts, warmup, count, round, halfLoad, fewItems, manyItems, smallItems);
   }
 }

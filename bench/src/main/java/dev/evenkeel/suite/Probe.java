@@ -27,7 +27,7 @@ final class Probe {
   }
 
   /// Whether the endpoint responds to a request successfully.
-  static boolean answers(int port) {
+  static boolean responds(int port) {
     try {
       return new String(exchange(port, "ListTables", "{}"), ISO_8859_1).startsWith("HTTP/1.1 200");
     } catch (IOException _) {
@@ -76,12 +76,12 @@ final class Probe {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     int size = Integer.MAX_VALUE;
     while (bytes.size() < size) {
-      byte[] piece = new byte[8_192];
-      int count = in.read(piece);
+      byte[] chunk = new byte[8_192];
+      int count = in.read(chunk);
       if (count < 0) {
         throw new IOException("connection closed within a response");
       }
-      bytes.write(piece, 0, count);
+      bytes.write(chunk, 0, count);
       size = size(bytes.toString(ISO_8859_1));
     }
     return bytes.toByteArray();

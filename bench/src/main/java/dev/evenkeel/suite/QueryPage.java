@@ -1,7 +1,7 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,10 +25,10 @@ final class QueryPage {
         Load.of(server.process(), server.port(), Workload.QUERY, TABLE, plan.fewItems())
             .withCollection(ITEMS);
     load.prepare();
-    Path answer = server.answer(plan, "Query", BODY);
+    Path response = server.recordResponse(plan, "Query", BODY);
     int port = Probe.freePort();
-    List<String> answers = List.of(Integer.toString(port), answer.toString());
-    try (ChildProcess ceiling = Server.startCeiling(plan, server, answers)) {
+    List<String> responses = List.of(Integer.toString(port), response.toString());
+    try (ChildProcess ceiling = Server.startCeiling(plan, server, responses)) {
       Load bare =
           Load.of(ceiling, port, Workload.QUERY, TABLE, plan.fewItems()).withCollection(ITEMS);
       Rounds rounds = Rounds.of(plan, bare, load);

@@ -20,10 +20,10 @@ final class Rates {
   private final List<String> counters;
   private final long stepNanos;
   private final int steps;
-  private final long begun = System.nanoTime();
+  private final long startNanos = System.nanoTime();
 
   /// Counter values by elapsed time. Samples can be late when the nodes are busy.
-  private final NavigableMap<Long, double[]> seen = new TreeMap<>();
+  private final NavigableMap<Long, double[]> samples = new TreeMap<>();
 
   private final CompletableFuture<Void> end;
 
@@ -37,12 +37,12 @@ final class Rates {
 
   private void run() {
     try {
-      seen.put(0L, region.totals(counters));
-      while (seen.lastKey() < steps * stepNanos) {
-        long next = (seen.lastKey() / stepNanos + 1) * stepNanos;
-        LockSupport.parkNanos(begun + next - System.nanoTime());
+      samples.put(0L, region.totals(counters));
+      while (samples.lastKey() < steps * stepNanos) {
+        long next = (samples.lastKey() / stepNanos + 1) * stepNanos;
+        LockSupport.parkNanos(startNanos + next - System.nanoTime());
         double[] totals = region.totals(counters);
-        seen.put(System.nanoTime() - begun, totals);
+        samples.put(System.nanoTime() - startNanos, totals);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -60,23 +60,24 @@ final class Rates {
   }
 
   private double[] perSecond(String counter) {
-    int which = counters.indexOf(counter);
+    int counterIndex = counters.indexOf(counter);
     double[] rates = new double[steps];
     for (int step = 0; step < steps; step++) {
-      double grown = at((step + 1) * stepNanos, which) - at(step * stepNanos, which);
+      double grown = at((step + 1) * stepNanos, counterIndex) - at(step * stepNanos, counterIndex);
       rates[step] = grown * 1e9 / stepNanos;
     }
     return rates;
   }
 
   /// Returns a counter's value at the given time, interpolating linearly between samples.
-  private double at(long time, int which) {
-    Map.Entry<Long, double[]> before = Objects.requireNonNull(seen.floorEntry(time));
-    Map.@Nullable Entry<Long, double[]> after = seen.higherEntry(time);
+  private double at(long time, int counterIndex) {
+    Map.Entry<Long, double[]> before = Objects.requireNonNull(samples.floorEntry(time));
+    Map.@Nullable Entry<Long, double[]> after = samples.higherEntry(time);
     if (after == null) {
-      return before.getValue()[which];
+      return before.getValue()[counterIndex];
     }
     double part = (double) (time - before.getKey()) / (after.getKey() - before.getKey());
-    return before.getValue()[which] + part * (after.getValue()[which] - before.getValue()[which]);
+    return before.getValue()[counterIndex]
+        + part * (after.getValue()[counterIndex] - before.getValue()[counterIndex]);
   }
 }

@@ -1,7 +1,7 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,7 +39,7 @@ final class Region implements AutoCloseable {
     for (int node = 1; node <= size; node++) {
       List<String> own = new ArrayList<>(flags);
       own.addAll(List.of("--node", Integer.toString(node), "--nodes", String.join(",", all)));
-      nodes.add(Server.begin(plan, name + node, own));
+      nodes.add(Server.launch(plan, name + node, own));
     }
     routerFlags = new ArrayList<>(flags);
     routerFlags.addAll(
@@ -96,7 +96,7 @@ final class Region implements AutoCloseable {
   /// Stops the router and starts a new one on the same port, without waiting for it to be ready.
   void replaceRouter() throws IOException {
     router.close();
-    router = Server.begin(plan, name + "-router", router.port(), routerFlags);
+    router = Server.launch(plan, name + "-router", router.port(), routerFlags);
   }
 
   /// Returns the sum of an unlabeled counter over all nodes, or 0 if they do not export it.
@@ -108,8 +108,8 @@ final class Region implements AutoCloseable {
   double[] totals(List<String> counters) throws IOException {
     double[] totals = new double[counters.size()];
     for (Server node : nodes) {
-      double[] figures = node.metrics(counters);
-      Arrays.setAll(totals, i -> totals[i] + figures[i]);
+      double[] values = node.metrics(counters);
+      Arrays.setAll(totals, i -> totals[i] + values[i]);
     }
     return totals;
   }

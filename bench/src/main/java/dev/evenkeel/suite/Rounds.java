@@ -1,6 +1,6 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
+import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

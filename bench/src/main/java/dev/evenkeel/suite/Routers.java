@@ -1,7 +1,7 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,11 +13,11 @@ final class Routers {
   private static final int NODES = 3;
   private static final double COST_MAX = 2.2;
   private static final double THROUGHPUT_MIN = 0.9;
-  private static final double QUESTIONS_APART = 0.05;
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final double QUERY_RATE_TOLERANCE = 0.05;
+  private static final Duration SAMPLE_TIME = Duration.ofSeconds(1);
 
   /// The counter of queries served by MemDS.
-  static final String QUESTIONS = "evenkeel_memds_answers_total";
+  static final String MEMDS_QUERIES = "evenkeel_memds_answers_total";
 
   private final Plan plan;
   private final Region region;
@@ -33,7 +33,7 @@ final class Routers {
       figures.add(new Routers(plan, alone).cost());
     }
     try (Region shared = new Region(plan, "shared", NODES, Region.COUNTING)) {
-      figures.addAll(new Routers(plan, shared).forgetting());
+      figures.addAll(new Routers(plan, shared).emptyCache());
     }
     return figures;
   }
@@ -69,27 +69,27 @@ final class Routers {
 
   /// Alternates between one second of load with a warm route cache and one second that starts with
   /// an empty cache.
-  private List<Figure> forgetting() throws IOException, BenchFailure {
+  private List<Figure> emptyCache() throws IOException, BenchFailure {
     Load load = region.load(region.router(), Workload.GET);
     load.run(plan.warmup());
     int rounds = Plan.PAIRS;
     double[] before = new double[rounds];
     double[] after = new double[rounds];
-    double[] asked = new double[rounds];
-    double[] askedAfter = new double[rounds];
+    double[] queries = new double[rounds];
+    double[] queriesAfter = new double[rounds];
     for (int round = 0; round < rounds; round++) {
-      double answers = region.total(QUESTIONS);
-      Load.Sample sample = load.run(LOOK);
+      double initial = region.total(MEMDS_QUERIES);
+      Load.Sample sample = load.run(SAMPLE_TIME);
       before[round] = sample.throughput();
-      double then = region.total(QUESTIONS);
-      asked[round] = (then - answers) / sample.result().operations();
+      double then = region.total(MEMDS_QUERIES);
+      queries[round] = (then - initial) / sample.result().operations();
       region.forgetRoutes();
-      Load.Sample next = load.run(LOOK);
+      Load.Sample next = load.run(SAMPLE_TIME);
       after[round] = next.throughput();
-      askedAfter[round] = (region.total(QUESTIONS) - then) / next.result().operations();
+      queriesAfter[round] = (region.total(MEMDS_QUERIES) - then) / next.result().operations();
     }
     double throughput = Median.ofRatios(after, before);
-    double questions = Median.ofRatios(askedAfter, asked);
+    double queryRatio = Median.ofRatios(queriesAfter, queries);
     return List.of(
         new Figure(
             "throughput of GetItem in the second after the route cache is cleared",
@@ -99,9 +99,9 @@ final class Routers {
             Text.of("before %s/s, after %s/s", Text.range(before), Text.range(after))),
         new Figure(
             "MemDS queries per request in that second, against before",
-            Text.of("%.3f ×", questions),
+            Text.of("%.3f ×", queryRatio),
             "± 5 %",
-            Math.abs(questions - 1) <= QUESTIONS_APART,
-            Text.of("before %s, after %s", Text.range(asked), Text.range(askedAfter))));
+            Math.abs(queryRatio - 1) <= QUERY_RATE_TOLERANCE,
+            Text.of("before %s, after %s", Text.range(queries), Text.range(queriesAfter))));
   }
 }

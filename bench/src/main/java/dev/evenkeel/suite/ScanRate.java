@@ -1,8 +1,8 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.BenchResult;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.BenchResult;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ final class ScanRate {
       throws IOException, BenchFailure {
     List<BenchResult> results = new ArrayList<>();
     for (int round = -2; round < plan.rounds(); round++) {
-      BenchResult result = load.runToItsEnd(segments).result();
+      BenchResult result = load.runToCompletion(segments).result();
       if (result.scannedItems() != plan.smallItems()) {
         throw new BenchFailure(
             "a Scan saw %d of %d items", result.scannedItems(), plan.smallItems());

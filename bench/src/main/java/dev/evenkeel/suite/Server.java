@@ -2,7 +2,7 @@ package dev.evenkeel.suite;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.bench.BenchFailure;
+import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -15,8 +15,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /// A server started as users start it: a child process running `./evenkeel start`.
 ///
-/// @param firstAnswer the time from just before `exec` to the first successful request
-record Server(ChildProcess process, int port, Duration firstAnswer) implements AutoCloseable {
+/// @param timeToFirstResponse the time from just before `exec` to the first successful request
+record Server(ChildProcess process, int port, Duration timeToFirstResponse)
+    implements AutoCloseable {
   private static final Duration START_MAX = Duration.ofMinutes(3);
   private static final long POLL_NANOS = 5_000_000;
 
@@ -33,18 +34,18 @@ record Server(ChildProcess process, int port, Duration firstAnswer) implements A
   /// Starts a server with the given flags and waits until it responds.
   static Server start(Plan plan, String data, List<String> flags) throws IOException, BenchFailure {
     long from = System.nanoTime();
-    Server server = begin(plan, data, flags);
+    Server server = launch(plan, data, flags);
     await(server.process, server.port);
     return new Server(server.process, server.port, Duration.ofNanos(System.nanoTime() - from));
   }
 
   /// Launches a server on a free port without waiting for it to respond.
-  static Server begin(Plan plan, String data, List<String> flags) throws IOException {
-    return begin(plan, data, Probe.freePort(), flags);
+  static Server launch(Plan plan, String data, List<String> flags) throws IOException {
+    return launch(plan, data, Probe.freePort(), flags);
   }
 
   /// Launches a server on the given port without waiting for it to respond.
-  static Server begin(Plan plan, String data, int port, List<String> flags) throws IOException {
+  static Server launch(Plan plan, String data, int port, List<String> flags) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(plan.root().resolve("evenkeel").toString());
     command.addAll(List.of("start", "--port", Integer.toString(port)));
@@ -56,22 +57,22 @@ record Server(ChildProcess process, int port, Duration firstAnswer) implements A
 
   /// Starts the ceiling server with recorded responses and the JVM options of `like`.
   ///
-  /// @param portsAndAnswers pairs of a port and the file that contains its response
-  static ChildProcess startCeiling(Plan plan, Server like, List<String> portsAndAnswers)
+  /// @param portsAndResponses pairs of a port and the file that contains its response
+  static ChildProcess startCeiling(Plan plan, Server like, List<String> portsAndResponses)
       throws IOException, BenchFailure {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(like.process().jvmOptions());
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add("dev.evenkeel.ceiling.Ceiling");
-    command.addAll(portsAndAnswers);
+    command.addAll(portsAndResponses);
     ChildProcess process = ChildProcess.start(command, plan.work().resolve("ceiling.log"));
-    await(process, Integer.parseInt(portsAndAnswers.getFirst()));
+    await(process, Integer.parseInt(portsAndResponses.getFirst()));
     return process;
   }
 
   /// Saves the server's response to a request in a file, for the ceiling server to replay.
-  Path answer(Plan plan, String operation, String body) throws IOException {
+  Path recordResponse(Plan plan, String operation, String body) throws IOException {
     Path file = plan.work().resolve(operation + ".http");
     Files.write(file, Probe.exchange(port, operation, body));
     return file;
@@ -89,22 +90,22 @@ record Server(ChildProcess process, int port, Duration firstAnswer) implements A
   /// Returns the values of the named unlabeled metrics in the given order, with 0 for a missing
   /// metric.
   double[] metrics(List<String> names) throws IOException {
-    double[] figures = new double[names.size()];
+    double[] values = new double[names.size()];
     try (InputStream in =
         URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
       for (String line : new String(in.readAllBytes(), UTF_8).lines().toList()) {
         String[] parts = line.split(" ", 2);
         if (names.contains(parts[0])) {
-          figures[names.indexOf(parts[0])] = Double.parseDouble(parts[1]);
+          values[names.indexOf(parts[0])] = Double.parseDouble(parts[1]);
         }
       }
     }
-    return figures;
+    return values;
   }
 
   private static void await(ChildProcess process, int port) throws IOException, BenchFailure {
     long deadline = System.nanoTime() + START_MAX.toNanos();
-    while (!Probe.answers(port)) {
+    while (!Probe.responds(port)) {
       if (!process.isAlive() || System.nanoTime() - deadline > 0) {
         String output = process.output();
         process.close();

@@ -1,7 +1,7 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,8 +31,10 @@ final class SingleItem {
     SingleItem self = new SingleItem(plan, server);
     int getPort = Probe.freePort();
     int putPort = Probe.freePort();
-    Path get = server.answer(plan, "GetItem", "{\"TableName\":\"few\",\"Key\":" + KEY + "}");
-    Path put = server.answer(plan, "PutItem", "{\"TableName\":\"answers\",\"Item\":" + KEY + "}");
+    Path get =
+        server.recordResponse(plan, "GetItem", "{\"TableName\":\"few\",\"Key\":" + KEY + "}");
+    Path put =
+        server.recordResponse(plan, "PutItem", "{\"TableName\":\"answers\",\"Item\":" + KEY + "}");
     List<String> ports =
         List.of(
             Integer.toString(getPort), get.toString(), Integer.toString(putPort), put.toString());

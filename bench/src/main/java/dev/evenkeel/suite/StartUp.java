@@ -1,6 +1,6 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
+import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class StartUp {
     List<Double> megabytes = new ArrayList<>();
     for (int i = 0; i < plan.starts(); i++) {
       try (Server server = Server.start(plan, "start-" + i, 3)) {
-        seconds.add(server.firstAnswer().toNanos() / 1e9);
+        seconds.add(server.timeToFirstResponse().toNanos() / 1e9);
         LockSupport.parkNanos(SETTLE.toNanos());
         megabytes.add(server.process().residentBytes() / 1e6);
       }

@@ -24,8 +24,8 @@ final class SteadyLoad {
   private final long pauseNanos;
 
   private final long stepNanos;
-  private final long begun = System.nanoTime();
-  private final AtomicLongArray answered;
+  private final long startNanos = System.nanoTime();
+  private final AtomicLongArray completed;
   private final AtomicLongArray slowestNanos;
   private final List<Thread> clients = new ArrayList<>();
 
@@ -40,10 +40,10 @@ final class SteadyLoad {
     this.pauseNanos = Duration.ofSeconds(1).toNanos() * CLIENTS / rate;
     this.stepNanos = step.toNanos();
     int steps = (int) length.dividedBy(step);
-    this.answered = new AtomicLongArray(steps);
+    this.completed = new AtomicLongArray(steps);
     this.slowestNanos = new AtomicLongArray(steps);
     for (int client = 0; client < CLIENTS; client++) {
-      long first = begun + pauseNanos * client / CLIENTS;
+      long first = startNanos + pauseNanos * client / CLIENTS;
       clients.add(Thread.ofVirtual().start(() -> run(first)));
     }
   }
@@ -51,7 +51,7 @@ final class SteadyLoad {
   private void run(long first) {
     Socket socket = new Socket();
     long due = first;
-    while (due - begun < stepNanos * answered.length()) {
+    while (due - startNanos < stepNanos * completed.length()) {
       LockSupport.parkNanos(due - System.nanoTime());
       long sent = System.nanoTime();
       if (sent - due < 0) {
@@ -79,11 +79,11 @@ final class SteadyLoad {
         table, ThreadLocalRandom.current().nextLong(items));
   }
 
-  private void count(long sent, String answer) {
+  private void count(long sent, String response) {
     long now = System.nanoTime();
-    int step = (int) ((now - begun) / stepNanos);
-    if (step < answered.length() && answer.startsWith("HTTP/1.1 200")) {
-      answered.incrementAndGet(step);
+    int step = (int) ((now - startNanos) / stepNanos);
+    if (step < completed.length() && response.startsWith("HTTP/1.1 200")) {
+      completed.incrementAndGet(step);
       slowestNanos.accumulateAndGet(step, now - sent, Math::max);
     }
   }
@@ -98,18 +98,18 @@ final class SteadyLoad {
 
   /// Waits until the given time after the start of the run.
   void await(Duration time) {
-    long until = begun + time.toNanos();
-    for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
+    long deadline = startNanos + time.toNanos();
+    for (long left = deadline - System.nanoTime(); left > 0; left = deadline - System.nanoTime()) {
       LockSupport.parkNanos(left);
     }
   }
 
   /// Waits for the run to finish and returns the successful requests per second for each step.
-  double[] answeredPerSecond() throws IOException {
-    end();
-    double[] rates = new double[answered.length()];
+  double[] completedPerSecond() throws IOException {
+    awaitEnd();
+    double[] rates = new double[completed.length()];
     for (int step = 0; step < rates.length; step++) {
-      rates[step] = answered.get(step) * 1e9 / stepNanos;
+      rates[step] = completed.get(step) * 1e9 / stepNanos;
     }
     return rates;
   }
@@ -117,8 +117,8 @@ final class SteadyLoad {
   /// Waits for the run to finish and returns the highest latency among the responses received in
   /// each step.
   double[] slowestMillis() throws IOException {
-    end();
-    double[] millis = new double[answered.length()];
+    awaitEnd();
+    double[] millis = new double[completed.length()];
     for (int step = 0; step < millis.length; step++) {
       millis[step] = slowestNanos.get(step) / 1e6;
     }
@@ -126,7 +126,7 @@ final class SteadyLoad {
   }
 
   /// Waits for the run to finish.
-  void end() throws IOException {
+  void awaitEnd() throws IOException {
     try {
       for (Thread client : clients) {
         client.join();

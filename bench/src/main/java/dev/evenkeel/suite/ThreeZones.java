@@ -1,7 +1,7 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.bench.BenchFailure;
-import dev.evenkeel.bench.Workload;
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.util.List;
 
@@ -29,12 +29,12 @@ final class ThreeZones {
         Load.of(three.process(), three.port(), workload, "few", plan.fewItems()));
   }
 
-  private static Figure figure(String operation, double least, Rounds rounds) {
+  private static Figure figure(String operation, double minRatio, Rounds rounds) {
     return new Figure(
         "throughput of " + operation + ", 64 connections, three zones against one",
         Text.of("%.2f ×", rounds.throughputRatio()),
-        Text.of("≥ %.1f ×", least),
-        rounds.throughputRatio() >= least,
+        Text.of("≥ %.1f ×", minRatio),
+        rounds.throughputRatio() >= minRatio,
         rounds.throughputDetail("one", "three") + "; CPU " + rounds.cpuDetail("one", "three"));
   }
 }

@@ -11,9 +11,9 @@
 /// - [ManyItems]: batches and transactions against single-item writes
 /// - [Indexes]: write cost, lag and backfill rate of a global index
 /// - [Routers]: the cost of a separate router process
-/// - [Emptied]: the impact of clearing a router's route cache
+/// - [EmptyRouteCache]: the impact of clearing a router's route cache
 /// - [Backups]: restoring a table against writing it
-/// - [Against]: GetItem in this checkout against another commit
+/// - [CommitComparison]: GetItem in this checkout against another commit
 ///
 /// The main metric is the **CPU time of the server process** per operation. It is read from `/proc`
 /// and covers user and system time, including garbage collection, compilation, flushes and

@@ -17,8 +17,8 @@ class CeilingTest {
   private static final String REQUEST = "POST / HTTP/1.1\r\nContent-Length: 3\r\n\r\nabc";
 
   @Test
-  void answersEveryRequestWithTheVeryBytesThatWereRecorded() {
-    BareHandler handler = new BareHandler(FixedAnswer.parse(RESPONSE.getBytes(ISO_8859_1)));
+  void respondsToEveryRequestWithTheRecordedBytes() {
+    BareHandler handler = new BareHandler(FixedResponse.parse(RESPONSE.getBytes(ISO_8859_1)));
     EmbeddedChannel channel = new EmbeddedChannel(new HttpServerCodec(), handler);
     for (int request = 1; request <= 3; request++) {
       channel.writeInbound(Unpooled.copiedBuffer(REQUEST, ISO_8859_1));
@@ -28,9 +28,10 @@ class CeilingTest {
   }
 
   @Test
-  void refusesToServeAnError() {
+  void rejectsRecordedErrorResponse() {
     byte[] error = RESPONSE.replace("200 OK", "400 Bad Request").getBytes(ISO_8859_1);
-    assertThatThrownBy(() -> FixedAnswer.parse(error)).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> FixedResponse.parse(error))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 
   private static String sent(EmbeddedChannel channel) {

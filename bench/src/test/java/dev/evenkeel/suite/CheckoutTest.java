@@ -3,7 +3,7 @@ package dev.evenkeel.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.bench.BenchFailure;
+import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,15 +15,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests checking out another commit in a separate worktree.
 class CheckoutTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private Path repository;
   private Plan plan;
 
   /// Creates a repository whose `evenkeel` launcher is a stub script, so that nothing is built.
   @BeforeEach
-  void begin() throws IOException, InterruptedException {
-    repository = folder.resolve("repository");
-    plan = Plan.quick(repository, folder.resolve("work"));
+  void setUp() throws IOException, InterruptedException {
+    repository = directory.resolve("repository");
+    plan = Plan.quick(repository, directory.resolve("work"));
     Files.createDirectories(repository);
     git("init", "--quiet");
     commit("exit 0");
@@ -44,7 +44,7 @@ class CheckoutTest {
   }
 
   @Test
-  void isThereUntilItIsClosed() throws IOException, BenchFailure, InterruptedException {
+  void existsUntilClosed() throws IOException, BenchFailure, InterruptedException {
     commit("exit 1");
     Path root;
     try (Checkout before = Checkout.of(plan, "HEAD~1")) {
@@ -56,7 +56,7 @@ class CheckoutTest {
   }
 
   @Test
-  void oneThatWasLeftIsTakenAnew() throws IOException, BenchFailure {
+  void replacesLeftoverWorktree() throws IOException, BenchFailure {
     Path left = Checkout.of(plan, "HEAD").root();
     try (Checkout again = Checkout.of(plan, "HEAD")) {
       assertThat(again.root()).isEqualTo(left).exists();
@@ -64,7 +64,7 @@ class CheckoutTest {
   }
 
   @Test
-  void whatIsNotInTheHistoryOrCannotBeBuiltIsRefused() throws IOException, InterruptedException {
+  void rejectsUnknownOrUnbuildableCommit() throws IOException, InterruptedException {
     assertThat(Checkout.isKnown(repository, "da35b56")).isFalse();
     assertThatThrownBy(() -> Checkout.of(plan, "da35b56"))
         .isInstanceOf(BenchFailure.class)

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class MedianTest {
   @Test
-  void isTheMiddleOrTheMeanOfTheTwoInTheMiddle() {
+  void handlesOddAndEvenCounts() {
     assertThat(Median.of(List.of(9, 1, 5), Integer::doubleValue)).isEqualTo(5);
     assertThat(Median.of(List.of(9, 1, 5, 7), Integer::doubleValue)).isEqualTo(6);
   }

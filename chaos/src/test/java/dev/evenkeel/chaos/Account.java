@@ -11,7 +11,7 @@ record Account(int number) {
   static final int SETS = 20;
   static final int SET_SIZE = 50;
   static final int ALL = SETS * SET_SIZE;
-  static final int BALANCE_FIRST = 100;
+  static final int INITIAL_BALANCE = 100;
   static final List<String> TABLES = List.of("bank-1", "bank-2");
 
   static Account of(int set, int member) {
@@ -20,14 +20,14 @@ record Account(int number) {
 
   /// Returns the account that an item represents.
   static Account of(Object item) {
-    return new Account(Integer.parseInt((String) need(item, "name", "S")));
+    return new Account(Integer.parseInt((String) require(item, "name", "S")));
   }
 
   static long balance(Object item) {
-    return Long.parseLong((String) need(item, "balance", "N"));
+    return Long.parseLong((String) require(item, "balance", "N"));
   }
 
-  private static Object need(Object item, String... path) {
+  private static Object require(Object item, String... path) {
     return Objects.requireNonNull(Json.at(item, path), "an account without " + path[0]);
   }
 
@@ -36,7 +36,7 @@ record Account(int number) {
   }
 
   /// Returns the `TableName` and `Key` members of a request for this account.
-  String place() {
+  String tableAndKey() {
     return "\"TableName\": \"%s\", \"Key\": %s".formatted(table(), Table.key(name(), name()));
   }
 
@@ -47,6 +47,6 @@ record Account(int number) {
   /// Returns the account's initial item as JSON.
   String item() {
     return "{\"owner\": {\"S\": \"%1$s\"}, \"name\": {\"S\": \"%1$s\"}, \"balance\": {\"N\": \"%2$d\"}}"
-        .formatted(name(), BALANCE_FIRST);
+        .formatted(name(), INITIAL_BALANCE);
   }
 }

@@ -10,17 +10,18 @@ final class Await {
 
   private Await() {}
 
-  static void until(Duration limit, String what, Callable<Boolean> condition) throws Exception {
+  static void until(Duration limit, String description, Callable<Boolean> condition)
+      throws Exception {
     long start = System.nanoTime();
     while (!condition.call()) {
       if (System.nanoTime() - start > limit.toNanos()) {
-        throw new AssertionError("not within " + limit + ": " + what);
+        throw new AssertionError("not within " + limit + ": " + description);
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
-  static void pass(Duration time) {
+  static void sleep(Duration time) {
     long end = System.nanoTime() + time.toNanos();
     while (System.nanoTime() < end) {
       LockSupport.parkNanos(end - System.nanoTime());

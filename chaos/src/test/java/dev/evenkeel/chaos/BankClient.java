@@ -14,7 +14,7 @@ final class BankClient implements Runnable {
   private static final int AMOUNT_MAX = 60;
 
   /// The test fails if the outcome of a transfer is still unknown after this time.
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private final BankLoad load;
   private final Sessions sessions;
@@ -36,7 +36,7 @@ final class BankClient implements Runnable {
         load.counts().operations.incrementAndGet();
         sessions.home();
         if (random.nextInt(4) == 0) {
-          look(random.nextInt(Account.SETS));
+          audit(random.nextInt(Account.SETS));
         } else {
           transfer(random.nextInt(Account.SETS));
         }
@@ -59,60 +59,60 @@ final class BankClient implements Runnable {
          {"Update": {%s, "UpdateExpression": "SET balance = balance + :n",
           "ExpressionAttributeValues": {":n": {"N": "%d"}}}}]}
         """
-            .formatted(name, transfers++, from.place(), amount, to.place(), amount);
-    long begun = System.nanoTime();
+            .formatted(name, transfers++, from.tableAndKey(), amount, to.tableAndKey(), amount);
+    long startNanos = System.nanoTime();
     while (!isDecided(body, from, to, amount)) {
-      if (System.nanoTime() - begun > PATIENCE.toNanos()) {
-        throw new AssertionError("no outcome within " + PATIENCE + ": " + body);
+      if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
+        throw new AssertionError("no outcome within " + TIMEOUT + ": " + body);
       }
     }
   }
 
   /// Sends the transfer once. Returns false if its outcome is unknown.
   private boolean isDecided(String body, Account from, Account to, int amount) {
-    Answer answer = sessions.open().call("TransactWriteItems", body);
-    if (answer == null) {
+    Response response = sessions.open().call("TransactWriteItems", body);
+    if (response == null) {
       load.counts().broken.incrementAndGet();
       sessions.next();
-    } else if (answer.isDone()) {
-      load.moved(from, to, amount);
-      load.counts().wrote("bank");
+    } else if (response.isSuccess()) {
+      load.recordTransfer(from, to, amount);
+      load.counts().recordWrite("bank");
       return true;
-    } else if (answer.isError("TransactionCanceledException")) {
+    } else if (response.isError("TransactionCanceledException")) {
       load.counts().conditionsFailed.incrementAndGet();
       return true;
     } else {
-      if (!answer.isError("TransactionInProgressException")) {
-        answer.mustBeServerError();
+      if (!response.isError("TransactionInProgressException")) {
+        response.assertServerError();
         load.counts().errors.incrementAndGet();
       }
-      sessions.rest();
+      sessions.backOff();
     }
     load.counts().unknown.incrementAndGet();
     return false;
   }
 
   /// Reads all accounts of a set in one transaction and checks that their sum is unchanged.
-  private void look(int set) {
+  private void audit(int set) {
     String actions =
         IntStream.range(0, Account.SET_SIZE)
-            .mapToObj(member -> "{\"Get\": {" + Account.of(set, member).place() + "}}")
+            .mapToObj(member -> "{\"Get\": {" + Account.of(set, member).tableAndKey() + "}}")
             .collect(Collectors.joining(", "));
-    Answer answer =
+    Response response =
         sessions.open().call("TransactGetItems", "{\"TransactItems\": [" + actions + "]}");
-    if (answer == null) {
+    if (response == null) {
       load.counts().broken.incrementAndGet();
-    } else if (answer.isDone()) {
-      mustHaveItsSum(answer);
+    } else if (response.isSuccess()) {
+      assertSumUnchanged(response);
       load.counts().reads.incrementAndGet();
-    } else if (!answer.isError("TransactionCanceledException")) {
-      answer.mustBeServerError();
+    } else if (!response.isError("TransactionCanceledException")) {
+      response.assertServerError();
       load.counts().errors.incrementAndGet();
-      sessions.rest();
+      sessions.backOff();
     }
   }
 
-  private static void mustHaveItsSum(Answer answer) {
+  private static void assertSumUnchanged(Response answer) {
     List<?> responses = (List<?>) Objects.requireNonNull(answer.json().get("Responses"));
     long sum = 0;
     for (Object response : responses) {
@@ -122,6 +122,6 @@ final class BankClient implements Runnable {
     }
     assertThat(sum)
         .as("the sum of a set: %s", answer)
-        .isEqualTo((long) Account.SET_SIZE * Account.BALANCE_FIRST);
+        .isEqualTo((long) Account.SET_SIZE * Account.INITIAL_BALANCE);
   }
 }

@@ -20,7 +20,7 @@ final class BankLoad implements Workload {
   private static final int BATCH = 25;
 
   /// The time within which the transactions of a crashed coordinator must be resolved.
-  private static final Duration SETTLED = Duration.ofSeconds(60);
+  private static final Duration RESOLUTION_TIMEOUT = Duration.ofSeconds(60);
 
   private final long seed;
   private final RegionCounts counts = new RegionCounts();
@@ -50,12 +50,12 @@ final class BankLoad implements Workload {
               .stream()
               .map(table -> "\"" + table.getKey() + "\": " + table.getValue())
               .collect(Collectors.joining(", "));
-      Answer answer = connection.call("BatchWriteItem", "{\"RequestItems\": {" + batch + "}}");
-      assertThat(answer.isDone()).as("%s", answer).isTrue();
-      assertThat((Map<?, ?>) answer.json().get("UnprocessedItems")).isEmpty();
+      Response response = connection.call("BatchWriteItem", "{\"RequestItems\": {" + batch + "}}");
+      assertThat(response.isSuccess()).as("%s", response).isTrue();
+      assertThat((Map<?, ?>) response.json().get("UnprocessedItems")).isEmpty();
     }
     for (int i = 0; i < Account.ALL; i++) {
-      balances.set(i, Account.BALANCE_FIRST);
+      balances.set(i, Account.INITIAL_BALANCE);
     }
   }
 
@@ -76,7 +76,7 @@ final class BankLoad implements Workload {
   }
 
   /// Records a committed transfer.
-  void moved(Account from, Account to, int amount) {
+  void recordTransfer(Account from, Account to, int amount) {
     balances.addAndGet(from.number(), -amount);
     balances.addAndGet(to.number(), amount);
   }
@@ -94,8 +94,8 @@ final class BankLoad implements Workload {
       for (String table : Account.TABLES) {
         total += verify(connection, table);
       }
-      assertThat(total).as("the total").isEqualTo((long) Account.ALL * Account.BALANCE_FIRST);
-      counts.say(
+      assertThat(total).as("the total").isEqualTo((long) Account.ALL * Account.INITIAL_BALANCE);
+      counts.report(
           "verdict: %d accounts in %d tables hold what they must, %d in all, no lock left",
           Account.ALL, Account.TABLES.size(), total);
     }
@@ -106,28 +106,28 @@ final class BankLoad implements Workload {
     Deque<Account> locked = new ArrayDeque<>();
     IntStream.range(0, Account.ALL).mapToObj(Account::new).forEach(locked::add);
     Await.until(
-        SETTLED,
+        RESOLUTION_TIMEOUT,
         "no account is locked",
         () -> {
-          locked.removeIf(account -> isWritten(connection, account));
+          locked.removeIf(account -> tryWrite(connection, account));
           return locked.isEmpty();
         });
   }
 
-  private static boolean isWritten(Connection connection, Account account) {
+  private static boolean tryWrite(Connection connection, Account account) {
     try {
-      Answer answer =
+      Response response =
           connection.call(
               "UpdateItem",
               "{"
-                  + account.place()
+                  + account.tableAndKey()
                   + ", \"UpdateExpression\": \"SET visited = :t\", \"ConditionExpression\":"
                   + " \"attribute_exists(balance)\", \"ExpressionAttributeValues\":"
                   + " {\":t\": {\"BOOL\": true}}}");
-      if (answer.isError("TransactionConflictException")) {
+      if (response.isError("TransactionConflictException")) {
         return false;
       }
-      assertThat(answer.isDone()).as("%s: %s", account, answer).isTrue();
+      assertThat(response.isSuccess()).as("%s: %s", account, response).isTrue();
       return true;
     } catch (IOException e) {
       throw new AssertionError("no answer of a region that is whole", e);

@@ -12,20 +12,20 @@ class BankTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
   private static final int ROUNDS = LONG ? 3 : 1;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void moneyIsNeitherMadeNorLost() throws Exception {
+  void moneyIsConserved() throws Exception {
     RegionRun.of(
         BankTest.class,
-        new RegionProcesses(folder, RegionSetup.plain().withTables(Account.TABLES.size())),
+        new RegionProcesses(directory, RegionSetup.plain().withTables(Account.TABLES.size())),
         BankLoad::new,
         faults -> {
           for (int i = 0; i < ROUNDS; i++) {
             faults.killEach();
             faults.pauseLeader();
           }
-          faults.awaitWhole();
+          faults.awaitFullyReplicated();
         });
   }
 }

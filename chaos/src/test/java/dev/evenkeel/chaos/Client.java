@@ -23,7 +23,7 @@ final class Client {
   private final List<Register> registers = new ArrayList<>();
   private int writes;
   private final AtomicInteger acknowledged = new AtomicInteger();
-  private int refused;
+  private int rejected;
   private int increments;
   private int uncertainIncrements;
   private long sentAt;
@@ -121,13 +121,13 @@ final class Client {
     if (succeeds) {
       register.mayBecome(value);
     }
-    Answer answer = call(connection, operation, body);
-    if (answer.isServerError()) {
-      refused++;
+    Response response = call(connection, operation, body);
+    if (response.isServerError()) {
+      rejected++;
       return;
     }
-    if (succeeds ? !answer.isDone() : !answer.isConditionFailed()) {
-      throw new AssertionError(owner + "/" + register + ": " + operation + " answered " + answer);
+    if (succeeds ? !response.isSuccess() : !response.isConditionFailed()) {
+      throw new AssertionError(owner + "/" + register + ": " + operation + " answered " + response);
     }
     if (succeeds) {
       register.becomes(value);
@@ -141,16 +141,16 @@ final class Client {
             + " {\":one\": {\"N\": \"1\"}}, \"Key\": "
             + Table.key(COUNTER, COUNTER);
     uncertainIncrements++;
-    Answer answer = call(connection, "UpdateItem", body);
-    if (answer.isDone()) {
+    Response response = call(connection, "UpdateItem", body);
+    if (response.isSuccess()) {
       uncertainIncrements--;
       increments++;
-    } else if (!answer.isServerError()) {
-      throw new AssertionError("increment answered " + answer);
+    } else if (!response.isServerError()) {
+      throw new AssertionError("increment answered " + response);
     }
   }
 
-  private Answer call(Connection connection, String operation, String body) throws IOException {
+  private Response call(Connection connection, String operation, String body) throws IOException {
     sentAt = Long.MAX_VALUE;
     connection.send(operation, "{\"TableName\": \"chaos\", " + body + "}");
     sentAt = System.nanoTime();
@@ -181,13 +181,13 @@ final class Client {
 
   /// Reads the shared counter. Returns 0 if it does not exist.
   static long counter(Connection connection) throws IOException {
-    Answer answer =
+    Response response =
         connection.call(
             "GetItem",
             "{\"TableName\": \"chaos\", \"ConsistentRead\": true, \"Key\": "
                 + Table.key(COUNTER, COUNTER)
                 + "}");
-    Object number = Json.at(answer.json(), "Item", "n", "N");
+    Object number = Json.at(response.json(), "Item", "n", "N");
     return number == null ? 0 : Long.parseLong((String) number);
   }
 
@@ -202,8 +202,8 @@ final class Client {
     return acknowledged.get();
   }
 
-  int refused() {
-    return refused;
+  int rejected() {
+    return rejected;
   }
 
   int increments() {

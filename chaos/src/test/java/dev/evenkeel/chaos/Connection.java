@@ -16,7 +16,7 @@ import java.util.Set;
 /// A keep-alive HTTP connection that carries one request at a time. It is deliberately minimal,
 /// because automatic retries would hide the failures that the tests look for.
 final class Connection implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Set<String> STREAM_OPERATIONS =
       Set.of("ListStreams", "DescribeStream", "GetShardIterator", "GetRecords");
   private static final Set<String> ADMIN_OPERATIONS =
@@ -42,17 +42,17 @@ final class Connection implements AutoCloseable {
   }
 
   static Connection open(int port) throws IOException {
-    return open(Place.HERE, port, PATIENCE);
+    return open(ProcessNetwork.LOCAL, port, TIMEOUT);
   }
 
-  /// @param patience the timeout for connecting and for each response
-  static Connection open(Place place, int port, Duration patience) throws IOException {
+  /// @param timeout the timeout for connecting and for each response
+  static Connection open(ProcessNetwork place, int port, Duration timeout) throws IOException {
     Socket socket = place.socket();
     try {
       socket.setTcpNoDelay(true);
-      socket.setSoTimeout((int) patience.toMillis());
+      socket.setSoTimeout((int) timeout.toMillis());
       socket.connect(
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), port), (int) patience.toMillis());
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), port), (int) timeout.toMillis());
       return new Connection(socket);
     } catch (IOException e) {
       socket.close();
@@ -60,12 +60,12 @@ final class Connection implements AutoCloseable {
     }
   }
 
-  static Connection open(Place place, int port) throws IOException {
-    return open(place, port, PATIENCE);
+  static Connection open(ProcessNetwork place, int port) throws IOException {
+    return open(place, port, TIMEOUT);
   }
 
   /// Sends a GET request.
-  Answer get(String path) throws IOException {
+  Response get(String path) throws IOException {
     String head = String.join("\r\n", "GET " + path + " HTTP/1.1", "Host: localhost", "", "");
     socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
     return receive();
@@ -75,7 +75,7 @@ final class Connection implements AutoCloseable {
   ///
   /// @throws CutAnswerException if the response was truncated
   /// @throws IOException if there was no response
-  Answer call(String operation, String body) throws IOException {
+  Response call(String operation, String body) throws IOException {
     send(operation, body);
     return receive();
   }
@@ -107,7 +107,7 @@ final class Connection implements AutoCloseable {
     return STREAM_OPERATIONS.contains(operation) ? "DynamoDBStreams_20120810" : "DynamoDB_20120810";
   }
 
-  Answer receive() throws IOException {
+  Response receive() throws IOException {
     in.mark(1);
     if (in.read() < 0) {
       throw new EOFException("the connection was closed without an answer");
@@ -120,9 +120,9 @@ final class Connection implements AutoCloseable {
       if (body.length < length) {
         throw new EOFException("the answer ended within its body");
       }
-      return new Answer(status, new String(body, StandardCharsets.UTF_8));
+      return new Response(status, new String(body, StandardCharsets.UTF_8));
     } catch (IOException | NumberFormatException e) {
-      throw new CutAnswerException(e);
+      throw new TruncatedResponseException(e);
     }
   }
 
@@ -166,10 +166,10 @@ final class Connection implements AutoCloseable {
   }
 
   /// Thrown when a response is truncated.
-  static final class CutAnswerException extends IOException {
+  static final class TruncatedResponseException extends IOException {
     private static final long serialVersionUID = 1;
 
-    CutAnswerException(Exception cause) {
+    TruncatedResponseException(Exception cause) {
       super("the answer was cut", cause);
     }
   }

@@ -18,23 +18,23 @@ class CopiedDirectoryTest {
   private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
   /// Enough restarts that the copy has an older incarnation even after its own start increments it.
-  private static final int LIVES = 2;
+  private static final int RESTARTS = 2;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void aCopyStopsWithTheReasonBesideItsOriginalAndInItsPlace() throws Exception {
+  void copyExitsWithReasonWhetherOrNotTheOriginalIsRunning() throws Exception {
     RegionRun.of(
         CopiedDirectoryTest.class,
-        new RegionProcesses(folder),
+        new RegionProcesses(directory),
         RegionLoad::new,
         faults -> {
-          faults.awaitWhole();
+          faults.awaitFullyReplicated();
           RegionProcesses region = faults.region();
           int node = region.leader();
           Path original = region.directory(node);
-          Path beside = folder.resolve("beside");
-          Path older = folder.resolve("older");
+          Path beside = directory.resolve("beside");
+          Path older = directory.resolve("older");
           region.node(node).pause(true);
           try {
             copy(original, beside);
@@ -44,42 +44,42 @@ class CopiedDirectoryTest {
           }
           faults.awaitWrites();
 
-          try (ServerProcess clone = region.launchBeside(node, beside)) {
-            stops(clone, "two processes run as node " + (node + 1));
+          try (ServerProcess clone = region.launchDuplicate(node, beside)) {
+            assertExits(clone, "two processes run as node " + (node + 1));
           }
           faults.awaitWrites();
           assertThat(region.peers(node)).as("the original goes on").hasSize(2);
 
-          for (int life = 0; life < LIVES; life++) {
+          for (int restart = 0; restart < RESTARTS; restart++) {
             region.kill(node);
             region.restart(node);
-            faults.awaitWhole();
+            faults.awaitFullyReplicated();
           }
           faults.awaitWrites();
           region.kill(node);
-          Path away = folder.resolve("away");
-          Files.move(original, away);
+          Path backup = directory.resolve("away");
+          Files.move(original, backup);
           Files.move(older, original);
           try (ServerProcess old = region.launch(node)) {
-            stops(old, "it runs on an old copy of its data directory");
+            assertExits(old, "it runs on an old copy of its data directory");
           }
           faults.awaitWrites();
 
           region.wipe(node);
-          Files.move(away, original);
+          Files.move(backup, original);
           region.restart(node);
-          faults.awaitWhole();
+          faults.awaitFullyReplicated();
           faults.awaitWrites();
         });
   }
 
-  private static void stops(ServerProcess process, String reason) throws Exception {
-    boolean ended = process.endsWithin(STOP_LIMIT);
-    String said = process.errors();
-    assertThat(ended).as("it stops; it says: %s", said).isTrue();
+  private static void assertExits(ServerProcess process, String reason) throws Exception {
+    boolean ended = process.exitsWithin(STOP_LIMIT);
+    String output = process.errors();
+    assertThat(ended).as("it stops; it says: %s", output).isTrue();
     assertThat(process.exitCode()).isNotZero();
-    assertThat(said).contains(reason).doesNotContain("Exception");
-    assertThat(said.lines().toList().getLast()).as("the last line").contains(reason);
+    assertThat(output).contains(reason).doesNotContain("Exception");
+    assertThat(output.lines().toList().getLast()).as("the last line").contains(reason);
   }
 
   /// Copies a directory. The process must be paused, so that no file changes during the copy.

@@ -37,7 +37,7 @@ class DamagedLogTest {
         Connection connection = server.connect()) {
       Table.create(connection);
       for (int i = 0; i < WRITES; i++) {
-        assertThat(Table.put(connection, OWNER, "item-" + i, value(i)).isDone()).isTrue();
+        assertThat(Table.put(connection, OWNER, "item-" + i, value(i)).isSuccess()).isTrue();
       }
       server.kill();
     }
@@ -49,16 +49,16 @@ class DamagedLogTest {
 
   private ServerProcess launch(int zones) throws IOException {
     List<String> more = List.of("--zones", Integer.toString(zones));
-    return ServerProcess.launch(Place.HERE, data, port, more, Map.of());
+    return ServerProcess.launch(ProcessNetwork.LOCAL, data, port, more, Map.of());
   }
 
   @Test
-  void damagedRecordBeforeTheTailStopsTheStart() throws Exception {
+  void corruptRecordBeforeTheTailFailsStartup() throws Exception {
     writeAndKill(1);
-    Spot spot = spotOf(value(3));
-    spot.flipByte();
-    assertThat(refusal(1, spot)).containsAnyOf("restore", "backup");
-    spot.flipByte();
+    Location location = locate(value(3));
+    location.flipByte();
+    assertThat(startupError(1, location)).containsAnyOf("restore", "backup");
+    location.flipByte();
     verify(1);
   }
 
@@ -66,21 +66,21 @@ class DamagedLogTest {
   @Test
   void aZoneWithADamagedRecordIsHealed() throws Exception {
     writeAndKill(3);
-    Spot spot = spotOf(value(3));
-    spot.flipByte();
-    assertThat(refusal(3, spot)).contains("rebuilt from its peers").contains("damaged-1");
+    Location location = locate(value(3));
+    location.flipByte();
+    assertThat(startupError(3, location)).contains("rebuilt from its peers").contains("damaged-1");
     verify(3);
-    Path home = data.resolve(data.relativize(spot.file).getName(0));
+    Path home = data.resolve(data.relativize(location.file).getName(0));
     assertThat(home.resolve("damaged-1").resolve("log")).isDirectory();
     try (ServerProcess server = start(3);
         Connection connection = server.connect()) {
-      Await.until(LIMIT, "all zones are whole", () -> isWhole(connection));
+      Await.until(LIMIT, "all zones are whole", () -> isFullyReplicated(connection));
     }
     verify(3);
   }
 
   /// Whether all nodes have the same number of groups and none is being rebuilt.
-  private static boolean isWhole(Connection connection) throws IOException {
+  private static boolean isFullyReplicated(Connection connection) throws IOException {
     String status = connection.get("/status").body();
     Set<String> groups =
         Pattern.compile("\"groups\":\\d+")
@@ -92,14 +92,14 @@ class DamagedLogTest {
   }
 
   /// Starts a server that must fail to start, and returns its error output.
-  private String refusal(int zones, Spot spot) throws Exception {
+  private String startupError(int zones, Location location) throws Exception {
     try (ServerProcess server = launch(zones)) {
-      assertThat(server.endsWithin(LIMIT)).as("the start is refused").isTrue();
+      assertThat(server.exitsWithin(LIMIT)).as("the start is refused").isTrue();
       assertThat(server.exitCode()).isNotZero();
       String errors = server.errors();
       assertThat(errors.lines()).as(errors).hasSize(1);
       assertThat(errors)
-          .contains(spot.file.getFileName().toString())
+          .contains(location.file.getFileName().toString())
           .contains("offset")
           .doesNotContain("Exception");
       return errors;
@@ -109,7 +109,7 @@ class DamagedLogTest {
   @Test
   void tornTailIsAccepted() throws Exception {
     writeAndKill(3);
-    Path file = spotOf(value(WRITES - 1)).file;
+    Path file = locate(value(WRITES - 1)).file;
     byte[] content = Files.readAllBytes(file);
     int end = content.length;
     while (content[end - 1] == 0) {
@@ -138,7 +138,7 @@ class DamagedLogTest {
     return "value-" + number + "-" + "y".repeat(1_000);
   }
 
-  private Spot spotOf(String value) throws IOException {
+  private Location locate(String value) throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.walk(data)) {
       files = all.filter(Files::isRegularFile).toList();
@@ -147,13 +147,13 @@ class DamagedLogTest {
       String content = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
       int offset = content.indexOf(value);
       if (offset >= 0) {
-        return new Spot(file, offset);
+        return new Location(file, offset);
       }
     }
     throw new AssertionError("no file holds " + value);
   }
 
-  private record Spot(Path file, long offset) {
+  private record Location(Path file, long offset) {
     void flipByte() throws IOException {
       try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "rw")) {
         log.seek(offset);

@@ -18,33 +18,33 @@ class DividedTableTest {
   private static final String INDEX =
       "{\"TableName\": \"%s\", \"IndexName\": \"%s\"}".formatted(Table.NAME, StreamLoad.INDEX);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void acknowledgedOperationsSurviveSplitsAndKills() throws Exception {
     RegionRun.of(
         DividedTableTest.class,
-        new RegionProcesses(folder),
-        seed -> new DividedLoad(seed, new RegionLoad(seed), List.of(TABLE)),
+        new RegionProcesses(directory),
+        seed -> new SplittingLoad(seed, new RegionLoad(seed), List.of(TABLE)),
         faults -> {
           do {
             faults.killEach();
             faults.killLeader();
             faults.pauseLeader();
-          } while (LONG && faults.counts().judged() < ACKNOWLEDGED_LONG);
+          } while (LONG && faults.counts().checked() < ACKNOWLEDGED_LONG);
         });
   }
 
   private static boolean isLongEnough(RegionCounts counts) {
-    return counts.judged() >= ACKNOWLEDGED_LONG && counts.splits.get() >= DividedLoad.SPLITS_MAX;
+    return counts.checked() >= ACKNOWLEDGED_LONG && counts.splits.get() >= SplittingLoad.SPLITS_MAX;
   }
 
   @Test
   void indexAndStreamFollowSplitsAndKills() throws Exception {
     RegionRun.of(
         DividedTableTest.class,
-        new RegionProcesses(folder),
-        seed -> new DividedLoad(seed, new StreamLoad(seed), List.of(TABLE, INDEX)),
+        new RegionProcesses(directory),
+        seed -> new SplittingLoad(seed, new StreamLoad(seed), List.of(TABLE, INDEX)),
         faults -> {
           do {
             faults.killEach();

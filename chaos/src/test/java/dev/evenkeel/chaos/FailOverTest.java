@@ -13,13 +13,13 @@ class FailOverTest {
   private static final int KILLS = LONG ? 10 : 3;
   private static final int PAUSES = LONG ? 5 : 2;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void writesResumeWithinTwoLeasesEachTime() throws Exception {
     RegionRun.of(
         FailOverTest.class,
-        new RegionProcesses(folder),
+        new RegionProcesses(directory),
         RegionLoad::new,
         faults -> {
           for (int i = 0; i < KILLS; i++) {

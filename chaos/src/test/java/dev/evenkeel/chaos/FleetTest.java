@@ -20,61 +20,61 @@ import org.junit.jupiter.api.io.TempDir;
 class FleetTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
   private static final long ACKNOWLEDGED = LONG ? 200_000 : 0;
-  private static final Duration CALM = Duration.ofSeconds(LONG ? 60 : 5);
+  private static final Duration BASELINE = Duration.ofSeconds(LONG ? 60 : 5);
   private static final int NODES = 9;
   private static final int KILLS = 3;
-  private static final Duration SOUND_LIMIT = Duration.ofMinutes(3);
+  private static final Duration HEALTHY_TIMEOUT = Duration.ofMinutes(3);
 
   private static final RegionSetup SETUP = RegionSetup.of(NODES, List.of("--partitions", "30"));
   private static final String TABLE = "{\"TableName\": \"" + Table.NAME + "\"}";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /// Which of the nine initial nodes are still members of the cluster.
   private final List<Integer> members = new ArrayList<>(IntStream.range(0, NODES).boxed().toList());
 
   @Test
-  void nothingIsLostWhileNodesComeAndGo() throws Exception {
-    RegionProcesses region = new RegionProcesses(folder, SETUP);
+  void nothingIsLostWhileNodesJoinAndLeave() throws Exception {
+    RegionProcesses region = new RegionProcesses(directory, SETUP);
     Random random = new Random(Seed.choose());
     RegionRun.of(
         FleetTest.class,
         region,
-        seed -> new DividedLoad(seed, new RegionLoad(seed), List.of(TABLE)),
+        seed -> new SplittingLoad(seed, new RegionLoad(seed), List.of(TABLE)),
         faults -> {
-          Await.pass(CALM);
-          double calm = faults.counts().availability();
-          awaitSound(region, faults);
+          Await.sleep(BASELINE);
+          double baseline = faults.counts().availability();
+          awaitHealthy(region, faults);
           try (ServerProcess tenth = region.join(NODES + 1, 'c')) {
-            tenth.awaitAnswer();
+            tenth.awaitReady();
             removeLast(region);
             do {
               for (int i = 0; i < KILLS; i++) {
                 int node = members.get(random.nextInt(members.size()));
                 region.kill(node);
-                Await.pass(Duration.ofMillis(random.nextInt(4_000)));
+                Await.sleep(Duration.ofMillis(random.nextInt(4_000)));
                 region.restart(node);
               }
               killZone(region, random);
               faults.awaitWrites();
-            } while (faults.counts().judged() < ACKNOWLEDGED);
-            awaitSound(region, faults);
+            } while (faults.counts().checked() < ACKNOWLEDGED);
+            awaitHealthy(region, faults);
           }
           faults
               .counts()
-              .say(
+              .report(
                   "requests answered without an error: %.4f %% without faults, %.4f %% in all",
-                  calm, faults.counts().availability());
+                  baseline, faults.counts().availability());
         });
   }
 
-  private void awaitSound(RegionProcesses region, RegionFaults faults) throws Exception {
-    long begun = System.nanoTime();
+  private void awaitHealthy(RegionProcesses region, RegionFaults faults) throws Exception {
+    long startNanos = System.nanoTime();
     Await.until(
-        SOUND_LIMIT,
+        HEALTHY_TIMEOUT,
         "a region that is sound",
         () -> members.stream().allMatch(node -> region.state(node).equals("sound")));
-    faults.counts().say("sound after %d ms", (System.nanoTime() - begun) / 1_000_000);
+    faults.counts().report("sound after %d ms", (System.nanoTime() - startNanos) / 1_000_000);
   }
 
   /// Drains and decommissions the ninth node.
@@ -82,33 +82,33 @@ class FleetTest {
     int last = members.removeLast();
     String node = "{\"Node\":" + (last + 1) + "}";
     try (Connection connection = region.connect(0)) {
-      assertThat(connection.call("DrainNode", node).isDone()).isTrue();
+      assertThat(connection.call("DrainNode", node).isSuccess()).isTrue();
       Await.until(
-          SOUND_LIMIT,
+          HEALTHY_TIMEOUT,
           "an empty node",
           () -> Fleet.of(connection, last + 1, "replicas").equals("0"));
       // Ten processes share the machine, so shutdown may take longer than usual.
       region.node(last).terminate();
-      assertThat(region.node(last).endsWithin(SOUND_LIMIT)).isTrue();
+      assertThat(region.node(last).exitsWithin(HEALTHY_TIMEOUT)).isTrue();
       assertThat(region.node(last).exitCode()).isZero();
-      assertThat(connection.call("DecommissionNode", node).isDone()).isTrue();
+      assertThat(connection.call("DecommissionNode", node).isSuccess()).isTrue();
     }
   }
 
   private void killZone(RegionProcesses region, Random random) throws Exception {
     int zone = random.nextInt(RegionProcesses.ZONES);
-    List<Integer> dark =
+    List<Integer> victims =
         members.stream().filter(node -> node % RegionProcesses.ZONES == zone).toList();
-    dark.forEach(node -> region.node(node).strike());
-    for (int node : dark) {
+    victims.forEach(node -> region.node(node).killAsync());
+    for (int node : victims) {
       region.kill(node);
     }
-    Await.pass(Duration.ofMillis(random.nextInt(10_000)));
-    for (int node : dark) {
+    Await.sleep(Duration.ofMillis(random.nextInt(10_000)));
+    for (int node : victims) {
       region.launch(node);
     }
-    for (int node : dark) {
-      region.node(node).awaitAnswer();
+    for (int node : victims) {
+      region.node(node).awaitReady();
     }
   }
 }

@@ -10,10 +10,10 @@ import java.util.List;
 final class FollowedVersions implements AutoCloseable {
   private static final Duration WRITE_LIMIT = Duration.ofSeconds(60);
   private static final Duration FOLLOW_LIMIT = Duration.ofMinutes(4);
-  private static final Duration LOOK = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final int PROGRESS = 50;
 
-  private final Path folder;
+  private final Path directory;
   private final int port;
   private final String streamArn;
   private final Versions versions;
@@ -21,14 +21,14 @@ final class FollowedVersions implements AutoCloseable {
   private final List<StreamConsumer.Line> earlier = new ArrayList<>();
   private StreamConsumer consumer;
 
-  /// @param folder the directory for the consumers' output
+  /// @param directory the directory for the consumers' output
   /// @param ports the nodes' HTTP ports; the consumers use the first
-  FollowedVersions(Path folder, int[] ports, String streamArn) throws IOException {
-    this.folder = folder;
+  FollowedVersions(Path directory, int[] ports, String streamArn) throws IOException {
+    this.directory = directory;
     this.port = ports[0];
     this.streamArn = streamArn;
     this.versions = new Versions(ports);
-    this.consumer = StreamConsumer.start(folder, port, streamArn, "ann");
+    this.consumer = StreamConsumer.start(directory, port, streamArn, "ann");
     this.writer = Thread.ofPlatform().name("versions").start(versions);
   }
 
@@ -36,7 +36,7 @@ final class FollowedVersions implements AutoCloseable {
   void replaceConsumer(String name) throws IOException {
     consumer.close();
     earlier.addAll(consumer.lines());
-    consumer = StreamConsumer.start(folder, port, streamArn, name);
+    consumer = StreamConsumer.start(directory, port, streamArn, name);
   }
 
   /// Waits until more items have been written and the consumer has received all of them.
@@ -56,7 +56,7 @@ final class FollowedVersions implements AutoCloseable {
             if (!consumer.isAlive()) {
               throw new AssertionError("the consumer ended");
             }
-            Await.pass(LOOK);
+            Await.sleep(POLL_INTERVAL);
             return Versions.hasAll(lines(), written);
           });
     } catch (AssertionError e) {
@@ -70,10 +70,10 @@ final class FollowedVersions implements AutoCloseable {
     writer.join();
     awaitAll();
     consumer.stop();
-    int again = versions.verify(lines());
+    int duplicates = versions.verify(lines());
     System.out.printf(
         "%d changes followed, %d records, %d of them again%n",
-        versions.written(), lines().size(), again);
+        versions.written(), lines().size(), duplicates);
   }
 
   private List<StreamConsumer.Line> lines() {

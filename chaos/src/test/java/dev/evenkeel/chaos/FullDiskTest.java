@@ -24,14 +24,14 @@ class FullDiskTest {
   private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
   private static final String OWNER = "writer";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private SmallDisk disk;
   private int port;
   private int acknowledged;
 
   @BeforeEach
   void mountDisk() throws IOException {
-    disk = SmallDisk.mount(folder.resolve("disk"), DISK_MEGABYTES, BALLAST_MEGABYTES);
+    disk = SmallDisk.mount(directory.resolve("disk"), DISK_MEGABYTES, BALLAST_MEGABYTES);
     port = ServerProcess.freePort();
   }
 
@@ -41,16 +41,16 @@ class FullDiskTest {
   }
 
   @Test
-  void fullDiskRefusesWritesServesReadsAndRecovers() throws Exception {
+  void fullDiskRejectsWritesServesReadsAndRecovers() throws Exception {
     try (ServerProcess server = ServerProcess.start(data(), port);
         Connection connection = server.connect()) {
       Table.create(connection);
-      assertThat(writeUntilRefused(connection).body().toLowerCase(Locale.ROOT))
+      assertThat(writeUntilRejected(connection).body().toLowerCase(Locale.ROOT))
           .as("says why")
           .containsAnyOf("disk", "space", "storage");
       verify(connection);
       disk.dropBallast();
-      Await.until(RECOVERY_LIMIT, "a write is taken again", () -> isWritten(connection));
+      Await.until(RECOVERY_LIMIT, "a write is taken again", () -> tryWrite(connection));
       verify(connection);
       server.kill();
     }
@@ -62,7 +62,7 @@ class FullDiskTest {
     try (ServerProcess server = ServerProcess.start(data(), port);
         Connection connection = server.connect()) {
       Table.create(connection);
-      writeUntilRefused(connection);
+      writeUntilRejected(connection);
       server.kill();
     }
     disk.dropBallast();
@@ -75,29 +75,29 @@ class FullDiskTest {
 
   /// Writes until a write is rejected, and returns that response. A write in flight when the leader
   /// steps down has an unknown outcome, so only the next one reports the reason.
-  private Answer writeUntilRefused(Connection connection) throws IOException {
+  private Response writeUntilRejected(Connection connection) throws IOException {
     for (int i = 0; i < WRITES_MAX; i++) {
-      Answer answer = write(connection);
-      if (!answer.isDone()) {
-        assertThat(answer.status()).as(answer.body()).isBetween(500, 599);
-        if (!answer.body().contains("outcome of this write is unknown")) {
-          return answer;
+      Response response = write(connection);
+      if (!response.isSuccess()) {
+        assertThat(response.status()).as(response.body()).isBetween(500, 599);
+        if (!response.body().contains("outcome of this write is unknown")) {
+          return response;
         }
       }
     }
     throw new AssertionError("the disk never filled");
   }
 
-  private boolean isWritten(Connection connection) throws IOException {
-    return write(connection).isDone();
+  private boolean tryWrite(Connection connection) throws IOException {
+    return write(connection).isSuccess();
   }
 
-  private Answer write(Connection connection) throws IOException {
-    Answer answer = Table.put(connection, OWNER, "item-" + acknowledged, value(acknowledged));
-    if (answer.isDone()) {
+  private Response write(Connection connection) throws IOException {
+    Response response = Table.put(connection, OWNER, "item-" + acknowledged, value(acknowledged));
+    if (response.isSuccess()) {
       acknowledged++;
     }
-    return answer;
+    return response;
   }
 
   private static String value(int number) {
@@ -108,7 +108,7 @@ class FullDiskTest {
     try (ServerProcess server = ServerProcess.start(data(), port);
         Connection connection = server.connect()) {
       verify(connection);
-      assertThat(write(connection).isDone()).isTrue();
+      assertThat(write(connection).isSuccess()).isTrue();
     }
   }
 

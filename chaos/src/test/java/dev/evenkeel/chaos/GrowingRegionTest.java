@@ -2,8 +2,8 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.auth.AccessKeys;
-import dev.evenkeel.environment.Clock;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.platform.environment.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,22 +29,22 @@ class GrowingRegionTest {
         }
       };
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void everyPartitionComesToHaveThreeReplicas() throws Exception {
-    try (RegionProcesses region = new RegionProcesses(folder, RegionSetup.of(1, List.of()))) {
+  void everyPartitionGrowsToThreeReplicas() throws Exception {
+    try (RegionProcesses region = new RegionProcesses(directory, RegionSetup.of(1, List.of()))) {
       region.start();
       try (Connection connection = region.connect(0)) {
         Table.create(connection);
-        assertThat(Table.put(connection, "all", "item", "value").isDone()).isTrue();
+        assertThat(Table.put(connection, "all", "item", "value").isSuccess()).isTrue();
       }
       try (ServerProcess second = region.join(2, 'b');
           ServerProcess third = region.join(3, 'c')) {
-        second.awaitAnswer();
-        third.awaitAnswer();
+        second.awaitReady();
+        third.awaitReady();
         try (Connection connection = second.connect()) {
-          Await.until(LIMIT, "three replicas of all", () -> haveAlike(connection));
+          Await.until(LIMIT, "three replicas of all", () -> haveEqualReplicaCounts(connection));
           Await.until(LIMIT, "a sound region", () -> region.state(0).equals("sound"));
           region.kill(0);
           Await.until(LIMIT, "writes without the first node", () -> writes(second));
@@ -56,7 +56,7 @@ class GrowingRegionTest {
     }
   }
 
-  private static boolean haveAlike(Connection connection) throws Exception {
+  private static boolean haveEqualReplicaCounts(Connection connection) throws Exception {
     String first = Fleet.of(connection, 1, "replicas");
     return !first.equals("0")
         && Fleet.of(connection, 2, "replicas").equals(first)
@@ -65,28 +65,28 @@ class GrowingRegionTest {
 
   private static boolean writes(ServerProcess server) throws IOException {
     try (Connection connection = server.connect()) {
-      return Table.put(connection, "all", "another", "value").isDone();
+      return Table.put(connection, "all", "another", "value").isSuccess();
     }
   }
 
   /// Adding or removing an access key in one node's directory takes effect on all nodes.
   @Test
-  void accessKeysAreTheRegions() throws Exception {
-    try (RegionProcesses region = new RegionProcesses(folder, RegionSetup.of(1, List.of()))) {
+  void accessKeysApplyToTheWholeRegion() throws Exception {
+    try (RegionProcesses region = new RegionProcesses(directory, RegionSetup.of(1, List.of()))) {
       region.start();
       AccessKeys keys = AccessKeys.open(region.directory(0).resolve("keys"), CLOCK);
       keys.add("BUILDER", "0123456789abcdef");
       try (ServerProcess second = region.join(2, 'b')) {
-        Await.until(LIMIT, "a node that asks for the key", () -> isRefused(second));
+        Await.until(LIMIT, "a node that asks for the key", () -> isRejected(second));
         keys.remove("BUILDER");
-        Await.until(LIMIT, "a node that has no key any more", () -> !isRefused(second));
+        Await.until(LIMIT, "a node that has no key any more", () -> !isRejected(second));
         keys.add("ANOTHER", "0123456789abcdef");
-        Await.until(LIMIT, "a node that asks for the next one", () -> isRefused(second));
+        Await.until(LIMIT, "a node that asks for the next one", () -> isRejected(second));
       }
     }
   }
 
-  private static boolean isRefused(ServerProcess server) {
+  private static boolean isRejected(ServerProcess server) {
     try (Connection connection = server.connect()) {
       return connection.call("ListTables", "{}").status() == 400;
     } catch (IOException notYet) {

@@ -12,16 +12,16 @@ import org.junit.jupiter.api.io.TempDir;
 /// which is then decommissioned.
 @Tag("chaos")
 class JoiningTest {
-  private static final Duration MOVED = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /// Extra tables, so that there are replicas to rebalance.
   private static final int OTHER_TABLES = 4;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void aNodeJoinsAndAnotherLeaves() throws Exception {
-    RegionProcesses region = new RegionProcesses(folder);
+    RegionProcesses region = new RegionProcesses(directory);
     RegionRun.of(
         JoiningTest.class,
         region,
@@ -33,43 +33,43 @@ class JoiningTest {
             }
           }
           try (ServerProcess fourth = region.join(4, 'c')) {
-            fourth.awaitAnswer();
+            fourth.awaitReady();
             try (Connection connection = region.connect(1)) {
               replace(region, connection, faults);
             }
             // After a restart, node 2 knows about the fourth node only through its peers.
-            region.stopInOrder(1);
+            region.stopGracefully(1);
             region.restart(1);
-            Await.until(MOVED, "node 2 is back", () -> region.peers(1).size() == 2);
+            Await.until(TIMEOUT, "node 2 is back", () -> region.peers(1).size() == 2);
             faults.awaitWrites();
           }
-          mustStayInItsZone(region);
+          assertZoneCannotChange(region);
         });
   }
 
   /// Checks that the fourth node, which joined in zone c, cannot restart in another zone.
-  private static void mustStayInItsZone(RegionProcesses region) throws Exception {
+  private static void assertZoneCannotChange(RegionProcesses region) throws Exception {
     try (ServerProcess fourth = region.join(4, 'b')) {
-      assertThat(fourth.endsWithin(MOVED)).as("refused").isTrue();
+      assertThat(fourth.exitsWithin(TIMEOUT)).as("refused").isTrue();
       assertThat(fourth.errors()).contains("node 4 is registered in zone c");
     }
   }
 
   private static void replace(RegionProcesses region, Connection connection, RegionFaults faults)
       throws Exception {
-    Await.until(MOVED, "four nodes", () -> Fleet.of(connection, 4, "state").equals("here"));
+    Await.until(TIMEOUT, "four nodes", () -> Fleet.of(connection, 4, "state").equals("here"));
     Await.until(
-        MOVED,
+        TIMEOUT,
         "replicas that come by themselves",
         () -> !Fleet.of(connection, 4, "replicas").equals("0"));
-    assertThat(connection.call("DecommissionNode", "{\"Node\":3}").isDone()).isFalse();
+    assertThat(connection.call("DecommissionNode", "{\"Node\":3}").isSuccess()).isFalse();
     long failed = failed(faults);
-    assertThat(connection.call("DrainNode", "{\"Node\":3}").isDone()).isTrue();
-    Await.until(MOVED, "an empty node", () -> Fleet.of(connection, 3, "replicas").equals("0"));
+    assertThat(connection.call("DrainNode", "{\"Node\":3}").isSuccess()).isTrue();
+    Await.until(TIMEOUT, "an empty node", () -> Fleet.of(connection, 3, "replicas").equals("0"));
     faults.awaitWrites();
     assertThat(failed(faults)).as("requests that failed meanwhile").isEqualTo(failed);
-    region.stopInOrder(2);
-    assertThat(connection.call("DecommissionNode", "{\"Node\":3}").isDone()).isTrue();
+    region.stopGracefully(2);
+    assertThat(connection.call("DecommissionNode", "{\"Node\":3}").isSuccess()).isTrue();
     assertThat(Fleet.of(connection, 3, "state")).isEmpty();
     assertThat(Fleet.of(connection, 4, "replicas")).isNotEqualTo("0");
   }

@@ -52,14 +52,14 @@ final class Json {
 
   /// Returns the value at a path of member names, or null if any member is missing.
   static @Nullable Object at(Object root, String... path) {
-    Object here = root;
+    Object current = root;
     for (String name : path) {
-      Object next = here instanceof Map<?, ?> map ? map.get(name) : null;
+      Object next = current instanceof Map<?, ?> map ? map.get(name) : null;
       if (next == null) {
         return null;
       }
-      here = next;
+      current = next;
     }
-    return here;
+    return current;
   }
 }

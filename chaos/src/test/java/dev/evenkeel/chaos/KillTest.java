@@ -53,7 +53,7 @@ class KillTest {
       throw new AssertionError(
           "cycle " + cycle + "; " + Seed.repeat(KillTest.class, seed) + "; " + e.getMessage(), e);
     }
-    assertThat(load.refused()).as("refused for no reason").isZero();
+    assertThat(load.rejected()).as("refused for no reason").isZero();
     assertThat(load.acknowledged()).isGreaterThan(cycles * CLIENTS);
   }
 
@@ -64,7 +64,7 @@ class KillTest {
   /// Kills the server during startup, to check that recovery can be interrupted and repeated.
   private void killWhileStarting(int port, Duration time) throws IOException {
     try (ServerProcess server = ServerProcess.launch(data, port)) {
-      Await.pass(time);
+      Await.sleep(time);
       server.kill();
     }
   }
@@ -74,7 +74,7 @@ class KillTest {
     try (ServerProcess server = ServerProcess.start(data, port)) {
       load.verify(server);
       load.start(port);
-      Await.pass(time);
+      Await.sleep(time);
       server.kill();
       load.join();
     }

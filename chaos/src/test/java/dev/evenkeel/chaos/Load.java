@@ -18,7 +18,7 @@ final class Load {
   private final List<Client> clients = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<Throwable> violations = new ConcurrentLinkedQueue<>();
-  private final Queue<Break> breaks = new ConcurrentLinkedQueue<>();
+  private final Queue<BrokenRequest> brokenRequests = new ConcurrentLinkedQueue<>();
   private volatile boolean stopped;
 
   /// Creates a load with enough large items to make the log roll over its segments.
@@ -40,7 +40,7 @@ final class Load {
 
   void start(int port) {
     stopped = false;
-    breaks.clear();
+    brokenRequests.clear();
     for (Client client : clients) {
       threads.add(Thread.ofVirtual().start(() -> run(client, port)));
     }
@@ -50,7 +50,7 @@ final class Load {
     try {
       client.run(port, () -> stopped);
     } catch (IOException e) {
-      breaks.add(new Break(client.sentAt(), e));
+      brokenRequests.add(new BrokenRequest(client.sentAt(), e));
     } catch (AssertionError | RuntimeException e) {
       violations.add(e);
     }
@@ -79,8 +79,8 @@ final class Load {
   }
 
   /// Returns the requests of the last run that got no response.
-  List<Break> breaks() {
-    return List.copyOf(breaks);
+  List<BrokenRequest> brokenRequests() {
+    return List.copyOf(brokenRequests);
   }
 
   /// Checks that every item in the table has one of its possible values.
@@ -100,16 +100,16 @@ final class Load {
     return sum(Client::acknowledged);
   }
 
-  int refused() {
-    return sum(Client::refused);
+  int rejected() {
+    return sum(Client::rejected);
   }
 
-  private int sum(ToIntFunction<Client> figure) {
-    return clients.stream().mapToInt(figure).sum();
+  private int sum(ToIntFunction<Client> counter) {
+    return clients.stream().mapToInt(counter).sum();
   }
 
   /// A request that got no response.
   ///
   /// @param sentAt when the request was sent, in monotonic nanoseconds
-  record Break(long sentAt, IOException cause) {}
+  record BrokenRequest(long sentAt, IOException cause) {}
 }

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.io.TempDir;
 /// down at once.
 @Tag("chaos")
 class LossTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void acknowledgedOperationsSurviveALostDirectoryADamagedLogAndALostQuorum() throws Exception {
     RegionRun.of(
         LossTest.class,
-        new RegionProcesses(folder),
+        new RegionProcesses(directory),
         RegionLoad::new,
         faults -> {
           faults.loseDirectory();

@@ -29,21 +29,21 @@ class LyingDiskTest {
 
   private static final String SEGMENT = "segment-";
   private static final int DIGITS = 16;
-  private static final Random CHANCE = new Random(1);
+  private static final Random RANDOM = new Random(1);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final Load load = Load.heavy(CLIENTS, 1);
   private VolatileDisk disk;
   private int port;
 
   @BeforeEach
-  void makeDisk() throws IOException {
-    disk = VolatileDisk.in(folder);
+  void createDisk() throws IOException {
+    disk = VolatileDisk.in(directory);
     port = ServerProcess.freePort();
   }
 
   @Test
-  void lostWritesAreSeen() throws Exception {
+  void lostWritesAreDetected() throws Exception {
     loadUntilTheStoreIsFlushed("*");
     assertThatThrownBy(this::startAndVerify)
         .isInstanceOf(AssertionError.class)
@@ -53,7 +53,7 @@ class LyingDiskTest {
   /// The loss is detected either by verification, or by the log or the store failing at startup.
   @ParameterizedTest
   @ValueSource(strings = {"data/log/*", "data/log", "data/store/*", "data/store"})
-  void lostFilesAreSeen(String lies) throws Exception {
+  void lostFilesAreDetected(String lies) throws Exception {
     loadUntilTheStoreIsFlushed(lies);
     assertThatThrownBy(this::startAndVerify)
         .isInstanceOf(AssertionError.class)
@@ -74,12 +74,12 @@ class LyingDiskTest {
       load.awaitWrites(1);
       cut(server);
     }
-    long begin = logBegin();
-    disk.liesAbout(lies);
+    long begin = oldestSegment();
+    disk.ignoreSyncsOf(lies);
     try (ServerProcess server = ServerProcess.start(disk, port, 1)) {
       load.verify(server);
       load.start(port);
-      Await.until(CHECKPOINT_LIMIT, "the log begins later", () -> logBegin() > begin + 1);
+      Await.until(CHECKPOINT_LIMIT, "the log begins later", () -> oldestSegment() > begin + 1);
       load.awaitWrites(load.acknowledged() / CLIENTS + WRITES_AFTER);
       cut(server);
     }
@@ -88,11 +88,11 @@ class LyingDiskTest {
   private void cut(ServerProcess server) throws Exception {
     server.kill();
     load.join();
-    disk.cut(CrashLoss.EVERYTHING, CHANCE);
+    disk.cut(CrashLoss.EVERYTHING, RANDOM);
   }
 
   /// Returns the number of the oldest log segment.
-  private long logBegin() throws IOException {
+  private long oldestSegment() throws IOException {
     try (Stream<Path> files = Files.list(disk.root().resolve("data/log"))) {
       return files
           .map(file -> file.getFileName().toString())

@@ -2,8 +2,8 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.rpc.Certificates;
-import dev.evenkeel.runtime.NetworkOptions.TlsFiles;
+import dev.evenkeel.engine.rpc.Certificates;
+import dev.evenkeel.platform.runtime.NetworkOptions.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,40 +22,40 @@ class MutualTlsTest {
 
   private static final int LAST = RegionProcesses.NODES - 1;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void nodeOfAnotherAuthorityIsRefusedAndAllElseIsAsWithoutTls() throws Exception {
-    RegionSetup setup = RegionSetup.plain().with(nodes(folder.resolve("authority")));
-    List<String> foreign = nodes(folder.resolve("other-authority")).get(LAST);
+  void clusterWorksOverTlsAndRejectsNodeFromAnotherCa() throws Exception {
+    RegionSetup setup = RegionSetup.plain().with(nodes(directory.resolve("authority")));
+    List<String> foreign = nodes(directory.resolve("other-authority")).get(LAST);
     RegionRun.of(
         MutualTlsTest.class,
-        new RegionProcesses(folder, setup),
+        new RegionProcesses(directory, setup),
         RegionLoad::new,
         faults -> {
           faults.killLeader();
-          faults.awaitWhole();
+          faults.awaitFullyReplicated();
           RegionProcesses region = faults.region();
           region.kill(LAST);
-          try (ServerProcess stranger = region.launch(LAST, foreign)) {
+          try (ServerProcess untrusted = region.launch(LAST, foreign)) {
             Await.until(
                 START_LIMIT,
                 "the stranger waits for the region",
-                () -> stranger.errors().contains("waiting for the region"));
-            Await.pass(SEVERAL_ATTEMPTS);
+                () -> untrusted.errors().contains("waiting for the region"));
+            Await.sleep(SEVERAL_ATTEMPTS);
             for (int node = 0; node < LAST; node++) {
               assertThat(region.peers(node)).as("peers of node %s", node + 1).hasSize(LAST - 1);
             }
           }
           faults.awaitWrites();
           region.restart(LAST);
-          faults.awaitWhole();
+          faults.awaitFullyReplicated();
         });
   }
 
   /// Returns each node's TLS arguments, with certificates from one CA.
-  private static List<List<String>> nodes(Path folder) throws Exception {
-    Certificates authority = Certificates.in(folder);
+  private static List<List<String>> nodes(Path directory) throws Exception {
+    Certificates authority = Certificates.in(directory);
     List<List<String>> nodes = new ArrayList<>();
     for (int node = 1; node <= RegionProcesses.NODES; node++) {
       TlsFiles files = authority.issue("node-" + node);

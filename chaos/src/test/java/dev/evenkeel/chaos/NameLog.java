@@ -30,8 +30,8 @@ record NameLog(List<Change> changes) {
   /// @param path the path relative to the disk's root
   /// @param renamed the new path for a rename, otherwise empty
   record Change(int position, String kind, String inode, String path, String renamed) {
-    String folder() {
-      return folderOf(path);
+    String directory() {
+      return directoryOf(path);
     }
   }
 
@@ -48,8 +48,9 @@ record NameLog(List<Change> changes) {
         case "rename" -> changes.add(new Change(position, words[0], words[1], words[2], words[3]));
         case "sync" -> {
           int covered = Integer.parseInt(words[1]);
-          String folder = words[2];
-          changes.removeIf(change -> change.position < covered && change.folder().equals(folder));
+          String directory = words[2];
+          changes.removeIf(
+              change -> change.position < covered && change.directory().equals(directory));
         }
         case "void" -> changes.removeLast();
         default -> throw new AssertionError(file + ": " + List.of(words));
@@ -59,7 +60,7 @@ record NameLog(List<Change> changes) {
     return new NameLog(changes);
   }
 
-  private static String folderOf(String path) {
+  private static String directoryOf(String path) {
     int slash = path.lastIndexOf('/');
     return slash < 0 ? "." : path.substring(0, slash);
   }
@@ -72,12 +73,12 @@ record NameLog(List<Change> changes) {
       throws IOException {
     Map<String, Integer> survivors = new TreeMap<>();
     changes.stream()
-        .collect(Collectors.groupingBy(Change::folder, TreeMap::new, Collectors.counting()))
-        .forEach((folder, count) ->
-            survivors.put(folder, loss.survivors(Math.toIntExact(count), random)));
+        .collect(Collectors.groupingBy(Change::directory, TreeMap::new, Collectors.counting()))
+        .forEach((directory, count) ->
+            survivors.put(directory, loss.survivors(Math.toIntExact(count), random)));
     List<Change> lost = new ArrayList<>();
     for (Change change : changes) {
-      if (survivors.merge(change.folder(), -1, Integer::sum) < 0) {
+      if (survivors.merge(change.directory(), -1, Integer::sum) < 0) {
         lost.add(change);
       }
     }
@@ -93,7 +94,7 @@ record NameLog(List<Change> changes) {
     Path path = root.resolve(change.path);
     switch (change.kind) {
       case "create" -> Files.deleteIfExists(path);
-      case "mkdir" -> deleteFolder(path);
+      case "mkdir" -> deleteDirectory(path);
       case "rmdir" -> Files.createDirectories(path);
       case "delete" -> link(path, change.inode, kept);
       case "rename" -> {
@@ -115,11 +116,11 @@ record NameLog(List<Change> changes) {
     }
   }
 
-  private static void deleteFolder(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
+  private static void deleteDirectory(Path directory) throws IOException {
+    if (!Files.exists(directory)) {
       return;
     }
-    try (Stream<Path> files = Files.walk(folder)) {
+    try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }

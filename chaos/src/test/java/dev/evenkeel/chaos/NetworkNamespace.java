@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
 ///
 /// @param name the name used by `ip netns`
 /// @param host the address at which other namespaces reach this one
-record NetworkNamespace(String name, String host) implements Place {
+record NetworkNamespace(String name, String host) implements ProcessNetwork {
   private static final int READ_ONLY = 0;
 
   /// `CLONE_NEWNET` from `sched.h`.
@@ -51,18 +51,18 @@ record NetworkNamespace(String name, String host) implements Place {
 
   @Override
   public Socket socket() throws IOException {
-    CompletableFuture<Socket> made = new CompletableFuture<>();
+    CompletableFuture<Socket> created = new CompletableFuture<>();
     Thread.ofPlatform()
         .start(() -> {
           try {
             enter();
-            made.complete(SocketChannel.open(StandardProtocolFamily.INET).socket());
+            created.complete(SocketChannel.open(StandardProtocolFamily.INET).socket());
           } catch (Throwable e) {
-            made.completeExceptionally(e);
+            created.completeExceptionally(e);
           }
         });
     try {
-      return made.get();
+      return created.get();
     } catch (ExecutionException e) {
       throw new IOException("no socket in the namespace " + name, e.getCause());
     } catch (InterruptedException e) {

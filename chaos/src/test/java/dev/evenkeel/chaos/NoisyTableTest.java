@@ -50,15 +50,15 @@ class NoisyTableTest {
   private RegionProcesses region;
 
   @BeforeEach
-  void start(@TempDir Path folder) throws Exception {
-    region = new RegionProcesses(folder);
+  void start(@TempDir Path directory) throws Exception {
+    region = new RegionProcesses(directory);
     region.start();
     try (Connection connection = region.connect(0)) {
       Table.create(connection);
       Table.create(connection, "noisy", "");
       for (int i = 0; i < BATCHES; i++) {
-        Answer answer = connection.call("BatchWriteItem", batch(i));
-        assertThat(answer.isDone()).as("%s", answer).isTrue();
+        Response response = connection.call("BatchWriteItem", batch(i));
+        assertThat(response.isSuccess()).as("%s", response).isTrue();
       }
     }
   }
@@ -135,12 +135,12 @@ class NoisyTableTest {
     int backoff = 0;
     try (Connection connection = region.connect(client % region.count())) {
       while (!stopped.await(jitter.nextInt(backoff + 1), TimeUnit.MILLISECONDS)) {
-        Answer answer = connection.call("BatchWriteItem", batch);
+        Response response = connection.call("BatchWriteItem", batch);
         requests++;
-        boolean isPartial = answer.isDone() && answer.body().contains("PutRequest");
-        boolean isComplete = answer.isDone() && !isPartial;
+        boolean isPartial = response.isSuccess() && response.body().contains("PutRequest");
+        boolean isComplete = response.isSuccess() && !isPartial;
         accepted.add(isComplete ? 1 : 0);
-        throttled.add(isPartial || answer.isError("ThrottlingException") ? 1 : 0);
+        throttled.add(isPartial || response.isError("ThrottlingException") ? 1 : 0);
         backoff = isComplete ? 0 : Math.clamp(2L * backoff, BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
       }
     }
@@ -157,7 +157,7 @@ class NoisyTableTest {
   /// The write is not retried, and its latency counts from when it was due.
   private boolean writesInTime(int number, long due) throws IOException {
     try (Connection connection = region.connect(number % region.count())) {
-      return Table.put(connection, "quiet-" + number, "small", "v").isDone()
+      return Table.put(connection, "quiet-" + number, "small", "v").isSuccess()
           && System.nanoTime() - due < LATENCY_MAX.toNanos();
     }
   }

@@ -31,7 +31,7 @@ class OrdinaryUseTest {
 
   private static final int RECREATIONS = 10;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /// A test body that runs against a cluster in which the table already exists.
   private interface Scenario {
@@ -40,9 +40,9 @@ class OrdinaryUseTest {
 
   private void withRouter(List<String> nodeArguments, Scenario scenario) throws Exception {
     try (RegionProcesses region =
-        new RegionProcesses(folder, RegionSetup.plain().withEach(nodeArguments))) {
+        new RegionProcesses(directory, RegionSetup.plain().withEach(nodeArguments))) {
       region.start();
-      try (ServerProcess router = region.launchRouter(Place.HERE).started()) {
+      try (ServerProcess router = region.launchRouter(ProcessNetwork.LOCAL).started()) {
         try (Connection connection = router.connect()) {
           Table.create(connection);
         }
@@ -121,7 +121,7 @@ class OrdinaryUseTest {
   }
 
   private static String describe(ServerProcess process, String member) throws IOException {
-    Answer response = call(process, "DescribeTable", TABLE);
+    Response response = call(process, "DescribeTable", TABLE);
     return (String)
         Objects.requireNonNull(Json.at(response.json(), "Table", member), response.body());
   }
@@ -138,7 +138,7 @@ class OrdinaryUseTest {
 
   private void drainFirstNode(boolean deletesTable) throws Exception {
     try (RegionProcesses region =
-        new RegionProcesses(folder, RegionSetup.of(1, List.of("--partitions", "1")))) {
+        new RegionProcesses(directory, RegionSetup.of(1, List.of("--partitions", "1")))) {
       region.start();
       try (Connection connection = region.connect(0)) {
         Table.create(connection, Table.NAME, STREAM);
@@ -152,14 +152,16 @@ class OrdinaryUseTest {
           ServerProcess third = region.join(3, 'b');
           ServerProcess fourth = region.join(4, 'c')) {
         for (ServerProcess each : List.of(second, third, fourth)) {
-          each.awaitAnswer();
+          each.awaitReady();
         }
         String first = "{\"Node\": 1}";
         assertDone(call(second, "DrainNode", first));
         Await.until(LIMIT, "a finished drain", () -> isDrained(second));
         region.kill(0);
         Await.until(
-            LIMIT, "a decommissioned node", () -> call(second, "DecommissionNode", first).isDone());
+            LIMIT,
+            "a decommissioned node",
+            () -> call(second, "DecommissionNode", first).isSuccess());
         awaitAllRecords(third);
       }
     }
@@ -224,14 +226,14 @@ class OrdinaryUseTest {
     }
   }
 
-  private static Answer call(ServerProcess process, String operation, String body)
+  private static Response call(ServerProcess process, String operation, String body)
       throws IOException {
     try (Connection connection = process.connect()) {
       return connection.call(operation, body);
     }
   }
 
-  private static void assertDone(Answer response) {
-    assertThat(response.isDone()).as(response.body()).isTrue();
+  private static void assertDone(Response response) {
+    assertThat(response.isSuccess()).as(response.body()).isTrue();
   }
 }

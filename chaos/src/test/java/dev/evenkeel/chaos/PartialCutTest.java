@@ -42,21 +42,21 @@ class PartialCutTest {
   private List<ServerProcess> processes;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws Exception {
+  void start(@TempDir Path directory) throws Exception {
     network = SplitNetwork.open(ROUTER + 1);
     open.push(network);
     region =
         new RegionProcesses(
-            folder,
-            RegionSetup.plain().in(network.places().subList(0, ROUTER)).withEach(partitions()));
+            directory,
+            RegionSetup.plain().in(network.networks().subList(0, ROUTER)).withEach(partitions()));
     open.push(region);
     region.start();
-    ServerProcess router = region.launchRouter(network.places().get(ROUTER));
+    ServerProcess router = region.launchRouter(network.networks().get(ROUTER));
     open.push(router);
-    router.awaitAnswer();
+    router.awaitReady();
     processes = List.of(region.node(0), region.node(1), region.node(2), router);
     try (Connection connection = region.node(0).connect()) {
-      assertThat(connection.call("CreateTable", CREATION).isDone()).isTrue();
+      assertThat(connection.call("CreateTable", CREATION).isSuccess()).isTrue();
     }
   }
 

@@ -7,14 +7,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("chaos")
 class PlannedStopTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void noRequestFailsWhileEachProcessIsToldToStop() throws Exception {
+  void noRequestFailsDuringGracefulRestarts() throws Exception {
     RegionRun.of(
         PlannedStopTest.class,
-        new RegionProcesses(folder),
+        new RegionProcesses(directory),
         RegionLoad::new,
-        RegionFaults::stopEachInOrder);
+        RegionFaults::stopEachGracefully);
   }
 }

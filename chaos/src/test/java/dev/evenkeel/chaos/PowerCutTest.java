@@ -31,7 +31,7 @@ class PowerCutTest {
   /// One in this many starts is interrupted, and one in this many loads ends with a plain kill.
   private static final int SOMETIMES = 4;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final long seed = Seed.choose();
   private final Random random = new Random(seed);
   private final Load load = Load.heavy(CLIENTS, seed);
@@ -43,8 +43,8 @@ class PowerCutTest {
   private VolatileDisk.Cut undone = VolatileDisk.Cut.NOTHING;
 
   @BeforeEach
-  void makeDisk() throws IOException {
-    disk = VolatileDisk.in(folder);
+  void createDisk() throws IOException {
+    disk = VolatileDisk.in(directory);
     port = ServerProcess.freePort();
   }
 
@@ -65,17 +65,17 @@ class PowerCutTest {
       throw new AssertionError(
           "cut " + cuts + "; " + Seed.repeat(PowerCutTest.class, seed) + "; " + e.getMessage(), e);
     }
-    say(zones);
-    assertThat(load.refused()).as("refused for no reason").isZero();
+    report(zones);
+    assertThat(load.rejected()).as("refused for no reason").isZero();
     assertThat(load.acknowledged()).isGreaterThan(CUTS * CLIENTS);
     assertThat(undone.writes()).as("writes that were not synced").isGreaterThan(CUTS);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void newDirectoryWithAllThatIsInItSurvivesAPowerCut(int zones) throws Exception {
+  void newDataDirectorySurvivesAPowerCut(int zones) throws Exception {
     try (ServerProcess server = ServerProcess.start(disk, port, zones)) {
-      makeTable(server);
+      createTable(server);
       server.kill();
       disk.cut(CrashLoss.EVERYTHING, random);
     }
@@ -87,15 +87,15 @@ class PowerCutTest {
   @Test
   void addedAccessKeySurvivesAPowerCut() throws Exception {
     Process program = disk.start(ServerProcess.MAIN, "keys", "add", "--data-dir", "data");
-    String said = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(program.waitFor()).as(said).isZero();
+    String output = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(program.waitFor()).as(output).isZero();
     disk.cut(CrashLoss.EVERYTHING, random);
     assertThat(disk.root().resolve("data/keys"))
         .isDirectoryContaining("glob:**/access-keys.json")
         .isDirectoryContaining("glob:**/master.key");
   }
 
-  private void say(int zones) {
+  private void report(int zones) {
     System.out.println(
         String.format(
             Locale.ROOT,
@@ -112,7 +112,7 @@ class PowerCutTest {
   /// Cuts the power during startup, to check that recovery can be interrupted and repeated.
   private void cutWhileStarting(int zones) throws IOException {
     try (ServerProcess server = ServerProcess.launch(disk, port, zones)) {
-      Await.pass(Duration.ofMillis(random.nextInt(START_MILLIS_MAX)));
+      Await.sleep(Duration.ofMillis(random.nextInt(START_MILLIS_MAX)));
       server.kill();
       cut();
     }
@@ -123,9 +123,9 @@ class PowerCutTest {
   private void cutUnderLoad(int zones) throws Exception {
     try (ServerProcess server = ServerProcess.start(disk, port, zones)) {
       verify(server);
-      makeTable(server);
+      createTable(server);
       load.start(port);
-      Await.pass(Duration.ofMillis(random.nextInt(LOAD_MILLIS_MAX)));
+      Await.sleep(Duration.ofMillis(random.nextInt(LOAD_MILLIS_MAX)));
       server.kill();
       load.join();
       if (random.nextInt(SOMETIMES) == 0) {
@@ -141,7 +141,7 @@ class PowerCutTest {
     cuts++;
   }
 
-  private void makeTable(ServerProcess server) throws Exception {
+  private void createTable(ServerProcess server) throws Exception {
     String name = tables.isEmpty() ? Table.NAME : "made-" + tables.size();
     try (Connection connection = server.connect()) {
       Table.create(connection, name, "");

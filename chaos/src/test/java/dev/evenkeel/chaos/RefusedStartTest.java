@@ -18,67 +18,68 @@ import org.junit.jupiter.api.io.TempDir;
 class RefusedStartTest {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void secondProcessOnTheSameDirectoryIsRefused() throws Exception {
-    try (ServerProcess first = ServerProcess.start(folder, ServerProcess.freePort());
+  void rejectsSecondProcessOnTheSameDirectory() throws Exception {
+    try (ServerProcess first = ServerProcess.start(directory, ServerProcess.freePort());
         Connection connection = first.connect()) {
-      assertThat(refusal(folder, ServerProcess.freePort())).contains(folder.toString());
-      assertThat(connection.call("ListTables", "{}").isDone()).isTrue();
+      assertThat(startupError(directory, ServerProcess.freePort())).contains(directory.toString());
+      assertThat(connection.call("ListTables", "{}").isSuccess()).isTrue();
     }
   }
 
   @Test
-  void usedPortIsRefused() throws Exception {
+  void rejectsPortInUse() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(taken.getLocalPort());
-      assertThat(refusal(folder, taken.getLocalPort())).contains(port);
+      assertThat(startupError(directory, taken.getLocalPort())).contains(port);
     }
   }
 
   @Test
-  void directoryThatCannotBeCreatedIsRefused() throws Exception {
-    Path file = Files.createFile(folder.resolve("file"));
-    assertThat(refusal(file.resolve("data"), ServerProcess.freePort())).contains(file.toString());
+  void rejectsDirectoryThatCannotBeCreated() throws Exception {
+    Path file = Files.createFile(directory.resolve("file"));
+    assertThat(startupError(file.resolve("data"), ServerProcess.freePort()))
+        .contains(file.toString());
   }
 
   @Test
-  void directoryThatCannotBeWrittenToIsRefused() throws Exception {
-    Path closed = Files.createDirectory(folder.resolve("closed"));
+  void rejectsReadOnlyDirectory() throws Exception {
+    Path closed = Files.createDirectory(directory.resolve("closed"));
     Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("r-xr-xr-x"));
     assumeFalse(Files.isWritable(closed), "this user may write everywhere");
-    assertThat(refusal(closed, ServerProcess.freePort())).contains(closed.toString());
+    assertThat(startupError(closed, ServerProcess.freePort())).contains(closed.toString());
   }
 
   @Test
-  void fileInPlaceOfADirectoryIsRefused() throws Exception {
-    Path file = Files.createFile(folder.resolve("file"));
-    assertThat(refusal(file, ServerProcess.freePort())).contains(file.toString());
+  void rejectsFileAsDirectory() throws Exception {
+    Path file = Files.createFile(directory.resolve("file"));
+    assertThat(startupError(file, ServerProcess.freePort())).contains(file.toString());
   }
 
   @Test
-  void directoryOfSomethingElseIsRefusedAndLeftAlone() throws Exception {
-    Path letter = Files.writeString(folder.resolve("letter.txt"), "Dear reader");
-    assertThat(refusal(folder, ServerProcess.freePort())).contains(folder.toString());
-    assertThat(folder).isDirectoryNotContaining(file -> !file.equals(letter));
+  void rejectsUnrelatedDirectoryWithoutModifyingIt() throws Exception {
+    Path letter = Files.writeString(directory.resolve("letter.txt"), "Dear reader");
+    assertThat(startupError(directory, ServerProcess.freePort())).contains(directory.toString());
+    assertThat(directory).isDirectoryNotContaining(file -> !file.equals(letter));
   }
 
   @Test
   void directoryIsFreeAgainAfterTheProcessWasKilled() throws Exception {
     int port = ServerProcess.freePort();
-    try (ServerProcess first = ServerProcess.start(folder, port)) {
+    try (ServerProcess first = ServerProcess.start(directory, port)) {
       first.kill();
     }
-    try (ServerProcess second = ServerProcess.start(folder, port)) {
+    try (ServerProcess second = ServerProcess.start(directory, port)) {
       assertThat(second.errors()).doesNotContain("Exception");
     }
   }
 
   /// Starts a server that must fail to start, and returns its one-line error message.
-  private static String refusal(Path data, int port) throws IOException, InterruptedException {
+  private static String startupError(Path data, int port) throws IOException, InterruptedException {
     try (ServerProcess server = ServerProcess.launch(data, port)) {
-      assertThat(server.endsWithin(LIMIT)).as("the start is refused").isTrue();
+      assertThat(server.exitsWithin(LIMIT)).as("the start is refused").isTrue();
       assertThat(server.exitCode()).isNotZero();
       String errors = server.errors();
       assertThat(errors.lines()).as(errors).hasSize(1);

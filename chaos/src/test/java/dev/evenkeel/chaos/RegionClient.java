@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// A client of one node. It sends conditional and unconditional writes and both kinds of reads, one
 /// at a time and without retries.
 final class RegionClient implements Runnable {
-  private static final Duration AWAY = Duration.ofMillis(50);
+  private static final Duration RECONNECT_DELAY = Duration.ofMillis(50);
 
   private final RegionLoad load;
   private final Session session;
@@ -31,7 +31,7 @@ final class RegionClient implements Runnable {
         if (session.isOpen()) {
           operate(load.key(random.nextInt()));
         } else {
-          Await.pass(AWAY);
+          Await.sleep(RECONNECT_DELAY);
         }
       }
     }
@@ -54,23 +54,23 @@ final class RegionClient implements Runnable {
     String text = "put " + value + (expected == null ? "" : " if '" + expected + "'");
     Operation operation = key.beginWrite(text, load.now(), value, step);
     long sentAt = System.nanoTime();
-    Answer answer = session.call("PutItem", put(key, value, expected));
-    if (answer == null) {
+    Response response = session.call("PutItem", put(key, value, expected));
+    if (response == null) {
       load.counts().broken.incrementAndGet();
       unknown(key, operation);
-    } else if (answer.isDone()) {
+    } else if (response.isSuccess()) {
       key.end(operation, load.now(), step);
-      key.sees(value);
-      load.counts().wrote(key.owner());
-      load.counts().took(sentAt);
-    } else if (answer.isConditionFailed()) {
+      key.recordSeen(value);
+      load.counts().recordWrite(key.owner());
+      load.counts().recordLatency(sentAt);
+    } else if (response.isConditionFailed()) {
       key.end(operation, load.now(), state -> state.equals(expected) ? null : state);
-      key.refused(value);
+      key.rejected(value);
       load.counts().conditionsFailed.incrementAndGet();
-      load.counts().took(sentAt);
+      load.counts().recordLatency(sentAt);
     } else {
-      answer.mustBeServerError();
-      load.counts().failed(sentAt);
+      response.assertServerError();
+      load.counts().recordError(sentAt);
       unknown(key, operation);
     }
   }
@@ -101,7 +101,7 @@ final class RegionClient implements Runnable {
       key.forget(operation);
     } else {
       key.end(operation, load.now(), state -> state.equals(value) ? state : null);
-      key.sees(value);
+      key.recordSeen(value);
       load.counts().reads.incrementAndGet();
     }
   }
@@ -109,7 +109,7 @@ final class RegionClient implements Runnable {
   private void readEventually(SharedKey key) {
     String value = get(key, false);
     if (value != null) {
-      key.seesLate(value);
+      key.recordEventualRead(value);
       load.counts().eventualReads.incrementAndGet();
     }
   }
@@ -117,7 +117,7 @@ final class RegionClient implements Runnable {
   /// Returns the item's value, an empty string if it does not exist, or null if the read failed.
   private @Nullable String get(SharedKey key, boolean consistent) {
     long sentAt = System.nanoTime();
-    Answer answer =
+    Response response =
         session.call(
             "GetItem",
             "{\"TableName\":\"chaos\",\"ConsistentRead\":"
@@ -125,17 +125,17 @@ final class RegionClient implements Runnable {
                 + ",\"Key\":"
                 + Table.key(key.owner(), key.name())
                 + "}");
-    if (answer == null) {
+    if (response == null) {
       load.counts().broken.incrementAndGet();
       return null;
     }
-    if (!answer.isDone()) {
-      answer.mustBeServerError();
-      load.counts().failed(sentAt);
+    if (!response.isSuccess()) {
+      response.assertServerError();
+      load.counts().recordError(sentAt);
       return null;
     }
-    load.counts().took(sentAt);
-    Object value = Json.at(answer.json(), "Item", "v", "S");
+    load.counts().recordLatency(sentAt);
+    Object value = Json.at(response.json(), "Item", "v", "S");
     return value == null ? "" : (String) value;
   }
 }

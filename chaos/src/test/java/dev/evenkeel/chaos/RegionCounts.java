@@ -45,7 +45,7 @@ final class RegionCounts {
 
   /// Returns the number of operations checked for linearizability: all acknowledged operations
   /// except eventually consistent reads.
-  long judged() {
+  long checked() {
     return acknowledged() - eventualReads.get();
   }
 
@@ -57,14 +57,14 @@ final class RegionCounts {
   }
 
   /// Records a write to one of the owner's items.
-  synchronized void wrote(String owner) {
+  synchronized void recordWrite(String owner) {
     long now = System.nanoTime();
     gapNanosMax = Math.max(gapNanosMax, now - lastWrites.getOrDefault(owner, now));
     lastWrites.put(owner, now);
     writes.incrementAndGet();
   }
 
-  void failed(long sentAt) {
+  void recordError(long sentAt) {
     errors.incrementAndGet();
     long nanos = System.nanoTime() - sentAt;
     errorNanosMax.accumulateAndGet(nanos, Math::max);
@@ -77,7 +77,7 @@ final class RegionCounts {
   }
 
   /// Records the latency of a completed request.
-  synchronized void took(long sentAt) {
+  synchronized void recordLatency(long sentAt) {
     latencies.add(System.nanoTime() - sentAt);
   }
 
@@ -104,7 +104,7 @@ final class RegionCounts {
   }
 
   @SuppressWarnings("AnnotateFormatMethod")
-  void say(String format, Object... arguments) {
+  void report(String format, Object... arguments) {
     System.out.println("chaos: " + String.format(Locale.ROOT, format, arguments));
   }
 

@@ -12,8 +12,8 @@ import java.util.concurrent.Callable;
 
 /// Injects faults into a cluster under load. Each fault prints its impact on clients.
 final class RegionFaults {
-  private static final Duration REFUSAL_LIMIT = Duration.ofSeconds(30);
-  private static final Duration WHOLE_LIMIT = Duration.ofSeconds(90);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration REPLICATION_TIMEOUT = Duration.ofSeconds(90);
   private static final Duration WRITES_LIMIT = Duration.ofSeconds(30);
   private static final Duration LEASE = Duration.ofSeconds(2);
 
@@ -32,7 +32,7 @@ final class RegionFaults {
   private static final double NORMAL_MILLIS_MIN = 10;
 
   /// Requests time out after five seconds. The remainder allows for a busy machine.
-  private static final long ANSWER_MILLIS_MAX = 6_000;
+  private static final long RESPONSE_MILLIS_MAX = 6_000;
 
   private final RegionProcesses region;
   private final RegionCounts counts;
@@ -66,22 +66,22 @@ final class RegionFaults {
     this.random = random;
   }
 
-  private void say(String text) {
-    counts.say("%s", text);
+  private void report(String text) {
+    counts.report("%s", text);
   }
 
   /// Waits until writes succeed in every partition that clients write to.
   void awaitWrites() throws Exception {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     long before = counts.writes.get();
     Await.until(
         WRITES_LIMIT,
         "writes",
-        () -> counts.writes.get() > before + 100 && counts.areAllWrittenSince(begun));
+        () -> counts.writes.get() > before + 100 && counts.areAllWrittenSince(startNanos));
   }
 
-  void awaitWhole() throws Exception {
-    Await.until(WHOLE_LIMIT, "a region that is whole", region::isWhole);
+  void awaitFullyReplicated() throws Exception {
+    Await.until(REPLICATION_TIMEOUT, "a region that is whole", region::isFullyReplicated);
   }
 
   RegionProcesses region() {
@@ -120,7 +120,7 @@ final class RegionFaults {
   }
 
   void killLeader() throws Exception {
-    awaitWhole();
+    awaitFullyReplicated();
     kill(region.leader());
   }
 
@@ -130,17 +130,17 @@ final class RegionFaults {
     counts.slowestErrorMillis();
     killNow(node);
     awaitWrites();
-    Await.pass(Duration.ofMillis(random.nextInt(4_000)));
+    Await.sleep(Duration.ofMillis(random.nextInt(4_000)));
     long gap = counts.gapMillis();
     region.restart(node);
     awaitWrites();
-    String who = "node " + (node + 1) + (wasLeader ? ", a leader," : "");
+    String label = "node " + (node + 1) + (wasLeader ? ", a leader," : "");
     long slowest = counts.slowestErrorMillis();
-    say(who + " killed: " + gap + " ms without writes, slowest error " + slowest + " ms");
+    report(label + " killed: " + gap + " ms without writes, slowest error " + slowest + " ms");
     if (wasLeader) {
       kills.add(gap);
     }
-    mustBeInTime(slowest);
+    assertInTime(slowest);
   }
 
   private void killNow(int node) throws IOException {
@@ -150,27 +150,27 @@ final class RegionFaults {
 
   /// Cuts the power of the given nodes simultaneously, then restarts them.
   void cutPower(List<Integer> nodes) throws Exception {
-    awaitWhole();
-    Await.pass(Duration.ofMillis(random.nextInt(LOAD_MILLIS_MAX)));
+    awaitFullyReplicated();
+    Await.sleep(Duration.ofMillis(random.nextInt(LOAD_MILLIS_MAX)));
     VolatileDisk.Cut cut = region.cutPower(nodes, random);
     cuts++;
     undone = undone.and(cut);
     if (nodes.size() == 1) {
       awaitWrites();
     }
-    Await.pass(Duration.ofMillis(random.nextInt(4_000)));
+    Await.sleep(Duration.ofMillis(random.nextInt(4_000)));
     for (int node : nodes) {
       region.launch(node);
     }
     for (int node : nodes) {
-      region.node(node).awaitAnswer();
+      region.node(node).awaitReady();
     }
     awaitWrites();
-    say("power of " + nodes.size() + " nodes cut: " + cut);
+    report("power of " + nodes.size() + " nodes cut: " + cut);
   }
 
   void pauseLeader() throws Exception {
-    awaitWhole();
+    awaitFullyReplicated();
     int leader = region.leader();
     counts.gapMillis();
     counts.slowestErrorMillis();
@@ -180,39 +180,39 @@ final class RegionFaults {
     try {
       awaitWrites();
       gap = counts.gapMillis();
-      Await.pass(Duration.ofSeconds(1));
+      Await.sleep(Duration.ofSeconds(1));
     } finally {
       // Later errors may come from clients that were waiting for the paused process.
       slowest = counts.slowestErrorMillis();
       region.node(leader).pause(false);
     }
     awaitWrites();
-    say("leader stands still: " + gap + " ms without writes, slowest error " + slowest + " ms");
+    report("leader stands still: " + gap + " ms without writes, slowest error " + slowest + " ms");
     pauses.add(gap);
-    mustBeInTime(slowest);
+    assertInTime(slowest);
   }
 
   /// Checks that writes resumed in time whenever the leader was killed or paused.
   void verifyGaps() {
-    say("milliseconds without writes: leaders killed " + kills + ", standing still " + pauses);
+    report("milliseconds without writes: leaders killed " + kills + ", standing still " + pauses);
     assertThat(kills).allMatch(gap -> gap < 2 * LEASE.toMillis());
     assertThat(pauses).allMatch(gap -> gap < 2 * LEASE.toMillis());
   }
 
-  private static void mustBeInTime(long errorMillis) {
-    assertThat(errorMillis).as("milliseconds until an error").isLessThan(ANSWER_MILLIS_MAX);
+  private static void assertInTime(long errorMillis) {
+    assertThat(errorMillis).as("milliseconds until an error").isLessThan(RESPONSE_MILLIS_MAX);
   }
 
   /// Gracefully restarts every node, preferring the current leader. No request may fail, and
   /// latency may rise only slightly.
-  void stopEachInOrder() throws Exception {
+  void stopEachGracefully() throws Exception {
     boolean[] stopped = new boolean[region.count()];
     for (int i = 0; i < region.count(); i++) {
-      awaitWhole();
+      awaitFullyReplicated();
       int leader = region.leader();
       int node = stopped[leader] ? firstOf(stopped) : leader;
       stopped[node] = true;
-      stopInOrder(node, region.leads(node));
+      stopGracefully(node, region.leads(node));
     }
     verifyStops();
   }
@@ -221,7 +221,7 @@ final class RegionFaults {
   /// stops, because other activity on the machine can distort a single one.
   private void verifyStops() {
     List<Double> ratios = stops.stream().map(Stop::ratio).sorted().toList();
-    say("p99 while the leader stops, over p99 before: " + ratios);
+    report("p99 while the leader stops, over p99 before: " + ratios);
     assertThat(ratios.get((ratios.size() - 1) / 2))
         .as("p99 while the leader stops, over p99 before: %s", stops)
         .isLessThanOrEqualTo(STOP_RATIO_MAX);
@@ -235,21 +235,21 @@ final class RegionFaults {
     return node;
   }
 
-  private void stopInOrder(int node, boolean leads) throws Exception {
+  private void stopGracefully(int node, boolean leads) throws Exception {
     counts.p99Millis();
-    Await.pass(NORMAL);
+    Await.sleep(NORMAL);
     double normal = counts.p99Millis();
     long errors = counts.errors.get();
     long broken = counts.broken.get();
     counts.gapMillis();
     long from = System.nanoTime();
-    region.stopInOrder(node);
+    region.stopGracefully(node);
     long millis = (System.nanoTime() - from) / 1_000_000;
-    Await.pass(AFTER);
+    Await.sleep(AFTER);
     double during = counts.p99Millis();
     long gap = counts.gapMillis();
     long failed = counts.errors.get() - errors + counts.broken.get() - broken;
-    say(
+    report(
         String.format(
             Locale.ROOT,
             "node %d%s stopped in order within %d ms: %d failed requests, %d ms without writes, p99"
@@ -270,54 +270,55 @@ final class RegionFaults {
   }
 
   void loseDirectory() throws Exception {
-    awaitWhole();
+    awaitFullyReplicated();
     int node = random.nextInt(region.count());
     killNow(node);
     region.wipe(node);
     long from = System.nanoTime();
     region.restart(node);
-    awaitWhole();
+    awaitFullyReplicated();
     long millis = (System.nanoTime() - from) / 1_000_000;
-    say("node " + (node + 1) + " lost its directory: whole again after " + millis + " ms");
+    report("node " + (node + 1) + " lost its directory: whole again after " + millis + " ms");
   }
 
   /// Corrupts a record in the middle of a node's log. The node fails to start once, and is then
   /// rebuilt from its peers.
   void damageLog() throws Exception {
-    awaitWhole();
+    awaitFullyReplicated();
     int node = random.nextInt(region.count());
     killNow(node);
     region.damageLog(node);
     try (ServerProcess process = region.launch(node)) {
-      assertThat(process.endsWithin(REFUSAL_LIMIT)).as("refused: %s", process.errors()).isTrue();
+      assertThat(process.exitsWithin(EXIT_TIMEOUT)).as("refused: %s", process.errors()).isTrue();
       assertThat(process.errors()).contains("corrupt").contains("rebuilt from its peers");
     }
     long from = System.nanoTime();
     region.restart(node);
-    awaitWhole();
+    awaitFullyReplicated();
     long millis = (System.nanoTime() - from) / 1_000_000;
-    say("node " + (node + 1) + " had a damaged log: whole again after " + millis + " ms");
+    report("node " + (node + 1) + " had a damaged log: whole again after " + millis + " ms");
   }
 
   /// Kills two nodes. The remaining node must serve eventually consistent reads and fail all other
   /// requests in time.
   void loseTwo() throws Exception {
-    awaitWhole();
+    awaitFullyReplicated();
     int left = random.nextInt(region.count());
     for (int i = 0; i < region.count(); i++) {
       if (i != left) {
         killNow(i);
       }
     }
-    Await.pass(LEASE.multipliedBy(2));
+    Await.sleep(LEASE.multipliedBy(2));
     try (Connection connection = region.node(left).connect()) {
       long writeMillis =
-          refuses("a write", () -> Table.put(connection, "minority", "item", "value"));
+          assertRejected("a write", () -> Table.put(connection, "minority", "item", "value"));
       String get =
           "{\"TableName\":\"chaos\",\"ConsistentRead\":%s,\"Key\":" + Table.key("all", "x") + "}";
-      long readMillis = refuses("a read", () -> connection.call("GetItem", get.formatted("true")));
-      assertThat(connection.call("GetItem", get.formatted("false")).isDone()).isTrue();
-      say(
+      long readMillis =
+          assertRejected("a read", () -> connection.call("GetItem", get.formatted("true")));
+      assertThat(connection.call("GetItem", get.formatted("false")).isSuccess()).isTrue();
+      report(
           "two nodes away: a write is refused after %d ms, a consistent read after %d ms, eventual reads go on"
               .formatted(writeMillis, readMillis));
     }
@@ -327,18 +328,20 @@ final class RegionFaults {
       }
     }
     awaitWrites();
-    awaitWhole();
+    awaitFullyReplicated();
   }
 
   /// Checks that a request without a quorum fails in time with a retryable error.
   ///
   /// @return the milliseconds until the error
-  private static long refuses(String what, Callable<Answer> call) throws Exception {
+  private static long assertRejected(String description, Callable<Response> call) throws Exception {
     long sentAt = System.nanoTime();
-    Answer answer = call.call();
+    Response response = call.call();
     long millis = (System.nanoTime() - sentAt) / 1_000_000;
-    assertThat(answer.isServerError()).as("%s without a quorum: %s", what, answer).isTrue();
-    mustBeInTime(millis);
+    assertThat(response.isServerError())
+        .as("%s without a quorum: %s", description, response)
+        .isTrue();
+    assertInTime(millis);
     return millis;
   }
 }

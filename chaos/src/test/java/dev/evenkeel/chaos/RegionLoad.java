@@ -19,7 +19,7 @@ final class RegionLoad implements Workload {
   private static final int CLIENTS = 18;
 
   private final long seed;
-  private final AtomicLong moments = new AtomicLong();
+  private final AtomicLong logicalClock = new AtomicLong();
   private final AtomicLong keyNumbers = new AtomicLong();
   private final AtomicReferenceArray<SharedKey> live = new AtomicReferenceArray<>(KEYS);
   private final Queue<SharedKey> all = new ConcurrentLinkedQueue<>();
@@ -33,15 +33,15 @@ final class RegionLoad implements Workload {
     }
   }
 
-  private SharedKey newKey(int place) {
-    SharedKey key = new SharedKey("all-" + place % OWNERS, "key-" + keyNumbers.incrementAndGet());
+  private SharedKey newKey(int index) {
+    SharedKey key = new SharedKey("all-" + index % OWNERS, "key-" + keyNumbers.incrementAndGet());
     all.add(key);
     return key;
   }
 
   /// Returns the next logical timestamp.
   long now() {
-    return moments.incrementAndGet();
+    return logicalClock.incrementAndGet();
   }
 
   @Override
@@ -60,11 +60,11 @@ final class RegionLoad implements Workload {
 
   /// Returns a key for the next operation. A key whose history is full is replaced by a new one.
   SharedKey key(int number) {
-    int place = Math.floorMod(number, KEYS);
-    SharedKey key = live.get(place);
+    int index = Math.floorMod(number, KEYS);
+    SharedKey key = live.get(index);
     if (key.isFull()) {
-      live.compareAndSet(place, key, newKey(place));
-      return live.get(place);
+      live.compareAndSet(index, key, newKey(index));
+      return live.get(index);
     }
     return key;
   }
@@ -89,21 +89,21 @@ final class RegionLoad implements Workload {
   @Override
   public void verify(RegionProcesses region) throws IOException {
     int lost = 0;
-    int untrue = 0;
+    int invalidReads = 0;
     String first = "";
     try (Connection connection = region.connect(0)) {
       for (SharedKey key : all) {
         readAtTheEnd(connection, key);
         boolean holds = key.isLinearizable();
         lost += holds ? 0 : 1;
-        untrue += key.areLateReadsTrue() ? 0 : 1;
+        invalidReads += key.areEventualReadsValid() ? 0 : 1;
         first = holds || !first.isEmpty() ? first : key.text();
       }
     }
-    counts.say(
+    counts.report(
         "verdict: %d histories, lost or stale = %d, eventual reads untrue = %d",
-        all.size(), lost, untrue);
-    if (lost + untrue > 0) {
+        all.size(), lost, invalidReads);
+    if (lost + invalidReads > 0) {
       throw new AssertionError("not linearizable: " + first);
     }
   }

@@ -16,7 +16,7 @@ class RegionPowerCutTest {
   private static final int ROUNDS = Boolean.getBoolean("chaos.long") ? 10 : 1;
   private static final List<Integer> ALL = List.of(0, 1, 2);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void acknowledgedOperationsSurvivePowerCuts() throws Exception {
@@ -43,7 +43,7 @@ class RegionPowerCutTest {
       throws Exception {
     RegionRun.of(
         RegionPowerCutTest.class,
-        new RegionProcesses(folder, setup.onVolatileDisks()),
+        new RegionProcesses(directory, setup.onVolatileDisks()),
         load,
         faults -> {
           for (int i = 0; i < ROUNDS; i++) {
@@ -51,7 +51,7 @@ class RegionPowerCutTest {
               faults.cutPower(nodes);
             }
           }
-          faults.awaitWhole();
+          faults.awaitFullyReplicated();
           assertThat(faults.undone().writes()).as("writes to files at risk").isPositive();
         });
   }

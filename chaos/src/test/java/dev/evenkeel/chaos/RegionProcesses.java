@@ -36,51 +36,51 @@ final class RegionProcesses implements AutoCloseable {
   /// The offset of the corrupted byte within a block. It falls in the header of a batch.
   private static final int DAMAGED_AT = 20;
 
-  private final Path folder;
+  private final Path directory;
   private final RegionSetup setup;
   private final int[] ports;
 
   /// The ports for node-to-node traffic.
-  private final int[] between;
+  private final int[] peerPorts;
 
   private final @Nullable ServerProcess[] nodes;
 
   /// One disk per node, or empty if the cluster does not use volatile disks.
   private final List<VolatileDisk> disks = new ArrayList<>();
 
-  RegionProcesses(Path folder) throws IOException {
-    this(folder, RegionSetup.plain());
+  RegionProcesses(Path directory) throws IOException {
+    this(directory, RegionSetup.plain());
   }
 
-  RegionProcesses(Path folder, RegionSetup setup) throws IOException {
-    this.folder = folder;
+  RegionProcesses(Path directory, RegionSetup setup) throws IOException {
+    this.directory = directory;
     this.setup = setup;
     this.ports = new int[count()];
-    this.between = new int[count()];
+    this.peerPorts = new int[count()];
     this.nodes = new ServerProcess[count()];
     for (int i = 0; i < count(); i++) {
-      if (setup.forgets()) {
-        disks.add(VolatileDisk.in(folder.resolve("machine-" + (i + 1))));
+      if (setup.usesVolatileDisks()) {
+        disks.add(VolatileDisk.in(directory.resolve("machine-" + (i + 1))));
       }
       ports[i] = ServerProcess.freePort();
-      between[i] = ServerProcess.freePort();
+      peerPorts[i] = ServerProcess.freePort();
     }
   }
 
   /// Returns the number of nodes that the cluster is bootstrapped with.
   int count() {
-    return setup.places().size();
+    return setup.networks().size();
   }
 
   /// Returns the value of `--nodes` for the given peer ports.
-  private String list(int[] at) {
+  private String nodeList(int[] at) {
     return IntStream.range(0, count())
         .mapToObj(i ->
             (i + 1)
                 + "="
                 + (char) ('a' + i % ZONES)
                 + "@"
-                + setup.places().get(i).host()
+                + setup.networks().get(i).host()
                 + ":"
                 + at[i])
         .collect(Collectors.joining(","));
@@ -92,11 +92,11 @@ final class RegionProcesses implements AutoCloseable {
 
   /// Connects to a node's current process.
   Connection connect(int node) throws IOException {
-    return Connection.open(setup.places().get(node), ports[node]);
+    return Connection.open(setup.networks().get(node), ports[node]);
   }
 
   Path directory(int node) {
-    Path parent = disks.isEmpty() ? folder : disks.get(node).root();
+    Path parent = disks.isEmpty() ? directory : disks.get(node).root();
     return parent.resolve("node-" + (node + 1));
   }
 
@@ -115,11 +115,11 @@ final class RegionProcesses implements AutoCloseable {
 
   /// Starts a node with the given arguments instead of its configured ones, without waiting for it.
   ServerProcess launch(int node, List<String> arguments) throws IOException {
-    List<String> more = arguments(node, between);
+    List<String> more = arguments(node, peerPorts);
     more.addAll(arguments);
     ServerProcess process =
         ServerProcess.launch(
-            setup.places().get(node),
+            setup.networks().get(node),
             directory(node),
             ports[node],
             more,
@@ -130,17 +130,17 @@ final class RegionProcesses implements AutoCloseable {
 
   private List<String> arguments(int node, int[] at) {
     List<String> arguments = new ArrayList<>();
-    arguments.addAll(List.of("--node", Integer.toString(node + 1), "--nodes", list(at)));
+    arguments.addAll(List.of("--node", Integer.toString(node + 1), "--nodes", nodeList(at)));
     return arguments;
   }
 
   /// Starts a second process with the same node ID on the given directory, without waiting for it.
   /// It listens on a new port, so the other nodes learn of it only when it connects to them.
-  ServerProcess launchBeside(int node, Path directory) throws IOException {
-    int[] at = between.clone();
+  ServerProcess launchDuplicate(int node, Path directory) throws IOException {
+    int[] at = peerPorts.clone();
     at[node] = ServerProcess.freePort();
     return ServerProcess.launch(
-        setup.places().get(node),
+        setup.networks().get(node),
         directory,
         ServerProcess.freePort(),
         arguments(node, at),
@@ -151,14 +151,14 @@ final class RegionProcesses implements AutoCloseable {
   /// it.
   ServerProcess join(int number, char zone) throws IOException {
     String host = "127.0.0.1:";
-    String doors =
-        IntStream.of(between)
+    String seeds =
+        IntStream.of(peerPorts)
             .skip(Math.max(0, count() - 2))
             .mapToObj(port -> host + port)
             .collect(Collectors.joining(","));
     return ServerProcess.launch(
-        setup.places().getFirst(),
-        folder.resolve("node-" + number),
+        setup.networks().getFirst(),
+        directory.resolve("node-" + number),
         ServerProcess.freePort(),
         List.of(
             "--node",
@@ -168,19 +168,19 @@ final class RegionProcesses implements AutoCloseable {
             "--listen",
             host + ServerProcess.freePort(),
             "--join",
-            doors),
+            seeds),
         Map.of());
   }
 
   /// Starts a router-only process in the given network, without waiting for it.
-  ServerProcess launchRouter(Place place) throws IOException {
+  ServerProcess launchRouter(ProcessNetwork place) throws IOException {
     String nodes =
         IntStream.range(0, count())
-            .mapToObj(i -> setup.places().get(i).host() + ":" + between[i])
+            .mapToObj(i -> setup.networks().get(i).host() + ":" + peerPorts[i])
             .collect(Collectors.joining(","));
     return ServerProcess.launch(
         place,
-        folder.resolve("router"),
+        directory.resolve("router"),
         ServerProcess.freePort(),
         List.of("--roles", "router", "--zone", "a", "--join", nodes),
         Map.of());
@@ -191,7 +191,7 @@ final class RegionProcesses implements AutoCloseable {
       launch(i);
     }
     for (int i = 0; i < count(); i++) {
-      node(i).awaitAnswer();
+      node(i).awaitReady();
     }
   }
 
@@ -201,10 +201,10 @@ final class RegionProcesses implements AutoCloseable {
 
   /// Kills the given nodes simultaneously and discards their unsynced data. Requires volatile
   /// disks.
-  VolatileDisk.Cut cutPower(List<Integer> which, Random random) throws IOException {
-    which.forEach(node -> node(node).strike());
+  VolatileDisk.Cut cutPower(List<Integer> victims, Random random) throws IOException {
+    victims.forEach(node -> node(node).killAsync());
     VolatileDisk.Cut all = VolatileDisk.Cut.NOTHING;
-    for (int node : which) {
+    for (int node : victims) {
       kill(node);
       all = all.and(disks.get(node).cut(random));
     }
@@ -212,14 +212,14 @@ final class RegionProcesses implements AutoCloseable {
   }
 
   void restart(int node) throws Exception {
-    launch(node).awaitAnswer();
+    launch(node).awaitReady();
   }
 
   /// Sends SIGTERM and checks that the process exits cleanly in time.
-  void stopInOrder(int node) throws Exception {
+  void stopGracefully(int node) throws Exception {
     ServerProcess process = node(node);
     process.terminate();
-    if (!process.endsWithin(STOP_LIMIT) || process.exitCode() != 0) {
+    if (!process.exitsWithin(STOP_LIMIT) || process.exitCode() != 0) {
       throw new AssertionError("SIGTERM did not end node " + (node + 1) + " in order");
     }
     process.close();
@@ -288,23 +288,23 @@ final class RegionProcesses implements AutoCloseable {
     return ((List<?>) at(Objects.requireNonNull(status(leader())), "leading"))
         .stream()
             .map(String.class::cast)
-            .filter(group -> !isOfSystem(group))
+            .filter(group -> !isSystemGroup(group))
             .findFirst()
             .orElseThrow();
   }
 
   private static long systemGroups(Map<?, ?> status) {
     return ((List<?>) at(status, "leading"))
-        .stream().map(String.class::cast).filter(RegionProcesses::isOfSystem).count();
+        .stream().map(String.class::cast).filter(RegionProcesses::isSystemGroup).count();
   }
 
   /// Whether the group belongs to the catalogue or the transaction ledger.
-  private static boolean isOfSystem(String group) {
+  private static boolean isSystemGroup(String group) {
     return group.equals("1") || Long.parseLong(group) >= 1L << 62;
   }
 
   /// Whether all nodes are connected and all groups are fully replicated, according to `/status`.
-  boolean isWhole() {
+  boolean isFullyReplicated() {
     for (int i = 0; i < count(); i++) {
       Map<?, ?> status = status(i);
       boolean quiet =
@@ -335,7 +335,7 @@ final class RegionProcesses implements AutoCloseable {
   }
 
   /// Returns the peers to which a node reports no direct connection.
-  List<?> away(int node) {
+  List<?> unreachable(int node) {
     return (List<?>) at(Objects.requireNonNull(status(node), "no status"), "away");
   }
 
@@ -344,7 +344,7 @@ final class RegionProcesses implements AutoCloseable {
   String state(int node) {
     try {
       return (String) at(node(node).get("/status", STATUS_LIMIT).json(), "state");
-    } catch (IOException away) {
+    } catch (IOException unreachable) {
       return "";
     }
   }
@@ -352,10 +352,10 @@ final class RegionProcesses implements AutoCloseable {
   /// Returns a node's own entry in `/status`, or null if the node does not respond.
   @Nullable Map<?, ?> status(int node) {
     try {
-      Answer answer = node(node).get("/status", STATUS_LIMIT);
-      List<?> reports = (List<?>) at(answer.json(), "nodes");
+      Response response = node(node).get("/status", STATUS_LIMIT);
+      List<?> reports = (List<?>) at(response.json(), "nodes");
       return reports.isEmpty() ? null : (Map<?, ?>) reports.getFirst();
-    } catch (IOException away) {
+    } catch (IOException unreachable) {
       return null;
     }
   }

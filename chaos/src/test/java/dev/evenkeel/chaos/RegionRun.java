@@ -9,8 +9,8 @@ final class RegionRun {
 
   /// The faults to inject while the workload runs.
   @FunctionalInterface
-  interface Course {
-    void take(RegionFaults faults) throws Exception;
+  interface Scenario {
+    void run(RegionFaults faults) throws Exception;
   }
 
   /// @param test the test class, used in the command that reproduces a failure
@@ -19,7 +19,7 @@ final class RegionRun {
       Class<?> test,
       RegionProcesses region,
       LongFunction<? extends Workload> workload,
-      Course course)
+      Scenario scenario)
       throws Exception {
     long seed = Seed.choose();
     Workload load = workload.apply(seed);
@@ -32,14 +32,14 @@ final class RegionRun {
       RegionFaults faults = new RegionFaults(region, load.counts(), new Random(seed));
       try {
         faults.awaitWrites();
-        course.take(faults);
+        scenario.run(faults);
       } catch (Exception | AssertionError e) {
         stopAfter(e, load);
         throw e;
       }
       load.stop();
       load.counts()
-          .say(
+          .report(
               "%s; %d kills; %d cuts of the power: %s",
               load.counts(), faults.kills(), faults.cuts(), faults.undone());
       load.verify(region);

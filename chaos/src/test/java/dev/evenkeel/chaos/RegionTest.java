@@ -14,13 +14,13 @@ class RegionTest {
   private static final long ACKNOWLEDGED_LONG = 100_000;
   private static final int KILLS_LONG = 40;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void acknowledgedOperationsSurviveKillsOfEachProcess() throws Exception {
     RegionRun.of(
         RegionTest.class,
-        new RegionProcesses(folder),
+        new RegionProcesses(directory),
         RegionLoad::new,
         faults -> {
           do {
@@ -32,6 +32,6 @@ class RegionTest {
   }
 
   private static boolean isShort(RegionFaults faults) {
-    return faults.counts().judged() < ACKNOWLEDGED_LONG || faults.kills() < KILLS_LONG;
+    return faults.counts().checked() < ACKNOWLEDGED_LONG || faults.kills() < KILLS_LONG;
   }
 }

@@ -22,20 +22,21 @@ final class ServerProcess implements AutoCloseable {
   static final int PARTITIONS = Integer.getInteger("chaos.partitions", 3);
 
   private final Process process;
-  private final Place place;
+  private final ProcessNetwork network;
   private final int port;
 
   /// The working directory, which contains no configuration file. It also holds the temporary files
   /// that a killed process leaves behind.
-  private final Path folder;
+  private final Path directory;
 
   private final Path errors;
 
-  private ServerProcess(Process process, Place place, int port, Path folder, Path errors) {
+  private ServerProcess(
+      Process process, ProcessNetwork network, int port, Path directory, Path errors) {
     this.process = process;
-    this.place = place;
+    this.network = network;
     this.port = port;
-    this.folder = folder;
+    this.directory = directory;
     this.errors = errors;
   }
 
@@ -52,7 +53,7 @@ final class ServerProcess implements AutoCloseable {
   /// Waits until the server responds and returns it. Closes it if startup fails.
   ServerProcess started() throws Exception {
     try {
-      awaitAnswer();
+      awaitReady();
       return this;
     } catch (Exception | AssertionError e) {
       close();
@@ -61,9 +62,9 @@ final class ServerProcess implements AutoCloseable {
   }
 
   /// Waits until the server responds.
-  void awaitAnswer() throws Exception {
+  void awaitReady() throws Exception {
     try {
-      Await.until(START_LIMIT, "an answer of the server", this::answersOrEnded);
+      Await.until(START_LIMIT, "an answer of the server", this::respondsOrExited);
     } catch (AssertionError e) {
       throw new AssertionError(e.getMessage() + "; it says: " + errors(), e);
     }
@@ -74,37 +75,42 @@ final class ServerProcess implements AutoCloseable {
 
   /// Starts a server without waiting for it.
   static ServerProcess launch(Path dataDirectory, int port) throws IOException {
-    return launch(Place.HERE, dataDirectory, port, List.of(), Map.of());
+    return launch(ProcessNetwork.LOCAL, dataDirectory, port, List.of(), Map.of());
   }
 
   static ServerProcess launch(VolatileDisk disk, int port, int zones) throws IOException {
     List<String> more = List.of("--zones", Integer.toString(zones));
-    return launch(Place.HERE, disk.root().resolve("data"), port, more, disk.environment());
+    return launch(
+        ProcessNetwork.LOCAL, disk.root().resolve("data"), port, more, disk.environment());
   }
 
   /// Starts a server in the given network with extra arguments and environment variables, without
   /// waiting for it.
   static ServerProcess launch(
-      Place place, Path dataDirectory, int port, List<String> more, Map<String, String> environment)
+      ProcessNetwork network,
+      Path dataDirectory,
+      int port,
+      List<String> more,
+      Map<String, String> environment)
       throws IOException {
-    Path folder = Files.createTempDirectory("evenkeel-chaos");
-    Path errors = folder.resolve("errors");
-    List<String> command = new ArrayList<>(place.prefix());
-    command.addAll(command(folder, dataDirectory, port, more));
+    Path directory = Files.createTempDirectory("evenkeel-chaos");
+    Path errors = directory.resolve("errors");
+    List<String> command = new ArrayList<>(network.prefix());
+    command.addAll(command(directory, dataDirectory, port, more));
     ProcessBuilder builder =
         new ProcessBuilder(command)
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(errors.toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("EVENKEEL_"));
     // Turn off throughput limits, so that tests run as fast as the machine allows.
     builder.environment().put("EVENKEEL_CAPACITY", "count");
     builder.environment().putAll(environment);
-    return new ServerProcess(builder.start(), place, port, folder, errors);
+    return new ServerProcess(builder.start(), network, port, directory, errors);
   }
 
   private static List<String> command(
-      Path folder, Path dataDirectory, int port, List<String> more) {
+      Path directory, Path dataDirectory, int port, List<String> more) {
     List<String> command = new ArrayList<>();
     command.add(java());
     command.addAll(
@@ -113,7 +119,7 @@ final class ServerProcess implements AutoCloseable {
             "-XX:+UseCompactObjectHeaders",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
-            "-Djava.io.tmpdir=" + folder,
+            "-Djava.io.tmpdir=" + directory,
             "-cp",
             classPath(),
             MAIN));
@@ -143,26 +149,26 @@ final class ServerProcess implements AutoCloseable {
     }
   }
 
-  private boolean answersOrEnded() {
+  private boolean respondsOrExited() {
     if (!process.isAlive()) {
       return true;
     }
     try (Connection connection = connect()) {
-      return connection.call("ListTables", "{}").isDone();
+      return connection.call("ListTables", "{}").isSuccess();
     } catch (IOException notYet) {
       return false;
     }
   }
 
   /// Sends a GET request for the path, with the given timeout.
-  Answer get(String path, Duration patience) throws IOException {
-    try (Connection connection = Connection.open(place, port, patience)) {
+  Response get(String path, Duration timeout) throws IOException {
+    try (Connection connection = Connection.open(network, port, timeout)) {
       return connection.get(path);
     }
   }
 
   Connection connect() throws IOException {
-    return Connection.open(place, port);
+    return Connection.open(network, port);
   }
 
   /// Sends SIGKILL and waits for the process to exit.
@@ -171,7 +177,7 @@ final class ServerProcess implements AutoCloseable {
   }
 
   /// Sends SIGKILL without waiting.
-  void strike() {
+  void killAsync() {
     process.destroyForcibly();
   }
 
@@ -189,7 +195,7 @@ final class ServerProcess implements AutoCloseable {
     }
   }
 
-  boolean endsWithin(Duration limit) throws InterruptedException {
+  boolean exitsWithin(Duration limit) throws InterruptedException {
     return process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 
@@ -205,11 +211,11 @@ final class ServerProcess implements AutoCloseable {
   @Override
   public void close() throws IOException {
     kill();
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
         Files.delete(file);
       }
     }
-    Files.delete(folder);
+    Files.delete(directory);
   }
 }

@@ -20,7 +20,7 @@ final class Session implements AutoCloseable {
     if (connection == null) {
       try {
         connection = node.call();
-      } catch (IOException away) {
+      } catch (IOException unreachable) {
         return false;
       } catch (Exception e) {
         throw new IllegalStateException(e);
@@ -31,17 +31,17 @@ final class Session implements AutoCloseable {
 
   /// Sends a request. Returns null if no response arrived, in which case the outcome is unknown.
   /// Call only if [#isOpen].
-  @Nullable Answer call(String operation, String body) {
+  @Nullable Response call(String operation, String body) {
     Connection open = connection;
     if (open == null) {
       throw new IllegalStateException("not open");
     }
     try {
-      Answer answer = open.call(operation, body);
+      Response response = open.call(operation, body);
       if (open.isClosing()) {
         close();
       }
-      return answer;
+      return response;
     } catch (IOException e) {
       close();
       return null;

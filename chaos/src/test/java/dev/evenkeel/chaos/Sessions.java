@@ -7,12 +7,12 @@ import java.util.List;
 /// One client's sessions with all nodes of a cluster. The client prefers its own node, so a paused
 /// node blocks only its own clients.
 final class Sessions implements AutoCloseable {
-  private static final Duration AWAY = Duration.ofMillis(50);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-  private static final Duration NOBODY_LIMIT = Duration.ofMinutes(2);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(2);
 
   private final List<Session> nodes = new ArrayList<>();
-  private int now;
+  private int current;
 
   /// @param first selects the client's own node, modulo the number of nodes
   Sessions(RegionProcesses region, int first) {
@@ -29,30 +29,30 @@ final class Sessions implements AutoCloseable {
 
   /// Returns an open session, waiting while no node accepts connections.
   Session open() {
-    long begun = System.nanoTime();
-    while (!nodes.get(now).isOpen()) {
-      if (System.nanoTime() - begun > NOBODY_LIMIT.toNanos()) {
-        throw new AssertionError("no node took a request for " + NOBODY_LIMIT);
+    long startNanos = System.nanoTime();
+    while (!nodes.get(current).isOpen()) {
+      if (System.nanoTime() - startNanos > CONNECT_TIMEOUT.toNanos()) {
+        throw new AssertionError("no node took a request for " + CONNECT_TIMEOUT);
       }
       next();
     }
-    return nodes.get(now);
+    return nodes.get(current);
   }
 
   /// Switches back to the client's own node.
   void home() {
-    now = 0;
+    current = 0;
   }
 
   /// Waits briefly before a retry on the same node.
-  void rest() {
-    Await.pass(AWAY);
+  void backOff() {
+    Await.sleep(RETRY_DELAY);
   }
 
   /// Switches to the next node and waits briefly.
   void next() {
-    now = (now + 1) % nodes.size();
-    Await.pass(AWAY);
+    current = (current + 1) % nodes.size();
+    Await.sleep(RETRY_DELAY);
   }
 
   @Override

@@ -20,7 +20,7 @@ final class SharedKey {
   private static final int UNKNOWN_MAX = 8;
 
   /// History capacity reserved for in-flight operations and the final read.
-  private static final int ROOM = 12;
+  private static final int RESERVE = 12;
 
   private final String owner;
   private final String name;
@@ -29,7 +29,7 @@ final class SharedKey {
   /// The values of writes that were applied, may have been applied, or are still in flight.
   private final Set<String> written = new HashSet<>();
 
-  private final Set<String> seenLate = new HashSet<>();
+  private final Set<String> eventuallyRead = new HashSet<>();
   private int unknown;
   private String lastSeen = "";
 
@@ -49,7 +49,7 @@ final class SharedKey {
   }
 
   synchronized boolean isFull() {
-    return operations.size() >= Linearizability.OPERATIONS_MAX - ROOM || unknown >= UNKNOWN_MAX;
+    return operations.size() >= Linearizability.OPERATIONS_MAX - RESERVE || unknown >= UNKNOWN_MAX;
   }
 
   /// Returns the value most recently seen by any client.
@@ -73,11 +73,11 @@ final class SharedKey {
   }
 
   /// Records that the write of this value failed its condition, so the value must never be visible.
-  synchronized void refused(String value) {
+  synchronized void rejected(String value) {
     written.remove(value);
   }
 
-  synchronized void sees(String value) {
+  synchronized void recordSeen(String value) {
     lastSeen = value;
   }
 
@@ -92,8 +92,8 @@ final class SharedKey {
   }
 
   /// Records the value returned by an eventually consistent read.
-  synchronized void seesLate(String value) {
-    seenLate.add(value);
+  synchronized void recordEventualRead(String value) {
+    eventuallyRead.add(value);
   }
 
   synchronized boolean isLinearizable() {
@@ -102,8 +102,8 @@ final class SharedKey {
 
   /// Whether eventually consistent reads returned only written values. Call after all requests have
   /// completed.
-  synchronized boolean areLateReadsTrue() {
-    return seenLate.stream().allMatch(value -> value.isEmpty() || written.contains(value));
+  synchronized boolean areEventualReadsValid() {
+    return eventuallyRead.stream().allMatch(value -> value.isEmpty() || written.contains(value));
   }
 
   synchronized String text() {

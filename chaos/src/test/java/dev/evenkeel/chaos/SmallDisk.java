@@ -18,10 +18,10 @@ final class SmallDisk implements AutoCloseable {
   }
 
   /// Mounts the file system at the given directory. Skips the test if mounting is not permitted.
-  static SmallDisk mount(Path folder, int megabytes, int ballastMegabytes) throws IOException {
-    Files.createDirectories(folder);
-    run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", folder.toString());
-    SmallDisk disk = new SmallDisk(folder);
+  static SmallDisk mount(Path directory, int megabytes, int ballastMegabytes) throws IOException {
+    Files.createDirectories(directory);
+    run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString());
+    SmallDisk disk = new SmallDisk(directory);
     disk.fillBallast(ballastMegabytes);
     return disk;
   }
@@ -33,10 +33,10 @@ final class SmallDisk implements AutoCloseable {
     } catch (IOException e) {
       throw new TestAbortedException("a small file system is needed, and mount is missing", e);
     }
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {
       throw new TestAbortedException(
-          "a small file system is needed, and this process may not mount one: " + said.strip());
+          "a small file system is needed, and this process may not mount one: " + output.strip());
     }
   }
 

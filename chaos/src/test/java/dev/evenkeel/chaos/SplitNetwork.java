@@ -22,7 +22,7 @@ final class SplitNetwork implements AutoCloseable {
   private static final String PREFIX = "chaos-" + ProcessHandle.current().pid() + "-";
   private static final String ROUTER = PREFIX + "router";
 
-  private final List<NetworkNamespace> places = new ArrayList<>();
+  private final List<NetworkNamespace> networks = new ArrayList<>();
   private final Deque<String> namespaces = new ArrayDeque<>();
 
   /// The active cuts, as pairs of source and destination indexes.
@@ -33,12 +33,12 @@ final class SplitNetwork implements AutoCloseable {
   private SplitNetwork() {}
 
   /// Creates the namespaces. Skips the test if that is not permitted.
-  static SplitNetwork open(int networks) throws IOException {
+  static SplitNetwork open(int count) throws IOException {
     SplitNetwork network = new SplitNetwork();
     try {
       network.addNamespace(ROUTER);
       run("ip", "netns", "exec", ROUTER, "sysctl", "-qw", "net.ipv4.ip_forward=1");
-      for (int i = 1; i <= networks; i++) {
+      for (int i = 1; i <= count; i++) {
         network.addNetwork(i);
       }
       network.cut(0, 1);
@@ -70,11 +70,11 @@ final class SplitNetwork implements AutoCloseable {
     run("ip", "-n", ROUTER, "addr", "add", gateway + "/24", "dev", port);
     run("ip", "-n", ROUTER, "link", "set", port, "up");
     run("ip", "-n", name, "route", "add", "default", "via", gateway);
-    places.add(place);
+    networks.add(place);
   }
 
-  List<NetworkNamespace> places() {
-    return places;
+  List<NetworkNamespace> networks() {
+    return networks;
   }
 
   /// Starts dropping all packets from one network to another.
@@ -92,7 +92,7 @@ final class SplitNetwork implements AutoCloseable {
           ip saddr HOST numgen random mod 100 < SHARE drop;
           ip daddr HOST numgen random mod 100 < SHARE drop; }; }\
         """
-            .replace("HOST", places.get(place).host())
+            .replace("HOST", networks.get(place).host())
             .replace("SHARE", Integer.toString(percent));
     try {
       run("ip", "netns", "exec", ROUTER, "nft", rules);
@@ -122,17 +122,17 @@ final class SplitNetwork implements AutoCloseable {
         "rule",
         verb,
         "from",
-        places.get(from).host(),
+        networks.get(from).host(),
         "to",
-        places.get(to).host(),
+        networks.get(to).host(),
         "blackhole");
   }
 
   private static void run(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {
-      throw new IOException(String.join(" ", command) + ": " + said.strip());
+      throw new IOException(String.join(" ", command) + ": " + output.strip());
     }
   }
 

@@ -13,19 +13,20 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("chaos")
 class SplitTest {
   /// Covers a lease, an election and the time to detect that messages are being lost.
-  private static final Duration RESUMED = Duration.ofSeconds(6);
+  private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(6);
 
-  /// How long the cut lasts. Longer than [#RESUMED], so that a failure to resume is detected.
-  private static final Duration HELD = Duration.ofSeconds(8);
+  /// How long the cut lasts. Longer than [#RESUME_TIMEOUT], so that a failure to resume is
+  /// detected.
+  private static final Duration CUT_DURATION = Duration.ofSeconds(8);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void writesResumeWhenTheLeaderIsCutOffInOneDirection() throws Exception {
     try (SplitNetwork network = SplitNetwork.open(RegionProcesses.NODES)) {
       RegionRun.of(
           SplitTest.class,
-          new RegionProcesses(folder, RegionSetup.plain().in(network.places())),
+          new RegionProcesses(directory, RegionSetup.plain().in(network.networks())),
           RegionLoad::new,
           faults -> {
             for (int others = 1; others < RegionProcesses.NODES; others++) {
@@ -39,30 +40,30 @@ class SplitTest {
   /// @param others the number of other nodes to cut off from the leader
   private static void cut(RegionFaults faults, SplitNetwork network, int others, boolean outgoing)
       throws Exception {
-    faults.awaitWhole();
+    faults.awaitFullyReplicated();
     int leader = faults.region().leader();
     faults.counts().gapMillis();
     for (int i = 1; i <= others; i++) {
       int other = (leader + i) % RegionProcesses.NODES;
       network.cut(outgoing ? leader : other, outgoing ? other : leader);
     }
-    Await.pass(HELD);
+    Await.sleep(CUT_DURATION);
     long gap = faults.counts().gapMillis();
-    int deaf = outgoing ? (leader + 1) % RegionProcesses.NODES : leader;
-    assertThat(faults.region().away(deaf))
-        .as("nodes to which node %s has no direct connection", deaf + 1)
+    int receiver = outgoing ? (leader + 1) % RegionProcesses.NODES : leader;
+    assertThat(faults.region().unreachable(receiver))
+        .as("nodes to which node %s has no direct connection", receiver + 1)
         .isNotEmpty();
     network.heal();
     long healedAt = System.nanoTime();
-    faults.awaitWhole();
+    faults.awaitFullyReplicated();
     faults
         .counts()
-        .say(
+        .report(
             "the leader's %s packets lost, of %d others: %d ms without writes, whole %d ms after",
             outgoing ? "outgoing" : "incoming",
             others,
             gap,
             (System.nanoTime() - healedAt) / 1_000_000);
-    assertThat(gap).as("milliseconds without writes").isLessThan(RESUMED.toMillis());
+    assertThat(gap).as("milliseconds without writes").isLessThan(RESUME_TIMEOUT.toMillis());
   }
 }

@@ -26,7 +26,7 @@ final class SteadyWrites {
       for (long i = 0; i < count; i++) {
         String key = Long.toString(i);
         processes.forEach(process -> results.add(clients.submit(() -> put(process, key))));
-        Await.pass(EVERY);
+        Await.sleep(EVERY);
       }
     }
     int[] succeeded = new int[processes.size()];
@@ -39,7 +39,7 @@ final class SteadyWrites {
   private static boolean put(ServerProcess process, String key) {
     String item = "{\"TableName\":\"%s\",\"Item\":{\"p\":{\"S\":\"%s\"}}}".formatted(TABLE, key);
     try (Connection connection = process.connect()) {
-      return connection.call("PutItem", item).isDone();
+      return connection.call("PutItem", item).isSuccess();
     } catch (IOException _) {
       return false;
     }

@@ -39,8 +39,8 @@ final class StreamConsumer implements AutoCloseable {
   }
 
   /// Downloads the application's dependencies. Skips the test if that fails.
-  static void fetch(Path folder) throws IOException, InterruptedException {
-    Path errors = Files.createTempFile(folder, "fetch", ".txt");
+  static void fetch(Path directory) throws IOException, InterruptedException {
+    Path errors = Files.createTempFile(directory, "fetch", ".txt");
     Process fetch = builder(List.of()).redirectError(errors.toFile()).start();
     boolean done = fetch.waitFor(FETCH.toSeconds(), TimeUnit.SECONDS);
     fetch.destroyForcibly();
@@ -49,11 +49,11 @@ final class StreamConsumer implements AutoCloseable {
         () -> "skipped, because Maven cannot fetch the client: " + text(errors));
   }
 
-  /// @param folder the directory for the consumer's output
-  static StreamConsumer start(Path folder, int port, String streamArn, String name)
+  /// @param directory the directory for the consumer's output
+  static StreamConsumer start(Path directory, int port, String streamArn, String name)
       throws IOException {
-    Path output = Files.createTempFile(folder, name, ".out");
-    Path errors = Files.createTempFile(folder, name, ".err");
+    Path output = Files.createTempFile(directory, name, ".out");
+    Path errors = Files.createTempFile(directory, name, ".err");
     String endpoint = "http://127.0.0.1:" + port;
     Process process =
         builder(List.of("Follow", endpoint, APPLICATION, streamArn, name))

@@ -20,10 +20,10 @@ class StreamConsumerTest {
   private static final Duration LEADER_LIMIT = Duration.ofSeconds(60);
   private static final String TABLE = "{\"TableName\": \"" + Table.NAME + "\"}";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /// The faults to inject while the stream is being read.
-  private interface Course {
+  private interface Scenario {
     void run(RegionProcesses region, FollowedVersions followed, Random random) throws Exception;
   }
 
@@ -34,9 +34,9 @@ class StreamConsumerTest {
       for (int i = 0; i < ROUNDS; i++) {
         kill(region, leader(region, group), random);
         followed.awaitProgress();
-        handOver(region, leader(region, group));
+        restartGracefully(region, leader(region, group));
         followed.awaitProgress();
-        standStill(region, leader(region, group));
+        pause(region, leader(region, group));
         followed.awaitProgress();
         kill(region, 0, random);
         followed.awaitProgress();
@@ -60,17 +60,17 @@ class StreamConsumerTest {
     });
   }
 
-  private void follow(Course course) throws Exception {
-    StreamConsumer.fetch(folder);
+  private void follow(Scenario scenario) throws Exception {
+    StreamConsumer.fetch(directory);
     long seed = Seed.choose();
     try (RegionProcesses region =
         new RegionProcesses(
-            folder, RegionSetup.plain().withEach(List.of("--region", StreamConsumer.REGION)))) {
+            directory, RegionSetup.plain().withEach(List.of("--region", StreamConsumer.REGION)))) {
       region.start();
       String arn = createFollowedTable(region);
-      try (FollowedVersions followed = new FollowedVersions(folder, region.ports(), arn)) {
+      try (FollowedVersions followed = new FollowedVersions(directory, region.ports(), arn)) {
         followed.awaitProgress();
-        course.run(region, followed, new Random(seed));
+        scenario.run(region, followed, new Random(seed));
         followed.finish();
       }
     } catch (Exception | AssertionError e) {
@@ -82,20 +82,20 @@ class StreamConsumerTest {
   private static String createFollowedTable(RegionProcesses region) throws Exception {
     try (Connection connection = region.node(0).connect()) {
       Table.create(connection);
-      Answer answer =
+      Response response =
           connection.call(
               "UpdateTable",
               """
               {"TableName": "chaos",
                "StreamSpecification": {"StreamEnabled": true, "StreamViewType": "NEW_IMAGE"}}
               """);
-      if (!answer.isDone()) {
-        throw new AssertionError("UpdateTable: " + answer);
+      if (!response.isSuccess()) {
+        throw new AssertionError("UpdateTable: " + response);
       }
       Table.awaitActive(connection, Table.NAME);
       return (String)
           Objects.requireNonNull(
-              Json.at(answer.json(), "TableDescription", "LatestStreamArn"), "a stream");
+              Json.at(response.json(), "TableDescription", "LatestStreamArn"), "a stream");
     }
   }
 
@@ -106,19 +106,19 @@ class StreamConsumerTest {
 
   private static void kill(RegionProcesses region, int node, Random random) throws Exception {
     region.kill(node);
-    Await.pass(Duration.ofMillis(random.nextInt(5_000)));
+    Await.sleep(Duration.ofMillis(random.nextInt(5_000)));
     region.restart(node);
   }
 
-  private static void handOver(RegionProcesses region, int node) throws Exception {
-    region.stopInOrder(node);
+  private static void restartGracefully(RegionProcesses region, int node) throws Exception {
+    region.stopGracefully(node);
     region.restart(node);
   }
 
-  private static void standStill(RegionProcesses region, int node) throws Exception {
+  private static void pause(RegionProcesses region, int node) throws Exception {
     region.node(node).pause(true);
     try {
-      Await.pass(Duration.ofSeconds(6));
+      Await.sleep(Duration.ofSeconds(6));
     } finally {
       region.node(node).pause(false);
     }
@@ -126,9 +126,9 @@ class StreamConsumerTest {
 
   private static void split(RegionProcesses region, Random random) throws Exception {
     try (Connection connection = region.node(random.nextInt(RegionProcesses.NODES)).connect()) {
-      Answer answer = connection.call("SplitPartition", TABLE);
-      if (!answer.isDone()) {
-        throw new AssertionError("SplitPartition: " + answer);
+      Response response = connection.call("SplitPartition", TABLE);
+      if (!response.isSuccess()) {
+        throw new AssertionError("SplitPartition: " + response);
       }
     }
   }

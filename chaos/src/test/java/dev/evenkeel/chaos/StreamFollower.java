@@ -22,7 +22,7 @@ final class StreamFollower {
   private String stream = "";
 
   /// Whether the shard list must be refreshed because a shard has been read to its end.
-  private boolean isOld = true;
+  private boolean areShardsStale = true;
 
   /// The read position in one shard.
   private static final class Shard {
@@ -59,8 +59,8 @@ final class StreamFollower {
   /// @return the number of records read
   int poll() {
     stream = stream.isEmpty() ? arn() : stream;
-    if (isOld && !stream.isEmpty()) {
-      isOld = !findShards();
+    if (areShardsStale && !stream.isEmpty()) {
+      areShardsStale = !findShards();
     }
     int records = 0;
     for (Shard shard : shards.values()) {
@@ -73,8 +73,8 @@ final class StreamFollower {
   }
 
   private String arn() {
-    Answer answer = call("ListStreams", "{\"TableName\": \"" + Table.NAME + "\"}");
-    List<?> streams = answer == null ? List.of() : list(answer, "Streams");
+    Response response = call("ListStreams", "{\"TableName\": \"" + Table.NAME + "\"}");
+    List<?> streams = response == null ? List.of() : list(response, "Streams");
     return streams.isEmpty() ? "" : text(streams.getFirst(), "StreamArn");
   }
 
@@ -82,11 +82,11 @@ final class StreamFollower {
   private boolean findShards() {
     String from = "";
     do {
-      Answer answer = call("DescribeStream", "{\"StreamArn\": \"" + stream + "\"" + from + "}");
-      if (answer == null) {
+      Response response = call("DescribeStream", "{\"StreamArn\": \"" + stream + "\"" + from + "}");
+      if (response == null) {
         return false;
       }
-      Object description = Objects.requireNonNull(answer.json().get("StreamDescription"));
+      Object description = Objects.requireNonNull(response.json().get("StreamDescription"));
       for (Object shard : (List<?>) Objects.requireNonNull(Json.at(description, "Shards"))) {
         shards.computeIfAbsent(
             text(shard, "ShardId"), id -> new Shard(id, (String) Json.at(shard, "ParentShardId")));
@@ -99,15 +99,15 @@ final class StreamFollower {
 
   private int read(Shard shard) {
     String iterator = shard.iterator == null ? iterator(shard) : shard.iterator;
-    Answer answer =
+    Response response =
         iterator == null
             ? null
             : call("GetRecords", "{\"Limit\": 100, \"ShardIterator\": \"" + iterator + "\"}");
-    if (answer == null) {
+    if (response == null) {
       shard.iterator = random.nextBoolean() ? iterator : null;
       return 0;
     }
-    List<?> records = list(answer, "Records");
+    List<?> records = list(response, "Records");
     for (Object record : records) {
       String number = text(Objects.requireNonNull(Json.at(record, "dynamodb")), "SequenceNumber");
       boolean isFirst = shard.last.isEmpty();
@@ -117,9 +117,9 @@ final class StreamFollower {
       shard.last = number;
       receiver.accept((Map<?, ?>) record);
     }
-    shard.iterator = (String) Json.at(answer.json(), "NextShardIterator");
+    shard.iterator = (String) Json.at(response.json(), "NextShardIterator");
     shard.hasEnded = shard.iterator == null;
-    isOld |= shard.hasEnded;
+    areShardsStale |= shard.hasEnded;
     return records.size();
   }
 
@@ -128,30 +128,30 @@ final class StreamFollower {
         shard.last.isEmpty()
             ? "\"TRIM_HORIZON\""
             : "\"AFTER_SEQUENCE_NUMBER\", \"SequenceNumber\": \"" + shard.last + "\"";
-    Answer answer =
+    Response response =
         call(
             "GetShardIterator",
             "{\"StreamArn\": \"%s\", \"ShardId\": \"%s\", \"ShardIteratorType\": %s}"
                 .formatted(stream, shard.id, from));
-    return answer == null ? null : text(answer.json(), "ShardIterator");
+    return response == null ? null : text(response.json(), "ShardIterator");
   }
 
   /// Returns a successful response. On failure, switches to another node and returns null.
-  private @Nullable Answer call(String operation, String body) {
-    Answer answer = sessions.open().call(operation, body);
-    if (answer != null && answer.isDone()) {
-      return answer;
+  private @Nullable Response call(String operation, String body) {
+    Response response = sessions.open().call(operation, body);
+    if (response != null && response.isSuccess()) {
+      return response;
     }
-    if (answer != null) {
-      answer.mustBeServerError();
+    if (response != null) {
+      response.assertServerError();
     }
     interruptions.incrementAndGet();
     sessions.next();
     return null;
   }
 
-  private static List<?> list(Answer answer, String name) {
-    return (List<?>) Objects.requireNonNull(answer.json().get(name), name);
+  private static List<?> list(Response response, String name) {
+    return (List<?>) Objects.requireNonNull(response.json().get(name), name);
   }
 
   private static String text(Object object, String name) {

@@ -24,7 +24,7 @@ final class StreamLoad implements Workload {
   private static final String MARKER = "marker";
 
   /// How long the consumer keeps polling for extra records after the markers.
-  private static final Duration BEHIND = Duration.ofSeconds(1);
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
   private final long seed;
   private final RegionCounts counts = new RegionCounts();
@@ -64,7 +64,7 @@ final class StreamLoad implements Workload {
     try (sessions) {
       while (!following.isStopped()) {
         if (follower.poll() == 0) {
-          Await.pass(IDLE);
+          Await.sleep(IDLE);
         }
       }
     }
@@ -89,7 +89,7 @@ final class StreamLoad implements Workload {
   public void verify(RegionProcesses region) throws Exception {
     try (Connection connection = region.connect(0)) {
       for (StreamWriter writer : writers) {
-        assertThat(Table.put(connection, writer.owner(), MARKER, MARKER).isDone()).isTrue();
+        assertThat(Table.put(connection, writer.owner(), MARKER, MARKER).isSuccess()).isTrue();
       }
       try {
         Await.until(
@@ -97,7 +97,7 @@ final class StreamLoad implements Workload {
             "the consumer has everything",
             () ->
                 writers.stream().noneMatch(writer -> records.of(writer.owner(), MARKER).isEmpty()));
-        Await.pass(BEHIND);
+        Await.sleep(GRACE_PERIOD);
       } finally {
         following.stop();
       }
@@ -112,7 +112,7 @@ final class StreamLoad implements Workload {
       int mutations = records.size() - writers.size();
       long interruptions = consumer == null ? 0 : consumer.interruptions();
       assertThat(interruptions).as("interruptions of the consumer").isPositive();
-      counts.say(
+      counts.report(
           "verdict: the %d records of %d items are the mutations that were acknowledged, and %d of"
               + " %d of unknown outcome; the consumer was interrupted %d times",
           mutations, items, mutations - counts.writes.get(), counts.unknown.get(), interruptions);

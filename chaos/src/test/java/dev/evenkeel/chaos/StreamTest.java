@@ -10,13 +10,13 @@ import org.junit.jupiter.api.io.TempDir;
 class StreamTest {
   private static final int LEADERS = 3;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void consumerGetsEachMutationOnceAndInOrder() throws Exception {
     RegionRun.of(
         StreamTest.class,
-        new RegionProcesses(folder),
+        new RegionProcesses(directory),
         StreamLoad::new,
         faults -> {
           faults.killEach();

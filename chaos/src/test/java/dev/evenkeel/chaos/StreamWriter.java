@@ -50,12 +50,12 @@ final class StreamWriter implements Runnable {
   public void run() {
     try (sessions) {
       while (!load.isStopped()) {
-        int place = random.nextInt(KEYS);
-        Mutations item = items.get(live[place]);
+        int index = random.nextInt(KEYS);
+        Mutations item = items.get(live[index]);
         if (item == null || !item.isCertain() || item.size() >= MUTATIONS_MAX) {
-          live[place] = fresh();
+          live[index] = fresh();
         } else {
-          mutate(live[place], item);
+          mutate(live[index], item);
         }
       }
     }
@@ -63,8 +63,8 @@ final class StreamWriter implements Runnable {
 
   private void mutate(String name, Mutations item) {
     String value = owner + "-" + values++;
-    boolean isThere = !item.value().isEmpty();
-    switch (random.nextInt(isThere ? 4 : 1)) {
+    boolean exists = !item.value().isEmpty();
+    switch (random.nextInt(exists ? 4 : 1)) {
       case 0 -> mutate(item, "PutItem", value, "\"Item\": " + Table.item(owner, name, value));
       case 1 ->
           mutate(
@@ -90,21 +90,21 @@ final class StreamWriter implements Runnable {
     load.counts().operations.incrementAndGet();
     sessions.home();
     long sentAt = System.nanoTime();
-    Answer answer =
+    Response response =
         sessions.open().call(operation, "{\"TableName\": \"" + Table.NAME + "\", " + members + "}");
-    if (answer != null && answer.isDone()) {
+    if (response != null && response.isSuccess()) {
       item.happened(value);
-      load.counts().wrote(owner);
+      load.counts().recordWrite(owner);
       return;
     }
     item.mayHaveHappened(value);
     load.counts().unknown.incrementAndGet();
-    if (answer == null) {
+    if (response == null) {
       load.counts().broken.incrementAndGet();
     } else {
-      answer.mustBeServerError();
-      load.counts().failed(sentAt);
-      sessions.rest();
+      response.assertServerError();
+      load.counts().recordError(sentAt);
+      sessions.backOff();
     }
   }
 }

@@ -48,7 +48,7 @@ final class Table {
 
   private static void create(Connection connection, String name, String attributes, String more)
       throws Exception {
-    Answer created =
+    Response created =
         connection.call(
             "CreateTable",
             """
@@ -61,7 +61,7 @@ final class Table {
                {"AttributeName": "name", "KeyType": "RANGE"}]%s}
             """
                 .formatted(name, attributes, more));
-    if (!created.isDone()) {
+    if (!created.isSuccess()) {
       throw new AssertionError("CreateTable: " + created);
     }
     awaitActive(connection, name);
@@ -72,8 +72,8 @@ final class Table {
   }
 
   private static boolean isActive(Connection connection, String name) throws IOException {
-    Answer answer = connection.call("DescribeTable", "{\"TableName\": \"" + name + "\"}");
-    return "ACTIVE".equals(Json.at(answer.json(), "Table", "TableStatus"));
+    Response response = connection.call("DescribeTable", "{\"TableName\": \"" + name + "\"}");
+    return "ACTIVE".equals(Json.at(response.json(), "Table", "TableStatus"));
   }
 
   static String key(String owner, String name) {
@@ -90,7 +90,7 @@ final class Table {
         + "\"}}";
   }
 
-  static Answer put(Connection connection, String owner, String name, String value)
+  static Response put(Connection connection, String owner, String name, String value)
       throws IOException {
     return connection.call(
         "PutItem", "{\"TableName\": \"chaos\", \"Item\": " + item(owner, name, value) + "}");
@@ -98,16 +98,16 @@ final class Table {
 
   /// Returns the item's value from a consistent read, or null if the item does not exist.
   static @Nullable String get(Connection connection, String owner, String name) throws IOException {
-    Answer answer =
+    Response response =
         connection.call(
             "GetItem",
             "{\"TableName\": \"chaos\", \"ConsistentRead\": true, \"Key\": "
                 + key(owner, name)
                 + "}");
-    if (!answer.isDone()) {
-      throw new AssertionError("GetItem: " + answer);
+    if (!response.isSuccess()) {
+      throw new AssertionError("GetItem: " + response);
     }
-    return (String) Json.at(answer.json(), "Item", "v", "S");
+    return (String) Json.at(response.json(), "Item", "v", "S");
   }
 
   /// Returns the values of all of an owner's items by name, using consistent reads.
@@ -130,14 +130,14 @@ final class Table {
     List<Object> items = new ArrayList<>();
     String start = "";
     do {
-      Answer answer =
+      Response response =
           connection.call(
               "Scan", "{\"TableName\": \"" + table + "\", \"ConsistentRead\": true" + start + "}");
-      if (!answer.isDone()) {
-        throw new AssertionError("Scan: " + answer);
+      if (!response.isSuccess()) {
+        throw new AssertionError("Scan: " + response);
       }
-      items.addAll(list(answer.json(), "Items"));
-      Object last = answer.json().get("LastEvaluatedKey");
+      items.addAll(list(response.json(), "Items"));
+      Object last = response.json().get("LastEvaluatedKey");
       start =
           last == null
               ? ""
@@ -154,14 +154,15 @@ final class Table {
     String from = index.isEmpty() ? "\"ConsistentRead\": true" : "\"IndexName\": \"" + index + "\"";
     String start = "";
     do {
-      Answer answer = connection.call("Scan", "{\"TableName\": \"chaos\", " + from + start + "}");
-      if (!answer.isDone()) {
-        throw new AssertionError("Scan: " + answer);
+      Response response =
+          connection.call("Scan", "{\"TableName\": \"chaos\", " + from + start + "}");
+      if (!response.isSuccess()) {
+        throw new AssertionError("Scan: " + response);
       }
-      for (Object item : list(answer.json(), "Items")) {
+      for (Object item : list(response.json(), "Items")) {
         entries.add(item(string(item, "owner"), string(item, "name"), string(item, "v")));
       }
-      Object last = answer.json().get("LastEvaluatedKey");
+      Object last = response.json().get("LastEvaluatedKey");
       start = last == null ? "" : ", \"ExclusiveStartKey\": " + key(last, index);
     } while (!start.isEmpty());
     return entries;
@@ -173,8 +174,8 @@ final class Table {
         : item(string(last, "owner"), string(last, "name"), string(last, "v"));
   }
 
-  private static List<?> list(Map<?, ?> answer, String name) {
-    return (List<?>) Objects.requireNonNull(answer.get(name), name);
+  private static List<?> list(Map<?, ?> response, String name) {
+    return (List<?>) Objects.requireNonNull(response.get(name), name);
   }
 
   private static String string(Object item, String attribute) {
@@ -183,7 +184,7 @@ final class Table {
 
   private static Map<?, ?> queryPage(Connection connection, String owner, String start)
       throws IOException {
-    Answer answer =
+    Response response =
         connection.call(
             "Query",
             "{\"TableName\": \"chaos\", \"ConsistentRead\": true,"
@@ -194,9 +195,9 @@ final class Table {
                 + "\"}}"
                 + start
                 + "}");
-    if (!answer.isDone()) {
-      throw new AssertionError("Query: " + answer);
+    if (!response.isSuccess()) {
+      throw new AssertionError("Query: " + response);
     }
-    return answer.json();
+    return response.json();
   }
 }

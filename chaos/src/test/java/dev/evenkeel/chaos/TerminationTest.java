@@ -14,7 +14,7 @@ class TerminationTest {
 
   /// A request sent more recently than this may still be unread in a socket when the server stops
   /// reading.
-  private static final Duration ON_ITS_WAY = Duration.ofMillis(20);
+  private static final Duration IN_TRANSIT = Duration.ofMillis(20);
 
   /// Enough writes per client that every connection is accepted and the server is warm.
   private static final int WRITES_BEFORE = 50;
@@ -22,7 +22,7 @@ class TerminationTest {
   @TempDir private Path data;
 
   @Test
-  void toldToStopTheServerFinishesWhatIsInFlight() throws Exception {
+  void finishesInFlightRequestsOnSigterm() throws Exception {
     long seed = Seed.choose();
     Load load = new Load(64, seed);
     int port = ServerProcess.freePort();
@@ -32,15 +32,15 @@ class TerminationTest {
       }
       load.start(port);
       load.awaitWrites(WRITES_BEFORE);
-      long toldAt = System.nanoTime();
+      long signaledAt = System.nanoTime();
       server.terminate();
-      assertThat(server.endsWithin(LIMIT)).as("ended within %s", LIMIT).isTrue();
+      assertThat(server.exitsWithin(LIMIT)).as("ended within %s", LIMIT).isTrue();
       assertThat(server.exitCode()).isZero();
       load.join();
-      assertThat(load.breaks())
+      assertThat(load.brokenRequests())
           .as(Seed.repeat(TerminationTest.class, seed))
-          .noneMatch(request -> request.cause() instanceof Connection.CutAnswerException)
-          .noneMatch(request -> request.sentAt() < toldAt - ON_ITS_WAY.toNanos());
+          .noneMatch(request -> request.cause() instanceof Connection.TruncatedResponseException)
+          .noneMatch(request -> request.sentAt() < signaledAt - IN_TRANSIT.toNanos());
     }
     try (ServerProcess server = ServerProcess.start(data, port)) {
       load.verify(server);
@@ -48,12 +48,12 @@ class TerminationTest {
   }
 
   @Test
-  void idleServerStopsAtOnceAndQuietly() throws Exception {
+  void idleServerStopsPromptlyWithoutErrors() throws Exception {
     try (ServerProcess server = ServerProcess.start(data, ServerProcess.freePort());
         Connection idle = server.connect()) {
-      assertThat(idle.call("ListTables", "{}").isDone()).isTrue();
+      assertThat(idle.call("ListTables", "{}").isSuccess()).isTrue();
       server.terminate();
-      assertThat(server.endsWithin(LIMIT)).as("ended within %s", LIMIT).isTrue();
+      assertThat(server.exitsWithin(LIMIT)).as("ended within %s", LIMIT).isTrue();
       assertThat(server.exitCode()).isZero();
       assertThat(server.errors()).doesNotContain("Exception").doesNotContain("\tat ");
     }

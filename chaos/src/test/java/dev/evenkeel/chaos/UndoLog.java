@@ -100,8 +100,8 @@ record UndoLog(List<Change> changes) {
   /// Returns the file's contents before the given changes.
   private static byte[] before(byte[] content, List<Change> changes) {
     int size = content.length;
-    int most = changes.stream().mapToInt(Change::formerSize).reduce(size, Math::max);
-    byte[] bytes = Arrays.copyOf(content, most);
+    int maxSize = changes.stream().mapToInt(Change::formerSize).reduce(size, Math::max);
+    byte[] bytes = Arrays.copyOf(content, maxSize);
     for (Change change : changes.reversed()) {
       size = change.formerSize;
       change.former.get(0, bytes, change.offset, change.former.remaining());

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// these versions, in order.
 final class Versions implements Runnable {
   private static final int KEYS = 16;
-  private static final Duration AWAY = Duration.ofMillis(50);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(50);
   private static final Duration PACE = Duration.ofMillis(2);
 
   private final int[] ports;
@@ -47,7 +47,7 @@ final class Versions implements Runnable {
       rounds++;
       for (int key = 0; key < KEYS; key++) {
         write("key-" + key, rounds);
-        Await.pass(PACE);
+        Await.sleep(PACE);
       }
     }
   }
@@ -55,16 +55,17 @@ final class Versions implements Runnable {
   private void write(String key, long version) {
     for (long attempt = written.get(); ; attempt++) {
       try (Connection connection = Connection.open(ports[(int) (attempt % ports.length)])) {
-        Answer answer = connection.call("PutItem", put(key, version));
-        if (answer.isDone() || (answer.isConditionFailed() && isThere(connection, key, version))) {
+        Response response = connection.call("PutItem", put(key, version));
+        if (response.isSuccess()
+            || (response.isConditionFailed() && hasVersion(connection, key, version))) {
           written.incrementAndGet();
           return;
         }
-        if (!answer.isServerError()) {
-          throw new AssertionError("refused for no reason: " + answer);
+        if (!response.isServerError()) {
+          throw new AssertionError("refused for no reason: " + response);
         }
-      } catch (IOException away) {
-        Await.pass(AWAY);
+      } catch (IOException unreachable) {
+        Await.sleep(RETRY_DELAY);
       }
     }
   }
@@ -82,15 +83,15 @@ final class Versions implements Runnable {
         + "}";
   }
 
-  private static boolean isThere(Connection connection, String key, long version)
+  private static boolean hasVersion(Connection connection, String key, long version)
       throws IOException {
     String body =
         "{\"TableName\":\"chaos\",\"ConsistentRead\":true,\"Key\":" + Table.key(key, key) + "}";
-    Answer answer = connection.call("GetItem", body);
-    if (!answer.isDone()) {
-      throw new IOException(answer.toString());
+    Response response = connection.call("GetItem", body);
+    if (!response.isSuccess()) {
+      throw new IOException(response.toString());
     }
-    return Long.toString(version).equals(Json.at(answer.json(), "Item", "v", "S"));
+    return Long.toString(version).equals(Json.at(response.json(), "Item", "v", "S"));
   }
 
   /// Whether the lines contain every write.
@@ -110,7 +111,7 @@ final class Versions implements Runnable {
   static int verify(List<StreamConsumer.Line> lines, int keys, long rounds) {
     Map<String, Long> last = new HashMap<>();
     Map<String, Long> newest = new HashMap<>();
-    int again = 0;
+    int duplicates = 0;
     for (StreamConsumer.Line line : lines) {
       long version = Long.parseLong(line.value());
       long before = Objects.requireNonNullElse(last.put(line.key(), version), 0L);
@@ -118,11 +119,11 @@ final class Versions implements Runnable {
       if (version > newest.getOrDefault(line.key(), 0L)) {
         newest.put(line.key(), version);
       } else {
-        again++;
+        duplicates++;
       }
     }
     assertThat(newest).hasSize(keys);
     assertThat(newest.values()).containsOnly(rounds);
-    return again;
+    return duplicates;
   }
 }

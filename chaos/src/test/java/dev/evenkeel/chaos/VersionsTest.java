@@ -22,40 +22,40 @@ class VersionsTest {
     }
   }
 
-  private static void assertRefused(List<StreamConsumer.Line> lines) {
+  private static void assertRejected(List<StreamConsumer.Line> lines) {
     assertThatThrownBy(() -> Versions.verify(lines, KEYS, ROUNDS))
         .isInstanceOf(AssertionError.class);
   }
 
   @Test
-  void eachVersionOnceIsRight() {
+  void acceptsEachVersionOnce() {
     assertThat(Versions.verify(all, KEYS, ROUNDS)).isZero();
     assertThat(Versions.hasAll(all, all.size())).isTrue();
     assertThat(Versions.hasAll(all, all.size() + 1)).isFalse();
   }
 
   @Test
-  void aMissingVersionIsFound() {
+  void detectsMissingVersion() {
     for (int i = 0; i < all.size(); i++) {
       List<StreamConsumer.Line> lines = new ArrayList<>(all);
       lines.remove(i);
-      assertRefused(lines);
+      assertRejected(lines);
     }
   }
 
   @Test
-  void versionsOutOfOrderAreFound() {
+  void detectsVersionsOutOfOrder() {
     List<StreamConsumer.Line> lines = new ArrayList<>(all);
     lines.add(lines.remove(2));
-    assertRefused(lines);
+    assertRejected(lines);
   }
 
   @Test
-  void goingBackIsCountedAndMustLeaveNothingOut() {
+  void countsReplayedVersionsAndRejectsGaps() {
     List<StreamConsumer.Line> lines = new ArrayList<>(all.subList(0, 4));
     lines.addAll(all);
     assertThat(Versions.verify(lines, KEYS, ROUNDS)).isEqualTo(4);
     lines.remove(6);
-    assertRefused(lines);
+    assertRejected(lines);
   }
 }

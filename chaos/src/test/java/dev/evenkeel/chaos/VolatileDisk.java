@@ -45,11 +45,11 @@ final class VolatileDisk {
   private static final int SYNC_MICROS = 3_000;
 
   /// One in this many power cuts loses all unsynced data.
-  private static final int FORGETS_ALL = 3;
+  private static final int TOTAL_LOSS_ONE_IN = 3;
 
   private final Path root;
   private final Path journal;
-  private List<String> lies = List.of();
+  private List<String> ignoredSyncs = List.of();
 
   /// The effect of a power cut.
   ///
@@ -74,9 +74,9 @@ final class VolatileDisk {
   }
 
   /// Creates a disk in the given directory. Skips the test if the library cannot be built.
-  static VolatileDisk in(Path folder) throws IOException {
+  static VolatileDisk in(Path directory) throws IOException {
     Library.require();
-    Path real = Files.createDirectories(folder).toRealPath();
+    Path real = Files.createDirectories(directory).toRealPath();
     return new VolatileDisk(
         Files.createDirectory(real.resolve("disk")),
         Files.createDirectory(real.resolve("journal")));
@@ -86,8 +86,8 @@ final class VolatileDisk {
   /// now on.
   ///
   /// @param patterns glob patterns for paths relative to the root
-  void liesAbout(String... patterns) {
-    lies = List.of(patterns);
+  void ignoreSyncsOf(String... patterns) {
+    ignoredSyncs = List.of(patterns);
   }
 
   Path root() {
@@ -101,7 +101,7 @@ final class VolatileDisk {
     variables.put(VARIABLE, root.toString());
     variables.put(VARIABLE + "_JOURNAL", journal.toString());
     variables.put(VARIABLE + "_SYNC", Integer.toString(SYNC_MICROS));
-    variables.put(VARIABLE + "_LIES", String.join(",", lies));
+    variables.put(VARIABLE + "_LIES", String.join(",", ignoredSyncs));
     return variables;
   }
 
@@ -135,7 +135,8 @@ final class VolatileDisk {
   /// Simulates a power cut of a random kind, which sometimes loses all unsynced data.
   Cut cut(Random random) throws IOException {
     return cut(
-        random.nextInt(FORGETS_ALL) == 0 ? CrashLoss.EVERYTHING : CrashLoss.ARBITRARY, random);
+        random.nextInt(TOTAL_LOSS_ONE_IN) == 0 ? CrashLoss.EVERYTHING : CrashLoss.ARBITRARY,
+        random);
   }
 
   private Path kept(String inode) {
@@ -203,9 +204,9 @@ final class VolatileDisk {
       } catch (IOException e) {
         return "gcc is missing";
       }
-      String said = new String(gcc.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      String output = new String(gcc.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (gcc.onExit().join().exitValue() != 0) {
-        throw new AssertionError("gcc: " + said);
+        throw new AssertionError("gcc: " + output);
       }
       return null;
     }

@@ -21,18 +21,18 @@ import org.junit.jupiter.api.io.TempDir;
 /// processes.
 @Tag("chaos")
 class VolatileDiskTest {
-  private static final Random CHANCE = new Random(1);
+  private static final Random RANDOM = new Random(1);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private VolatileDisk disk;
 
   @BeforeEach
-  void makeDisk() throws IOException {
-    disk = VolatileDisk.in(folder);
+  void createDisk() throws IOException {
+    disk = VolatileDisk.in(directory);
   }
 
   @Test
-  void syncedBytesStayAndOthersGo() throws Exception {
+  void onlySyncedBytesSurvive() throws Exception {
     run("write a 0 first", "sync a", "sync-folder .", "write a 0 FI", "write a 5 more");
     assertThat(files()).containsExactly(Map.entry("a", "FIrstmore"));
     cut();
@@ -40,14 +40,14 @@ class VolatileDiskTest {
   }
 
   @Test
-  void syncCoversWhatCameBeforeItOnly() throws Exception {
+  void syncCoversOnlyEarlierWrites() throws Exception {
     run("write a 0 one", "sync a", "write a 3 two", "sync a", "write a 0 x", "sync-folder .");
     cut();
     assertThat(files()).containsExactly(Map.entry("a", "onetwo"));
   }
 
   @Test
-  void nameWithoutASyncOfItsFolderGoes() throws Exception {
+  void entryIsLostWithoutDirectorySync() throws Exception {
     run("write a 0 text", "sync a", "make b", "sync-folder .", "write b/c 0 text", "sync b/c");
     run("write d 0 text", "sync d", "make e");
     cut();
@@ -55,7 +55,7 @@ class VolatileDiskTest {
   }
 
   @Test
-  void folderThatWasNotSyncedGoesWithAllThatIsInIt() throws Exception {
+  void unsyncedDirectoryIsLostWithItsContents() throws Exception {
     run("make a", "write a/b 0 text", "sync a/b", "sync-folder a");
     cut();
     assertThat(files()).isEmpty();
@@ -71,7 +71,7 @@ class VolatileDiskTest {
   }
 
   @Test
-  void renamesAndDeletionsStayAfterASyncOfTheFolder() throws Exception {
+  void renamesAndDeletionsSurviveAfterDirectorySync() throws Exception {
     run("write a 0 A", "sync a", "write b 0 B", "sync b", "sync-folder .");
     run("rename a b", "write c 0 C", "sync c", "delete c", "sync-folder .");
     cut();
@@ -94,7 +94,7 @@ class VolatileDiskTest {
   }
 
   @Test
-  void whatAProcessDidNotSyncIsLostThoughAnotherCameBetween() throws Exception {
+  void unsyncedWritesOfEarlierProcessesAreLost() throws Exception {
     run("write a 0 synced", "sync a", "sync-folder .", "write a 0 S");
     run("write a 1 Y", "write b 0 B", "sync b");
     cut();
@@ -102,9 +102,9 @@ class VolatileDiskTest {
   }
 
   @Test
-  void nothingNeedBeLost() throws Exception {
+  void everythingMaySurvive() throws Exception {
     run("write a 0 text", "make b", "write b/c 0 more", "rename a d");
-    disk.cut(CrashLoss.NOTHING, CHANCE);
+    disk.cut(CrashLoss.NOTHING, RANDOM);
     assertThat(files())
         .containsExactly(Map.entry("b/", ""), Map.entry("b/c", "more"), Map.entry("d", "text"));
   }
@@ -115,7 +115,7 @@ class VolatileDiskTest {
     for (int i = 0; i < 20; i++) {
       run("write a 0 " + "a".repeat(2_000), "sync a", "sync-folder .");
       run("write a 0 " + "b".repeat(2_000));
-      disk.cut(new CrashLoss(1, 1, 0, 0, true), CHANCE);
+      disk.cut(new CrashLoss(1, 1, 0, 0, true), RANDOM);
       String sectors =
           files().getOrDefault("a", "").replaceAll("(.)\\1{511}", "$1").substring(0, 3);
       assertThat(sectors).matches("[ab]{3}");
@@ -125,32 +125,32 @@ class VolatileDiskTest {
   }
 
   @Test
-  void syncThatLiesSavesNothing() throws Exception {
+  void ignoredSyncSavesNothing() throws Exception {
     run("write a 0 A", "sync a", "sync-folder .");
-    disk.liesAbout("[a-c]");
+    disk.ignoreSyncsOf("[a-c]");
     run("write a 0 B", "sync a", "write b 0 B", "sync b", "sync-folder .");
-    disk.liesAbout(".");
+    disk.ignoreSyncsOf(".");
     run("write a 1 C", "sync a", "write c 0 C", "sync-folder .");
     cut();
     assertThat(files()).containsExactly(Map.entry("a", "BC"), Map.entry("b", ""));
   }
 
   @Test
-  void writingThroughASharedMappingIsRefused() throws Exception {
+  void rejectsWritableSharedMapping() throws Exception {
     Process program = disk.start(DiskProgram.class.getName(), "write a 0 text", "map a");
     assertThat(program.waitFor()).isEqualTo(99);
-    assertThat(program.errorReader().readLine()).contains("a shared mapping for writing");
+    assertThat(program.errorReader().readLine()).contains("unsupported writable shared mapping");
   }
 
   private void cut() throws IOException {
-    disk.cut(CrashLoss.EVERYTHING, CHANCE);
+    disk.cut(CrashLoss.EVERYTHING, RANDOM);
   }
 
   private void run(String... operations) throws Exception {
     Process program = disk.start(DiskProgram.class.getName(), operations);
-    String said = String.join("\n", program.errorReader().readAllLines());
+    String output = String.join("\n", program.errorReader().readAllLines());
     boolean fails = operations[operations.length - 1].endsWith("fails");
-    assertThat(program.waitFor()).as(said).isEqualTo(fails ? 1 : 0);
+    assertThat(program.waitFor()).as(output).isEqualTo(fails ? 1 : 0);
   }
 
   /// Returns the file contents by relative path. Directory paths end in a slash.
@@ -159,10 +159,10 @@ class VolatileDiskTest {
     try (Stream<Path> all = Files.walk(disk.root())) {
       for (Path path : all.skip(1).toList()) {
         String name = disk.root().relativize(path).toString();
-        boolean isFolder = Files.isDirectory(path);
+        boolean isDirectory = Files.isDirectory(path);
         texts.put(
-            isFolder ? name + "/" : name,
-            isFolder ? "" : Files.readString(path, StandardCharsets.ISO_8859_1));
+            isDirectory ? name + "/" : name,
+            isDirectory ? "" : Files.readString(path, StandardCharsets.ISO_8859_1));
       }
     }
     return texts;

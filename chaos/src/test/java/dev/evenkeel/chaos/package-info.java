@@ -16,8 +16,8 @@
 ///   items that each have a single writer.
 /// - [StreamConsumer] reads a table's stream with the Kinesis Client Library, and [Versions] writes
 ///   the changes it must receive.
-/// - A [Place] is the network that a process runs in: either the host's, or a [NetworkNamespace] of
-///   a [SplitNetwork], which can drop packets in one direction.
+/// - A [ProcessNetwork] is the network that a process runs in: either the host's, or a
+///   [NetworkNamespace] of a [SplitNetwork], which can drop packets in one direction.
 /// - Killing a process leaves its unsynced writes in the page cache. A [VolatileDisk] discards
 ///   them, using the logs that a C library writes while the server runs: [UndoLog] for file
 ///   contents and [NameLog] for directory entries. [VolatileDiskTest] verifies this with a

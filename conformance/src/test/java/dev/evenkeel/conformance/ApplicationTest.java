@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class ApplicationTest {
   private static final Path APPLICATIONS = Path.of("src", "test", "applications").toAbsolutePath();
-  private static final Path NODE_FOLDER = Path.of("target", "javascript").toAbsolutePath();
+  private static final Path NODE_DIRECTORY = Path.of("target", "javascript").toAbsolutePath();
 
   // These timeouts only catch hangs. They must be long enough for a busy machine.
-  private static final Duration LOOK = Duration.ofMinutes(5);
-  private static final Duration FETCH = Duration.ofMinutes(5);
-  private static final Duration RUN = Duration.ofMinutes(20);
+  private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration RUN_TIMEOUT = Duration.ofMinutes(20);
   private static final int BATCH = 25;
 
   /// The AWS CLI takes at least a second to start for each batch of 25, so it imports only ASCII
@@ -37,7 +37,7 @@ class ApplicationTest {
   private final List<UnicodeName> names = UnicodeName.all();
   private final String table = TestTable.freshName();
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void java() {
@@ -52,7 +52,7 @@ class ApplicationTest {
     Tool tool = tool();
     tool.require(
         "there is no Node.js 20 or later",
-        LOOK,
+        CHECK_TIMEOUT,
         List.of("node", "-e", "if (parseInt(process.versions.node) < 20) throw process.version"));
     Path application = installed(tool);
     assertPrints(names, tool, "node", application.toString(), uri(), table, records().toString());
@@ -61,7 +61,7 @@ class ApplicationTest {
   @Test
   void python() throws Exception {
     Tool tool = tool();
-    tool.require("there is no boto3", LOOK, List.of("python3", "-c", "import boto3"));
+    tool.require("there is no boto3", CHECK_TIMEOUT, List.of("python3", "-c", "import boto3"));
     String application = APPLICATIONS.resolve("names.py").toString();
     assertPrints(names, tool, "python3", application, uri(), table, records().toString());
   }
@@ -69,7 +69,7 @@ class ApplicationTest {
   @Test
   void awsCli() throws Exception {
     Tool tool = tool();
-    tool.require("there is no AWS CLI", LOOK, List.of("aws", "--version"));
+    tool.require("there is no AWS CLI", CHECK_TIMEOUT, List.of("aws", "--version"));
     List<UnicodeName> fewer = names.stream().filter(ApplicationTest::isForCli).toList();
     String application = APPLICATIONS.resolve("names.sh").toString();
     assertPrints(fewer, tool, "bash", application, uri(), table, requests(fewer).toString());
@@ -82,7 +82,7 @@ class ApplicationTest {
 
   private static void assertPrints(List<UnicodeName> names, Tool tool, String... command)
       throws IOException, InterruptedException {
-    Tool.Outcome outcome = tool.run(RUN, List.of(command)).orFail();
+    Tool.Outcome outcome = tool.run(RUN_TIMEOUT, List.of(command)).orFail();
     assertThat(outcome.output().lines())
         .as(outcome.errors())
         .containsExactlyElementsOf(Story.of(names));
@@ -93,34 +93,34 @@ class ApplicationTest {
   }
 
   private Tool tool() {
-    return Tool.in(folder).withCredentials();
+    return Tool.in(directory).withCredentials();
   }
 
   /// Copies the JavaScript application next to its packages, which are installed on first use.
   private static Path installed(Tool tool) throws IOException, InterruptedException {
-    Files.createDirectories(NODE_FOLDER);
+    Files.createDirectories(NODE_DIRECTORY);
     for (String file : List.of("package.json", "package-lock.json", "names.mjs")) {
       Path source = APPLICATIONS.resolve(file);
-      Files.copy(source, NODE_FOLDER.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+      Files.copy(source, NODE_DIRECTORY.resolve(file), StandardCopyOption.REPLACE_EXISTING);
     }
-    List<String> npm = new ArrayList<>(List.of("npm", "--prefix", NODE_FOLDER.toString()));
+    List<String> npm = new ArrayList<>(List.of("npm", "--prefix", NODE_DIRECTORY.toString()));
     boolean complete = false;
-    if (Files.exists(NODE_FOLDER.resolve("node_modules"))) {
-      List<String> look = new ArrayList<>(npm);
-      look.addAll(List.of("ls", "--all"));
-      complete = tool.run(LOOK, look).exitCode() == 0;
+    if (Files.exists(NODE_DIRECTORY.resolve("node_modules"))) {
+      List<String> list = new ArrayList<>(npm);
+      list.addAll(List.of("ls", "--all"));
+      complete = tool.run(CHECK_TIMEOUT, list).exitCode() == 0;
     }
     if (!complete) {
       npm.addAll(List.of("ci", "--no-audit", "--no-fund"));
-      tool.require("npm cannot fetch AWS's SDK", FETCH, npm);
+      tool.require("npm cannot fetch AWS's SDK", FETCH_TIMEOUT, npm);
     }
-    return NODE_FOLDER.resolve("names.mjs");
+    return NODE_DIRECTORY.resolve("names.mjs");
   }
 
   /// Writes a file with one record per line.
   private Path records() throws IOException {
     return Files.write(
-        folder.resolve("records.json"),
+        directory.resolve("records.json"),
         names.stream()
             .map(name ->
                 "{\"block\":\"%s\",\"code\":%d,\"name\":\"%s\"}"
@@ -131,7 +131,7 @@ class ApplicationTest {
 
   /// Writes a directory of batch requests in the AWS CLI's input format.
   private Path requests(List<UnicodeName> records) throws IOException {
-    Path requests = Files.createDirectory(folder.resolve("requests"));
+    Path requests = Files.createDirectory(directory.resolve("requests"));
     for (int from = 0; from < records.size(); from += BATCH) {
       List<UnicodeName> batch = records.subList(from, Math.min(from + BATCH, records.size()));
       String puts = batch.stream().map(ApplicationTest::put).collect(Collectors.joining(","));

@@ -47,7 +47,7 @@ class AsyncClientTest {
                           r.tableName(table.name())
                               .item(item("p", "seat", "owner", i))
                               .conditionExpression("attribute_not_exists(p)"))
-                      .handle((answer, failure) -> failure == null))
+                      .handle((response, failure) -> failure == null))
               .toList()
               .stream()
               .filter(CompletableFuture::join)

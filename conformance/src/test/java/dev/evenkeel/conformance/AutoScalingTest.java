@@ -45,14 +45,14 @@ class AutoScalingTest {
     scaling.close();
   }
 
-  private String register(int least, int most) {
+  private String register(int min, int max) {
     return scaling
         .registerScalableTarget(r ->
             r.serviceNamespace(DYNAMODB)
                 .resourceId(resource)
                 .scalableDimension(WRITES)
-                .minCapacity(least)
-                .maxCapacity(most)
+                .minCapacity(min)
+                .maxCapacity(max)
                 .tags(Map.of("team", "a")))
         .scalableTargetARN();
   }
@@ -72,7 +72,7 @@ class AutoScalingTest {
   }
 
   @Test
-  void aTargetIsRegisteredAndTheTableIsWithinItsBounds() {
+  void registeringTargetMovesCapacityWithinBounds() {
     String arn = register(10, 20);
 
     ScalableTarget target =
@@ -104,7 +104,7 @@ class AutoScalingTest {
   }
 
   @Test
-  void aPolicyIsPutDescribedAndDeletedWithItsTarget() {
+  void policyIsStoredAndDeletedWithItsTarget() {
     register(1, 20);
     putPolicy();
 
@@ -128,7 +128,7 @@ class AutoScalingTest {
   }
 
   @Test
-  void errorsAreThoseOfTheService() {
+  void returnsAutoScalingErrorTypes() {
     assertThatThrownBy(this::putPolicy)
         .isInstanceOf(ObjectNotFoundException.class)
         .hasMessageContaining("No scalable target registered");

@@ -13,7 +13,7 @@ class BackupsTest {
   private final DynamoDbClient ddb = Clients.SYNC;
 
   @Test
-  void aTableIsRestoredUnderAnotherName() {
+  void restoresTableUnderAnotherName() {
     String restored = TestTable.freshName();
     try (TestTable table = TestTable.simple()) {
       table.put(item("p", "a", "v", 1));

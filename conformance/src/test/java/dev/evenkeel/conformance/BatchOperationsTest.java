@@ -57,7 +57,7 @@ class BatchOperationsTest {
   }
 
   @Test
-  void largeAnswerLeavesKeysUnprocessedAndThePaginatorReadsThemAll() {
+  void paginatorReadsUnprocessedKeysOfLargeResponse() {
     try (TestTable table = TestTable.simple()) {
       int items = 50;
       for (int i = 0; i < items; i++) {
@@ -79,13 +79,13 @@ class BatchOperationsTest {
   }
 
   @Test
-  void duplicateKeysAreRefused() {
+  void rejectsDuplicateKeys() {
     try (TestTable table = TestTable.simple()) {
       List<Map<String, AttributeValue>> twice = List.of(item("p", "a"), item("p", "a"));
-      assertRefused(
+      assertRejected(
           () -> ddb.batchGetItem(r -> r.requestItems(Map.of(table.name(), keys(twice)))),
           "Provided list of item keys contains duplicates");
-      assertRefused(
+      assertRejected(
           () ->
               ddb.batchWriteItem(r ->
                   r.requestItems(
@@ -95,17 +95,17 @@ class BatchOperationsTest {
   }
 
   @Test
-  void moreThanTwentyFiveWritesAreRefused() {
+  void rejectsMoreThanTwentyFiveWrites() {
     try (TestTable table = TestTable.simple()) {
       List<WriteRequest> puts =
           IntStream.range(0, 26).mapToObj(i -> put(item("p", "k" + i))).toList();
-      assertRefused(
+      assertRejected(
           () -> ddb.batchWriteItem(r -> r.requestItems(Map.of(table.name(), puts))),
           "less than or equal to 25");
     }
   }
 
-  private static void assertRefused(Runnable call, String message) {
+  private static void assertRejected(Runnable call, String message) {
     assertThatExceptionOfType(DynamoDbException.class)
         .isThrownBy(call::run)
         .withMessageContaining(message)

@@ -4,8 +4,8 @@ import static dev.evenkeel.conformance.Values.item;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.runtime.BucketServer;
-import dev.evenkeel.runtime.ReservedPort;
+import dev.evenkeel.platform.runtime.BucketServer;
+import dev.evenkeel.platform.runtime.ReservedPort;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -34,14 +34,14 @@ import software.amazon.awssdk.services.dynamodb.waiters.DynamoDbWaiter;
 class BucketArchiveTest {
   private static final Path PROGRAM = Path.of("src", "test", "applications", "bin", "evenkeel");
 
-  private static final Duration LOOK = Duration.ofMillis(100);
-  private static final int LOOKS_MAX = 600;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final int POLLS_MAX = 600;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void aDeletedTableComesBackOutOfTheBucket() throws Exception {
-    try (BucketServer buckets = BucketServer.start(folder)) {
+  void restoresDeletedTableFromBucket() throws Exception {
+    try (BucketServer buckets = BucketServer.start(directory)) {
       buckets.createBucket("backups");
       Process server = start(bucket(buckets.endpoint()));
       try (DynamoDbClient ddb = client(server)) {
@@ -70,9 +70,9 @@ class BucketArchiveTest {
   }
 
   @Test
-  void aServerThatDoesNotReachItsArchiveServesAndSaysSo() throws Exception {
-    URI nobody = URI.create("http://127.0.0.1:" + ReservedPort.next());
-    Process server = start(bucket(nobody));
+  void servesAndWarnsWhenArchiveIsUnreachable() throws Exception {
+    URI unreachable = URI.create("http://127.0.0.1:" + ReservedPort.next());
+    Process server = start(bucket(unreachable));
     try (DynamoDbClient ddb = client(server)) {
       create(ddb, "orders");
       assertThat(server.errorReader().lines().filter(line -> line.contains("s3://")).findFirst())
@@ -85,19 +85,19 @@ class BucketArchiveTest {
   }
 
   @Test
-  void aRegionWhoseDirectoriesAreGoneComesBackOutOfTheBucket() throws Exception {
-    try (BucketServer buckets = BucketServer.start(folder)) {
+  void restoresLostClusterFromBucket() throws Exception {
+    try (BucketServer buckets = BucketServer.start(directory)) {
       buckets.createBucket("backups");
-      isBackFrom(bucket(buckets.endpoint()));
+      assertRestoresFrom(bucket(buckets.endpoint()));
     }
   }
 
   @Test
-  void aRegionWhoseDirectoriesAreGoneComesBackOutOfAFolder() throws Exception {
-    isBackFrom(List.of("--archive=file:" + folder.resolve("archive")));
+  void restoresLostClusterFromDirectory() throws Exception {
+    assertRestoresFrom(List.of("--archive=file:" + directory.resolve("archive")));
   }
 
-  private void isBackFrom(List<String> archive) throws Exception {
+  private void assertRestoresFrom(List<String> archive) throws Exception {
     Set<Map<String, AttributeValue>> items = new HashSet<>();
     Process lost = start(archive);
     try (DynamoDbClient ddb = client(lost)) {
@@ -111,17 +111,17 @@ class BucketArchiveTest {
       lost.destroyForcibly();
       lost.waitFor();
     }
-    Files.move(folder.resolve("data"), folder.resolve("lost"));
-    Process found = start(List.of("restore", "region"), archive);
-    try (DynamoDbClient ddb = client(found)) {
+    Files.move(directory.resolve("data"), directory.resolve("lost"));
+    Process restored = start(List.of("restore", "region"), archive);
+    try (DynamoDbClient ddb = client(restored)) {
       assertThat(run("restore", "tables", "--endpoint=" + endpoint())).contains("0 tables");
       awaitActive(ddb, "orders");
       assertThat(ddb.scan(r -> r.tableName("orders").consistentRead(true)).items())
           .hasSameSizeAs(items)
           .hasSameElementsAs(items);
     } finally {
-      found.destroy();
-      found.waitFor();
+      restored.destroy();
+      restored.waitFor();
     }
   }
 
@@ -131,7 +131,7 @@ class BucketArchiveTest {
             .pointInTimeRecoverySpecification(p -> p.pointInTimeRecoveryEnabled(true)));
     Instant written = latest(ddb);
     while (!latest(ddb).isAfter(written)) {
-      LockSupport.parkNanos(LOOK.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 
@@ -146,9 +146,9 @@ class BucketArchiveTest {
     List<String> command = new ArrayList<>(List.of(PROGRAM.toString()));
     command.addAll(List.of(arguments));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     process.waitFor();
-    return said;
+    return output;
   }
 
   private static List<String> bucket(URI endpoint) {
@@ -160,14 +160,14 @@ class BucketArchiveTest {
   }
 
   private Process start(List<String> verb, List<String> archive) throws IOException {
-    Files.deleteIfExists(folder.resolve("ready"));
+    Files.deleteIfExists(directory.resolve("ready"));
     List<String> command =
         new ArrayList<>(
             List.of(
                 PROGRAM.toString(),
                 "--port=0",
-                "--data-dir=" + folder.resolve("data"),
-                "--ready-file=" + folder.resolve("ready")));
+                "--data-dir=" + directory.resolve("data"),
+                "--ready-file=" + directory.resolve("ready")));
     command.addAll(1, verb);
     command.addAll(archive);
     ProcessBuilder server = new ProcessBuilder(command);
@@ -191,7 +191,7 @@ class BucketArchiveTest {
   }
 
   private String endpoint() throws IOException {
-    return Files.readString(folder.resolve("ready")).strip();
+    return Files.readString(directory.resolve("ready")).strip();
   }
 
   /// Uses a custom waiter, because the SDK's default one polls only every 20 seconds.
@@ -200,8 +200,8 @@ class BucketArchiveTest {
         DynamoDbWaiter.builder()
             .client(ddb)
             .overrideConfiguration(c ->
-                c.maxAttempts(LOOKS_MAX)
-                    .backoffStrategyV2(BackoffStrategy.fixedDelayWithoutJitter(LOOK)))
+                c.maxAttempts(POLLS_MAX)
+                    .backoffStrategyV2(BackoffStrategy.fixedDelayWithoutJitter(POLL_INTERVAL)))
             .build()) {
       waiter.waitUntilTableExists(r -> r.tableName(table));
     }

@@ -20,37 +20,37 @@ class ConsoleTest {
   private static final Path CHECKS = Path.of("..", "console").toAbsolutePath().normalize();
 
   // These timeouts only catch hangs. They must be long enough for a busy machine.
-  private static final Duration FETCH = Duration.ofMinutes(5);
-  private static final Duration RUN = Duration.ofMinutes(10);
+  private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration RUN_TIMEOUT = Duration.ofMinutes(10);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @BeforeEach
-  void installed() throws IOException, InterruptedException {
+  void installPackages() throws IOException, InterruptedException {
     if (!Files.exists(CHECKS.resolve("node_modules", ".package-lock.json"))) {
-      Tool.in(folder)
+      Tool.in(directory)
           .require(
               "npm cannot fetch the console's checks",
-              FETCH,
+              FETCH_TIMEOUT,
               npm("ci", "--ignore-scripts", "--no-audit", "--no-fund"));
     }
   }
 
   @Test
-  void sourceIsInOrder() throws IOException, InterruptedException {
+  void passesLintAndTypeChecks() throws IOException, InterruptedException {
     run("lint");
     run("types");
   }
 
   @Test
-  void pageDoesWhatPeopleWant() throws IOException, InterruptedException {
+  void passesBrowserTests() throws IOException, InterruptedException {
     assertThat(run("test")).contains("# fail 0");
   }
 
   private String run(String script) throws IOException, InterruptedException {
-    return Tool.in(folder)
+    return Tool.in(directory)
         .with("EVENKEEL_ENDPOINT", Endpoint.uri().toString())
-        .run(RUN, npm("run", "--silent", script))
+        .run(RUN_TIMEOUT, npm("run", "--silent", script))
         .orFail()
         .output();
   }

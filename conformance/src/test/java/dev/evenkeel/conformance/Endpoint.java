@@ -1,9 +1,9 @@
 package dev.evenkeel.conformance;
 
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.Refusal;
-import dev.evenkeel.cli.Settings;
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.Settings;
 import dev.evenkeel.node.NodeLauncher;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -55,7 +55,7 @@ public final class Endpoint {
       Launcher.Running node = new NodeLauncher().start(settings, _ -> {});
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, directory)));
       return URI.create("http://127.0.0.1:" + node.address().getPort());
-    } catch (Refusal | IOException e) {
+    } catch (CommandException | IOException e) {
       throw new IllegalStateException("no node to test", e);
     }
   }

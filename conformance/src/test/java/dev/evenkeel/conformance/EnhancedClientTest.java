@@ -47,7 +47,7 @@ class EnhancedClientTest {
   }
 
   @Test
-  void beanComesBackAsItWent() {
+  void beanRoundTrips() {
     Letter letter = letter("ada", 1, "engines");
     letter.setLabels(Set.of("old", "new"));
     letters.putItem(letter);

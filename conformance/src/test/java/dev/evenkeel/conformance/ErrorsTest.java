@@ -61,7 +61,7 @@ class ErrorsTest {
   }
 
   @Test
-  void keyThatIsNotTheSchemas() {
+  void keyThatDoesNotMatchSchema() {
     assertInvalid(
         () -> table.get(item("p", "a")), "The provided key element does not match the schema");
     assertInvalid(
@@ -113,14 +113,14 @@ class ErrorsTest {
   }
 
   @Test
-  void valueThatIsNotUsed() {
+  void unusedValue() {
     assertInvalid(
         () -> update("SET a = :v", Map.of(":v", n(1), ":w", n(2))),
         DETECTED + "Value provided in ExpressionAttributeValues unused in expressions: keys: {:w}");
   }
 
   @Test
-  void valueThatIsNotThere() {
+  void undefinedValue() {
     assertInvalid(
         () -> update("SET a = :v", Map.of(":w", n(1))),
         DETECTED
@@ -137,7 +137,7 @@ class ErrorsTest {
   }
 
   @Test
-  void pathThatDoesNotLeadAnywhere() {
+  void invalidDocumentPath() {
     table.put(item("p", "k", "s", 1, "v", 1));
     assertInvalid(
         () -> update("SET v.x = :v", Map.of(":v", n(1))),
@@ -145,7 +145,7 @@ class ErrorsTest {
   }
 
   @Test
-  void sumOfOtherThanNumbers() {
+  void sumOfNonNumbers() {
     table.put(item("p", "k", "s", 1, "v", "text"));
     assertInvalid(
         () -> update("SET v = v + :v", Map.of(":v", n(1))),
@@ -177,7 +177,7 @@ class ErrorsTest {
   }
 
   @Test
-  void operationThatIsNotThereYet() {
+  void unimplementedOperation() {
     assertThatExceptionOfType(DynamoDbException.class)
         .isThrownBy(
             () -> ddb.exportTableToPointInTime(r -> r.tableArn(table.name()).s3Bucket("bucket")))

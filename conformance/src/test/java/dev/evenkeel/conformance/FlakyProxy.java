@@ -61,9 +61,9 @@ final class FlakyProxy implements AutoCloseable {
         return;
       }
       try (Socket server = new Socket(target.getHost(), target.getPort())) {
-        Thread answers = Thread.ofVirtual().start(() -> copy(server, client));
+        Thread responses = Thread.ofVirtual().start(() -> copy(server, client));
         copy(client, server);
-        answers.join();
+        responses.join();
       }
     } catch (IOException e) {
       // The client sees a dropped connection, which is the purpose of this proxy.

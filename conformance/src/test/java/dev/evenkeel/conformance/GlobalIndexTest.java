@@ -77,7 +77,7 @@ class GlobalIndexTest {
   }
 
   @Test
-  void indexIsMadeAndRemovedOnATableInUse() {
+  void addsAndRemovesIndexOnLiveTable() {
     String table = orders.tableName();
     IntStream.range(0, ITEMS).forEach(i -> orders.putItem(order("o" + i, "c" + i % 3, i)));
     update(
@@ -107,7 +107,7 @@ class GlobalIndexTest {
   }
 
   @Test
-  void whatAnIndexCannotAnswerIsRefused() {
+  void rejectsConsistentReadAndWrongKeyType() {
     assertThatExceptionOfType(DynamoDbException.class)
         .isThrownBy(() ->
             ddb.scan(
@@ -153,9 +153,9 @@ class GlobalIndexTest {
 
   /// Polls, because global indexes are eventually consistent.
   private static void await(BooleanSupplier condition) {
-    long until = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
     while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("time left").isLessThan(until);
+      assertThat(System.nanoTime()).as("time left").isLessThan(deadline);
       Thread.onSpinWait();
     }
   }

@@ -37,7 +37,7 @@ class ItemOperationsTest {
   }
 
   @Test
-  void everyTypeComesBackAsItWent() {
+  void everyTypeRoundTrips() {
     Map<String, AttributeValue> item = item("p", "types");
     item.put("string", s("Ünïcodé ✓ \uD83D\uDEA2 \" \\ \u0000\n"));
     item.put("empty", s(""));
@@ -61,7 +61,7 @@ class ItemOperationsTest {
   }
 
   @Test
-  void setsComeBackWithTheirElements() {
+  void setsRoundTrip() {
     Map<String, AttributeValue> item = item("p", "sets");
     item.put("strings", AttributeValue.fromSs(List.of("b", "a")));
     item.put("numbers", AttributeValue.fromNs(List.of("2", "10", "-1")));
@@ -78,13 +78,13 @@ class ItemOperationsTest {
   }
 
   @Test
-  void missingItemIsNoItem() {
+  void getOfMissingItemReturnsNothing() {
     assertThat(ddb.getItem(r -> r.tableName(table.name()).key(item("p", "none"))).hasItem())
         .isFalse();
   }
 
   @Test
-  void putAnswersTheOldItem() {
+  void putReturnsOldItem() {
     table.put(item("p", "old", "v", 1));
     assertThat(
             ddb.putItem(r ->
@@ -159,7 +159,7 @@ class ItemOperationsTest {
   }
 
   @Test
-  void updateAnswersWhatItChanged() {
+  void updateReturnsChangedAttributes() {
     table.put(item("p", "changed", "a", 1, "b", 1));
     UpdateItemResponse old =
         ddb.updateItem(r ->
@@ -190,7 +190,7 @@ class ItemOperationsTest {
   }
 
   @Test
-  void deleteAnswersTheOldItemAndItIsGone() {
+  void deleteRemovesAndReturnsOldItem() {
     table.put(item("p", "delete", "v", 1));
     assertThat(
             ddb.deleteItem(r ->

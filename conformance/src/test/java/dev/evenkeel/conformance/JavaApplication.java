@@ -122,14 +122,14 @@ final class JavaApplication {
     print("claimed by " + claim("ann"));
     try {
       print("claimed by " + claim("bob"));
-    } catch (ConditionalCheckFailedException refusal) {
-      print("refused " + refusal.awsErrorDetails().errorCode());
+    } catch (ConditionalCheckFailedException rejection) {
+      print("refused " + rejection.awsErrorDetails().errorCode());
     }
   }
 
-  private @Nullable String claim(String who) {
+  private @Nullable String claim(String owner) {
     Letter claimed = table.getItem(key('A'));
-    claimed.setClaimed(who);
+    claimed.setClaimed(owner);
     Expression unclaimed =
         Expression.builder()
             .expression("attribute_exists(#b) AND attribute_not_exists(claimed)")

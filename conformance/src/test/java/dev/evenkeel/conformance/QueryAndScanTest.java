@@ -55,13 +55,13 @@ class QueryAndScanTest {
   }
 
   @Test
-  void queryAnswersInOrderOfNumbers() {
+  void queryReturnsItemsInNumericOrder() {
     assertThat(sortKeys(query("p = :p", Map.of(":p", s("a")), r -> {})))
         .isEqualTo(LongStream.range(-50, 50).boxed().toList());
   }
 
   @Test
-  void queryAnswersBackwards() {
+  void queryReturnsItemsInReverse() {
     Map<String, AttributeValue> values = Map.of(":p", s("a"), ":s", n(-45));
     assertThat(sortKeys(query("p = :p AND s < :s", values, r -> r.scanIndexForward(false))))
         .containsExactly(-46L, -47L, -48L, -49L, -50L);
@@ -87,7 +87,7 @@ class QueryAndScanTest {
   }
 
   @Test
-  void localIndexAnswersInItsOwnOrder() {
+  void localIndexReturnsItemsInIndexOrder() {
     QueryResponse response =
         query(
             "p = :p AND begins_with(#name, :n)",
@@ -110,7 +110,7 @@ class QueryAndScanTest {
   }
 
   @Test
-  void countAnswersNoItems() {
+  void countReturnsNoItems() {
     QueryResponse response = query("p = :p", Map.of(":p", s("a")), r -> r.select(Select.COUNT));
     assertThat(response.count()).isEqualTo(ITEMS);
     assertThat(response.items()).isEmpty();
@@ -144,7 +144,7 @@ class QueryAndScanTest {
   }
 
   @Test
-  void scanAnswersEverything() {
+  void scanReturnsAllItems() {
     int pages = 0;
     Set<Map<String, AttributeValue>> keys = new HashSet<>();
     for (ScanResponse page :
@@ -161,7 +161,7 @@ class QueryAndScanTest {
   }
 
   @Test
-  void segmentsOfAScanPartTheTable() {
+  void scanSegmentsPartitionTheTable() {
     List<Map<String, AttributeValue>> all = new ArrayList<>();
     for (int segment = 0; segment < 4; segment++) {
       int number = segment;

@@ -80,7 +80,7 @@ class StatementsTest {
   }
 
   @Test
-  void tokensLeadThroughAllPages() {
+  void nextTokensCoverAllPages() {
     try (TestTable table = TestTable.withIndex(ProjectionType.ALL)) {
       for (int i = 0; i < 25; i++) {
         table.put(item("p", "k" + i % 2, "s", i, "name", "n" + (200 - i)));
@@ -148,7 +148,7 @@ class StatementsTest {
   }
 
   @Test
-  void malformedStatementIsRefused() {
+  void rejectsMalformedStatement() {
     assertThatExceptionOfType(DynamoDbException.class)
         .isThrownBy(() -> run("SLECT * FROM t"))
         .satisfies(error -> {

@@ -35,7 +35,7 @@ final class StreamsTest {
   private final DynamoDbClient ddb = Clients.SYNC;
   private final DynamoDbStreamsClient streams = Clients.STREAMS;
 
-  private static TestTable followed(StreamViewType view) {
+  private static TestTable tableWithStream(StreamViewType view) {
     return TestTable.create(
         request -> request.streamSpecification(s -> s.streamEnabled(true).streamViewType(view)));
   }
@@ -73,8 +73,8 @@ final class StreamsTest {
   }
 
   @Test
-  void changesAreFollowedInTheirOrder() {
-    try (TestTable table = followed(StreamViewType.NEW_AND_OLD_IMAGES)) {
+  void streamsChangesInOrder() {
+    try (TestTable table = tableWithStream(StreamViewType.NEW_AND_OLD_IMAGES)) {
       table.put(Map.of("p", s("a"), "v", n(1)));
       table.put(Map.of("p", s("a"), "v", n(2)));
       table.put(Map.of("p", s("a"), "v", n(2)));
@@ -103,8 +103,8 @@ final class StreamsTest {
   }
 
   @Test
-  void aStreamIsDescribedTurnedOffAndListed() {
-    try (TestTable table = followed(StreamViewType.KEYS_ONLY)) {
+  void describesDisablesAndListsStream() {
+    try (TestTable table = tableWithStream(StreamViewType.KEYS_ONLY)) {
       String arn = latestArn(table);
       StreamDescription on = describe(arn);
       assertThat(on.streamStatus()).isEqualTo(StreamStatus.ENABLED);
@@ -130,8 +130,8 @@ final class StreamsTest {
   }
 
   @Test
-  void errorsAreThoseOfTheService() {
-    try (TestTable table = followed(StreamViewType.KEYS_ONLY)) {
+  void returnsStreamsErrorTypes() {
+    try (TestTable table = tableWithStream(StreamViewType.KEYS_ONLY)) {
       String arn = latestArn(table);
       assertThatThrownBy(() -> describe(arn + "0")).isInstanceOf(ResourceNotFoundException.class);
       assertThatThrownBy(() -> streams.getRecords(r -> r.shardIterator("none")))
@@ -141,8 +141,8 @@ final class StreamsTest {
   }
 
   @Test
-  void anItemThatExpiresIsDeletedByTheService() {
-    try (TestTable table = followed(StreamViewType.OLD_IMAGE)) {
+  void expiredItemIsDeletedByService() {
+    try (TestTable table = tableWithStream(StreamViewType.OLD_IMAGE)) {
       ddb.updateTimeToLive(r ->
           r.tableName(table.name())
               .timeToLiveSpecification(t -> t.enabled(true).attributeName("until")));

@@ -56,7 +56,7 @@ class TableOperationsTest {
   }
 
   @Test
-  void tableOfThatNameIsRefusedWhileThereIsOne() {
+  void rejectsDuplicateTableName() {
     try (TestTable table = TestTable.simple()) {
       assertThatExceptionOfType(ResourceInUseException.class)
           .isThrownBy(() ->
@@ -154,7 +154,7 @@ class TableOperationsTest {
   }
 
   @Test
-  void featuresThatAreOffAtFirstSaySo() {
+  void describesFeaturesThatAreOffByDefault() {
     try (TestTable table = TestTable.simple()) {
       assertThat(
               ddb.describeTimeToLive(r -> r.tableName(table.name()))

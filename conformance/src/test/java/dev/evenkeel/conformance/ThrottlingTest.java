@@ -4,12 +4,12 @@ import static dev.evenkeel.conformance.Values.item;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.cli.ArchiveLimits;
-import dev.evenkeel.cli.ArchivePlace;
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.config.ArchiveLimits;
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.node.NodeLauncher;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,7 +61,7 @@ class ThrottlingTest {
                     0,
                     Settings.COPIED_PER_SECOND,
                     CapacityMode.ENFORCE,
-                    new ArchivePlace.Memory(),
+                    new ArchiveLocation.Memory(),
                     ArchiveLimits.DEFAULT,
                     null,
                     null),

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Runs a locally installed program in a working directory.
 public final class Tool {
-  private final Path folder;
+  private final Path directory;
   private final Map<String, String> variables = new TreeMap<>();
 
   /// The result of running a program. `output` may contain colour codes; standard error is captured
@@ -28,12 +28,12 @@ public final class Tool {
     }
   }
 
-  private Tool(Path folder) {
-    this.folder = folder;
+  private Tool(Path directory) {
+    this.directory = directory;
   }
 
-  public static Tool in(Path folder) {
-    return new Tool(folder);
+  public static Tool in(Path directory) {
+    return new Tool(directory);
   }
 
   public Tool with(String variable, String value) {
@@ -46,8 +46,8 @@ public final class Tool {
     with("AWS_REGION", Endpoint.region()).with("AWS_DEFAULT_REGION", Endpoint.region());
     if (System.getenv("AWS_ACCESS_KEY_ID") == null) {
       with("AWS_ACCESS_KEY_ID", "any").with("AWS_SECRET_ACCESS_KEY", "any");
-      with("AWS_CONFIG_FILE", folder.resolve("none").toString());
-      with("AWS_SHARED_CREDENTIALS_FILE", folder.resolve("none").toString());
+      with("AWS_CONFIG_FILE", directory.resolve("none").toString());
+      with("AWS_SHARED_CREDENTIALS_FILE", directory.resolve("none").toString());
       with("AWS_EC2_METADATA_DISABLED", "true");
     }
     return this;
@@ -58,8 +58,8 @@ public final class Tool {
   /// @throws IOException if the program does not exist
   public Outcome run(Duration limit, List<String> command)
       throws IOException, InterruptedException {
-    Path output = Files.createTempFile(folder, "output", ".txt");
-    Path errors = Files.createTempFile(folder, "errors", ".txt");
+    Path output = Files.createTempFile(directory, "output", ".txt");
+    Path errors = Files.createTempFile(directory, "errors", ".txt");
     Process process = launch(command, output, errors);
     try {
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -76,7 +76,7 @@ public final class Tool {
   Process launch(List<String> command, Path output, Path errors) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(command)
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectOutput(output.toFile())
             .redirectError(errors.toFile());
     // Do not pass on variables that were meant for the build running this test.

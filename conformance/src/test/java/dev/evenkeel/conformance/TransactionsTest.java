@@ -75,7 +75,7 @@ class TransactionsTest {
   }
 
   @Test
-  void aCanceledTransactionTellsItsReasonsAndChangesNothing() {
+  void canceledTransactionReportsReasonsAndChangesNothing() {
     try (TestTable one = TestTable.simple();
         TestTable two = TestTable.composite()) {
       one.put(item("p", "a", "v", 1));
@@ -108,7 +108,7 @@ class TransactionsTest {
   }
 
   @Test
-  void aTokenHasOneEffect() {
+  void requestTokenMakesTransactionIdempotent() {
     try (TestTable one = TestTable.simple();
         TestTable two = TestTable.composite()) {
       for (List<TransactWriteItem> actions :

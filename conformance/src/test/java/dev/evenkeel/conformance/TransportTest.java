@@ -24,7 +24,7 @@ class TransportTest {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   @Test
-  void answerBearsTheChecksumOfItsBody() throws Exception {
+  void responseIncludesBodyChecksum() throws Exception {
     HttpResponse<byte[]> response = call("{}".getBytes(StandardCharsets.UTF_8), false);
     CRC32 crc = new CRC32();
     crc.update(response.body());

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("fuzz")
 class CoverageTest {
   private static final int REQUESTS_MAX = 6;
-  private static final int BEGINNINGS = 200;
+  private static final int SEED_INPUTS = 200;
   private static final int BYTES = 300;
 
   private static final class Holder {
@@ -31,7 +31,7 @@ class CoverageTest {
 
   /// The seed corpus. Each input has enough choices for a few complete requests.
   static Stream<byte[]> beginnings() {
-    return IntStream.range(0, BEGINNINGS)
+    return IntStream.range(0, SEED_INPUTS)
         .mapToObj(seed -> {
           byte[] choices = new byte[BYTES];
           new Random(seed).nextBytes(choices);

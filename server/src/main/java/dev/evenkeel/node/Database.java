@@ -1,24 +1,29 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.api.Dispatcher;
-import dev.evenkeel.api.table.TableOperations;
-import dev.evenkeel.archive.ArchiveOptions;
-import dev.evenkeel.archive.Scratch;
-import dev.evenkeel.environment.Environment;
-import dev.evenkeel.environment.ObjectStore;
-import dev.evenkeel.expiry.TableSweep;
-import dev.evenkeel.index.Propagator;
-import dev.evenkeel.model.CapacityMode;
-import dev.evenkeel.routing.Zones;
-import dev.evenkeel.rpc.LocalExchange;
-import dev.evenkeel.rpc.LocalMessenger;
-import dev.evenkeel.rpc.RpcLimits;
-import dev.evenkeel.storage.ItemStore;
-import dev.evenkeel.storagenode.NodeFile;
-import dev.evenkeel.storagenode.StorageNode;
-import dev.evenkeel.storagenode.StorageOptions;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.LogOptions;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.fleet.RegionFleet;
+import dev.evenkeel.control.health.VerdictService;
+import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.status.Readiness;
+import dev.evenkeel.control.status.RegionStatus;
+import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.engine.rpc.LocalExchange;
+import dev.evenkeel.engine.rpc.LocalMessenger;
+import dev.evenkeel.engine.rpc.RpcLimits;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.NodeFile;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.service.archive.ScratchStore;
+import dev.evenkeel.service.expiry.TableSweep;
+import dev.evenkeel.service.index.Propagator;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// The assembled database: log, store, replicas, router, catalogue, autoadmin and API operations.
 /// Production and simulation use the same wiring and differ only in the environment and the store.
 public final class Database implements AutoCloseable {
-  private final List<AutoCloseable> parts;
+  private final List<AutoCloseable> components;
   private final List<StorageNode> nodes;
   private final Dispatcher dispatcher;
   private final TableSweep sweep;
@@ -43,7 +48,7 @@ public final class Database implements AutoCloseable {
   /// @param region the region name used in ARNs
   /// @param endpoint describes the client endpoint; queried on each use
   /// @param indexWait the maximum time a global index read waits for earlier commits; zero in a
-  ///     multi-node cluster
+  ///   multi-node cluster
   /// @param partitions the minimum partition count of new tables and indexes
   /// @param partitionBytesMax the size above which a partition is split; 0 for no limit
   /// @param capacity whether table throughput limits are enforced
@@ -58,7 +63,7 @@ public final class Database implements AutoCloseable {
       int partitions,
       long partitionBytesMax,
       CapacityMode capacity,
-      ArchiveRole.@Nullable Options archive) {
+      ArchiveWiring.@Nullable Options archive) {
     /// Creates options with no archive and with throughput counted but not enforced.
     public Options(
         String region,
@@ -132,7 +137,7 @@ public final class Database implements AutoCloseable {
 
     /// Returns a copy that archives to the given object store.
     public Options withArchive(
-        ObjectStore objects, ArchiveOptions archived, Scratch.Opener stores) {
+        ObjectStore objects, ArchiveOptions archived, ScratchStore.Opener stores) {
       return new Options(
           region,
           endpoint,
@@ -143,12 +148,12 @@ public final class Database implements AutoCloseable {
           partitions,
           partitionBytesMax,
           capacity,
-          new ArchiveRole.Options(objects, archived, stores));
+          new ArchiveWiring.Options(objects, archived, stores));
     }
   }
 
   Database(
-      List<AutoCloseable> parts,
+      List<AutoCloseable> components,
       List<StorageNode> nodes,
       Dispatcher dispatcher,
       TableSweep sweep,
@@ -159,7 +164,7 @@ public final class Database implements AutoCloseable {
     this.readiness = readiness;
     this.archive = archive;
     this.fleet = fleet;
-    this.parts = parts;
+    this.components = components;
     this.nodes = nodes;
     this.dispatcher = dispatcher;
     this.sweep = sweep;
@@ -170,7 +175,7 @@ public final class Database implements AutoCloseable {
   ///
   /// @param store an open store, which is closed with the database
   /// @throws IOException if the log or store is unreadable, or corrupt in a way that a crash cannot
-  ///     explain
+  ///   explain
   public static Database open(Environment environment, ItemStore store, Options options)
       throws IOException {
     NodeFile file = NodeFile.open(environment, options.region, 1, true);
@@ -254,15 +259,15 @@ public final class Database implements AutoCloseable {
   }
 
   /// Returns the progress of the global indexes that follow locally led partitions.
-  public List<Propagator.Following> indexes() {
-    return propagator.following();
+  public List<Propagator.IndexProgress> indexes() {
+    return propagator.progress();
   }
 
   /// Transfers leadership to other processes before a planned stop, while continuing to serve
   /// requests. Does nothing in a single-process region. Blocks.
-  public void handOver() throws InterruptedException {
+  public void drainLeadership() throws InterruptedException {
     if (nodes.size() == 1) {
-      nodes.getFirst().handOver();
+      nodes.getFirst().drainLeadership();
     }
   }
 
@@ -270,8 +275,8 @@ public final class Database implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      for (AutoCloseable part : parts) {
-        part.close();
+      for (AutoCloseable component : components) {
+        component.close();
       }
     } catch (IOException e) {
       throw e;

@@ -1,13 +1,13 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.cli.Program;
-import dev.evenkeel.cli.Surroundings;
+import dev.evenkeel.tools.cli.RootCommand;
+import dev.evenkeel.tools.cli.shell.CommandContext;
 
 /// The entry point of the process.
 public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    System.exit(Program.run(args, new NodeLauncher(), Surroundings.ofProcess()));
+    System.exit(RootCommand.run(args, new NodeLauncher(), CommandContext.ofProcess()));
   }
 }

@@ -1,31 +1,40 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.api.table.TableOperations;
-import dev.evenkeel.auth.AccessKeys;
-import dev.evenkeel.auth.ArchivedKeys;
-import dev.evenkeel.auth.Authenticator;
-import dev.evenkeel.auth.Sessions;
-import dev.evenkeel.cli.ArchivePlace;
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.Refusal;
-import dev.evenkeel.cli.RegionMember;
-import dev.evenkeel.cli.ServerTls;
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.environment.ObjectStore;
-import dev.evenkeel.environment.Routine;
-import dev.evenkeel.http.AllowedOrigins;
-import dev.evenkeel.http.Backend;
-import dev.evenkeel.http.Health;
-import dev.evenkeel.http.HttpEndpoint;
-import dev.evenkeel.http.HttpOptions;
-import dev.evenkeel.http.NodeState;
-import dev.evenkeel.model.ApiException;
-import dev.evenkeel.runtime.EndpointTls;
-import dev.evenkeel.runtime.RealEnvironment;
-import dev.evenkeel.runtime.SpareMemory;
-import dev.evenkeel.storagenode.StorageNode;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.LogOptions;
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.ServerTls;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.control.fleet.RegionFleet;
+import dev.evenkeel.control.status.HealthMonitor;
+import dev.evenkeel.control.status.RegionHealth;
+import dev.evenkeel.control.status.RegionStatus;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.frontend.auth.ArchivedKeys;
+import dev.evenkeel.frontend.auth.Authenticator;
+import dev.evenkeel.frontend.auth.Sessions;
+import dev.evenkeel.frontend.http.AllowedOrigins;
+import dev.evenkeel.frontend.http.Backend;
+import dev.evenkeel.frontend.http.Health;
+import dev.evenkeel.frontend.http.HttpEndpoint;
+import dev.evenkeel.frontend.http.HttpOptions;
+import dev.evenkeel.frontend.http.NodeState;
+import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.node.topology.MultiProcessTopology;
+import dev.evenkeel.node.topology.SingleProcessTopology;
+import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.EndpointTls;
+import dev.evenkeel.platform.runtime.MallocTrimmer;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,21 +54,21 @@ import org.jspecify.annotations.Nullable;
 /// A running node. Opens its components from the bottom up.
 final class Node implements Launcher.Running {
   private static final System.Logger LOGGER = System.getLogger(Node.class.getName());
-  private static final Duration KEYS_LOOKED_AT_EVERY = Duration.ofSeconds(2);
+  private static final Duration KEY_RELOAD_INTERVAL = Duration.ofSeconds(2);
 
   /// Number of polls for which a joining node waits for the cluster's access keys.
-  private static final int KEYS_LOOKS_MAX = 100;
+  private static final int KEY_POLLS_MAX = 100;
 
-  private static final int KEYS_LOOKS_PER_REQUEST = 20;
-  private static final Duration KEYS_LOOK = Duration.ofMillis(50);
+  private static final int KEY_POLLS_PER_REQUEST = 20;
+  private static final Duration KEY_POLL_INTERVAL = Duration.ofMillis(50);
   private static final String STOPPED_EARLY = "the node was stopped during startup";
 
   /// How long in-flight requests may drain. Together with the leadership transfer, this leaves
   /// enough of the five-second shutdown budget to flush the store.
-  private static final Duration DRAIN = Duration.ofSeconds(2);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
   private final Settings settings;
-  private final Parts parts = new Parts();
+  private final Lifecycle lifecycle = new Lifecycle();
   private final Telemetry telemetry = new Telemetry();
 
   /// Completes when the node stops: empty after [#close], otherwise with the reason.
@@ -86,21 +95,21 @@ final class Node implements Launcher.Running {
   ///
   /// @param stoppable receives the action that stops the node, before anything is opened
   /// @throws Refusal if a component cannot be opened or the node is stopped meanwhile; everything
-  ///     already opened is closed
+  ///   already opened is closed
   static Node open(Settings settings, InetAddress address, Consumer<Runnable> stoppable)
-      throws Refusal {
+      throws CommandException {
     Node node = new Node(settings);
     stoppable.accept(node::close);
     boolean opened = false;
     try {
-      node.openParts(new InetSocketAddress(address, settings.port()));
+      node.openComponents(new InetSocketAddress(address, settings.port()));
       opened = node.opener.getAndSet(null) != null;
       if (!opened) {
-        throw Refusal.because(node.whyStopped(STOPPED_EARLY));
+        throw CommandException.failure(node.stopReason(STOPPED_EARLY));
       }
       return node;
     } catch (IOException e) {
-      throw Refusal.because(node.whyStopped(String.valueOf(e.getMessage())));
+      throw CommandException.failure(node.stopReason(String.valueOf(e.getMessage())));
     } finally {
       if (!opened) {
         node.abandon();
@@ -112,24 +121,24 @@ final class Node implements Launcher.Running {
     opener.set(null);
     // Clear the interrupt caused by a stop request during startup.
     Thread.interrupted();
-    parts.close();
+    lifecycle.close();
     abandoned.countDown();
   }
 
-  private String whyStopped(String otherwise) {
+  private String stopReason(String otherwise) {
     return stopped.isDone() ? stopped.join().orElse(STOPPED_EARLY) : otherwise;
   }
 
-  private void openParts(InetSocketAddress bind) throws IOException, Refusal {
+  private void openComponents(InetSocketAddress bind) throws IOException, CommandException {
     Path directory = directory();
-    RegionMember member = settings.member();
-    boolean lacksKeys =
+    MemberSettings member = settings.member();
+    boolean isMissingKeys =
         !bind.getAddress().isLoopbackAddress()
-            && !AccessKeys.areIn(directory.resolve(DataDirectory.KEYS));
-    if (lacksKeys) {
+            && !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS));
+    if (isMissingKeys) {
       // An initial member that replaces a lost node gets its keys from the cluster, as a joining
       // node does.
-      requireKeys(member != null && member.isShared());
+      requireKeys(member != null && member.isMultiNode());
       LOGGER.log(
           System.Logger.Level.INFO,
           "no access keys in the data directory; the endpoint stays closed until they arrive from the cluster");
@@ -141,45 +150,53 @@ final class Node implements Launcher.Running {
     @Nullable HttpEndpoint early =
         member == null
             ? null
-            : parts.add(
+            : lifecycle.add(
                 HttpEndpoint.openStarting(httpOptions(bind), telemetry, RealEnvironment.CLOCK));
     // Opened before all its users, so that it is closed after them.
-    @Nullable ObjectStore archive = ArchiveRole.open(settings, parts);
-    Region region = region(directory);
-    Region.Opened opened = region.open();
+    @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
+    Topology topology = topology(directory);
+    Topology.Opened opened = topology.open();
     Database database =
-        parts.add(
-            Database.over(opened.environment(), opened.nodes(), region.zones(), options(archive)));
-    parts.add(region);
+        lifecycle.add(
+            Database.over(
+                opened.environment(), opened.nodes(), topology.zones(), options(archive)));
+    lifecycle.add(topology);
     fleet = database.fleet();
     RealEnvironment environment = opened.environment();
     AccessKeys accessKeys =
         AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
     keys = accessKeys;
-    region.share(accessKeys, environment.tasks());
-    if (lacksKeys) {
-      requireKeys(areHeard(region, accessKeys, environment));
+    topology.shareKeys(accessKeys, environment.tasks());
+    if (isMissingKeys) {
+      requireKeys(awaitKeys(topology, accessKeys, environment));
     }
-    region.ready();
-    RegionStatus status = database.status(settings.region(), region.zones());
-    RegionWatch watch =
-        new RegionWatch(
+    topology.ready();
+    RegionStatus status = database.status(settings.region(), topology.zones());
+    HealthMonitor monitor =
+        new HealthMonitor(
             () -> status.health().report(database.verdicts().recent()),
-            worse -> LOGGER.log(System.Logger.Level.WARNING, worse),
-            better -> LOGGER.log(System.Logger.Level.INFO, better));
-    Routine watching =
-        parts.add(new Routine(environment.tasks(), "region-watch", RegionWatch.LOOK, watch::look));
+            problem -> LOGGER.log(System.Logger.Level.WARNING, problem),
+            recovery -> LOGGER.log(System.Logger.Level.INFO, recovery));
+    Routine monitorTask =
+        lifecycle.add(
+            new Routine(
+                environment.tasks(),
+                "region-watch",
+                HealthMonitor.POLL_INTERVAL,
+                monitor::runOnce));
     environment
         .tasks()
         .fork(
             "first-health-check",
             () -> {
-              watch.look();
-              watching.start();
+              monitor.runOnce();
+              monitorTask.start();
             });
-    SpareMemory memory =
-        SpareMemory.ofProcess(() -> database.nodes().forEach(StorageNode::writeOut));
-    repeat(new Routine(environment.tasks(), "spare-memory", SpareMemory.LOOK, memory::look));
+    MallocTrimmer memory =
+        MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
+    repeat(
+        new Routine(
+            environment.tasks(), "spare-memory", MallocTrimmer.POLL_INTERVAL, memory::poll));
     Authenticator authenticator =
         bind.getAddress().isLoopbackAddress()
             ? Authenticator.whenConfigured(accessKeys, settings.region(), environment.clock())
@@ -193,52 +210,59 @@ final class Node implements Launcher.Running {
                 () -> !bind.getAddress().isLoopbackAddress() || !accessKeys.isEmpty(),
                 environment.clock()),
             telemetry,
-            new State(status, watch, database),
+            new State(status, monitor, database),
             environment.clock(),
-            environment.tasks()::inTurns);
+            environment.tasks()::registerEventLoop);
     if (early != null) {
       early.serve(backend);
     }
     // An early endpoint is added a second time, so that it closes before the database.
-    endpoint = parts.add(early == null ? HttpEndpoint.open(httpOptions(bind), backend) : early);
-    accessKeys.watch(environment.tasks(), KEYS_LOOKED_AT_EVERY, () -> tellKeys(region));
-    if (archive != null && settings.isArchiveTold()) {
+    endpoint = lifecycle.add(early == null ? HttpEndpoint.open(httpOptions(bind), backend) : early);
+    accessKeys.watch(environment.tasks(), KEY_RELOAD_INTERVAL, () -> publishKeys(topology));
+    if (archive != null && settings.isArchiveConfigured()) {
       ArchivedKeys archived = new ArchivedKeys(accessKeys, archive);
       repeat(
-          new Routine(environment.tasks(), "archived-keys", KEYS_LOOKED_AT_EVERY, archived::save));
+          new Routine(environment.tasks(), "archived-keys", KEY_RELOAD_INTERVAL, archived::save));
     }
     @Nullable EndpointTls certificates = tls;
     if (certificates != null) {
       repeat(
-          new Routine(environment.tasks(), "certificates", EndpointTls.LOOK, certificates::look));
+          new Routine(
+              environment.tasks(), "certificates", EndpointTls.POLL_INTERVAL, certificates::poll));
     }
-    if (archive != null && settings.archive() instanceof ArchivePlace.Bucket) {
+    if (archive != null && settings.archive() instanceof ArchiveLocation.Bucket) {
       environment.tasks().fork("archive-check", () -> check(archive));
     }
     // Added last so that it runs first on shutdown, while the node still serves requests.
-    AutoCloseable handOver = database::handOver;
-    parts.add(handOver);
+    AutoCloseable drainLeadership = database::drainLeadership;
+    lifecycle.add(drainLeadership);
   }
 
   private void repeat(Routine routine) {
-    parts.add(routine).start();
+    lifecycle.add(routine).start();
   }
 
-  private Region region(Path directory) throws IOException {
-    RegionMember member = settings.member();
-    Region.Ends ends = new Region.Ends(this::fatal, this::mustStop);
+  private Topology topology(Path directory) throws IOException {
+    MemberSettings member = settings.member();
+    Topology.StopHandlers stopHandlers = new Topology.StopHandlers(this::fatal, this::mustStop);
     return member == null
-        ? new LocalRegion(settings, ArchiveRole.storage(settings), directory, telemetry, ends, parts)
-        : new RegionNode(
-            new RegionNode.Setup(
-                settings.region(), member, directory, telemetry, ArchiveRole.storage(settings)),
-            ends,
-            parts);
+        ? new SingleProcessTopology(
+            settings,
+            ArchiveWiring.storage(settings),
+            directory,
+            telemetry,
+            stopHandlers,
+            lifecycle)
+        : new MultiProcessTopology(
+            new MultiProcessTopology.Setup(
+                settings.region(), member, directory, telemetry, ArchiveWiring.storage(settings)),
+            stopHandlers,
+            lifecycle);
   }
 
   /// Stops the node with a reason that is shown to the operator.
-  private void mustStop(String why) {
-    if (stopped.complete(Optional.of(why))) {
+  private void mustStop(String reason) {
+    if (stopped.complete(Optional.of(reason))) {
       interruptOpener();
     }
   }
@@ -254,31 +278,32 @@ final class Node implements Launcher.Running {
     return opening != null;
   }
 
-  private Path directory() throws Refusal {
+  private Path directory() throws CommandException {
     return settings.inMemory()
         ? settings.dataDirectory().toAbsolutePath()
-        : parts.add(DataDirectory.open(settings.dataDirectory())).path();
+        : lifecycle.add(DataDirectory.open(settings.dataDirectory())).path();
   }
 
-  private static void tellKeys(Region region) {
+  private static void publishKeys(Topology topology) {
     try {
-      region.keysChanged();
+      topology.keysChanged();
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "cannot send access keys to peers: " + e.getMessage());
+      LOGGER.log(
+          System.Logger.Level.WARNING, "cannot send access keys to peers: " + e.getMessage());
     }
   }
 
   /// Waits briefly for the cluster's access keys, which peers send on connection, and returns
   /// whether any arrived.
-  private static boolean areHeard(Region region, AccessKeys keys, RealEnvironment environment)
+  private static boolean awaitKeys(Topology topology, AccessKeys keys, RealEnvironment environment)
       throws IOException {
     try {
-      for (int looks = 0; looks < KEYS_LOOKS_MAX && keys.isEmpty(); looks++) {
-        environment.tasks().pause(KEYS_LOOK);
-        if (looks % KEYS_LOOKS_PER_REQUEST == 0) {
+      for (int polls = 0; polls < KEY_POLLS_MAX && keys.isEmpty(); polls++) {
+        environment.tasks().pause(KEY_POLL_INTERVAL);
+        if (polls % KEY_POLLS_PER_REQUEST == 0) {
           // A peer responds to an incomplete key list with its own. Repeat the request in case it
           // was lost.
-          region.keysChanged();
+          topology.keysChanged();
         }
       }
       return !keys.isEmpty();
@@ -290,9 +315,9 @@ final class Node implements Launcher.Running {
 
   /// Fails startup of a node that listens beyond loopback without access keys. Called before
   /// anything else is opened if possible, so that this error is the only output.
-  private void requireKeys(boolean areThere) throws Refusal {
-    if (!areThere) {
-      throw Refusal.because(
+  private void requireKeys(boolean hasKeys) throws CommandException {
+    if (!hasKeys) {
+      throw CommandException.failure(
           "without access keys, anyone could use a node that listens on "
               + settings.bind()
               + "; add a key first (evenkeel keys add) or listen on 127.0.0.1");
@@ -306,12 +331,12 @@ final class Node implements Launcher.Running {
         new TableOperations.Endpoint(this::hostAndPort, () -> accessKeys() > 0),
         telemetry,
         log,
-        ArchiveRole.storage(settings),
+        ArchiveWiring.storage(settings),
         settings.indexWait(),
         settings.partitions(),
         settings.partitionBytesMax(),
         settings.capacity(),
-        archive == null ? null : ArchiveRole.options(settings, archive));
+        archive == null ? null : ArchiveWiring.options(settings, archive));
   }
 
   /// Checks that the archive is reachable. The node can serve without it, but the operator should
@@ -320,7 +345,9 @@ final class Node implements Launcher.Running {
     try {
       archive.list("backups/", "");
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "the archive is unavailable, so backups will be delayed: " + e.getMessage());
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "the archive is unavailable, so backups will be delayed: " + e.getMessage());
     }
   }
 
@@ -329,8 +356,8 @@ final class Node implements Launcher.Running {
     return options
         .withTls(tls)
         .withOrigins(new AllowedOrigins(settings.corsOrigins()))
-        .withLimits(OpenFiles.fitting(options.limits()))
-        .withTimeouts(options.timeouts().withDrain(DRAIN));
+        .withLimits(FileDescriptorLimit.fit(options.limits()))
+        .withTimeouts(options.timeouts().withDrain(DRAIN_TIMEOUT));
   }
 
   private String hostAndPort() {
@@ -343,23 +370,23 @@ final class Node implements Launcher.Running {
   /// Backs the `GET /health`, `GET /status` and `POST /ttl/sweep` endpoints.
   private final class State implements NodeState {
     private final RegionStatus region;
-    private final RegionWatch watch;
+    private final HealthMonitor monitor;
     private final Database database;
 
-    State(RegionStatus region, RegionWatch watch, Database database) {
+    State(RegionStatus region, HealthMonitor monitor, Database database) {
       this.region = region;
-      this.watch = watch;
+      this.monitor = monitor;
       this.database = database;
-      region.meter(telemetry);
+      region.registerGauges(telemetry);
       telemetry.gauge(
           "region.sound",
           "1 if the region's health verdict is sound, else 0.",
-          () -> watch.isHealthy() ? 1 : 0);
+          () -> monitor.isHealthy() ? 1 : 0);
     }
 
     @Override
     public Health health() {
-      return Node.this.health(watch.latest());
+      return Node.this.health(monitor.latest());
     }
 
     @Override
@@ -381,7 +408,8 @@ final class Node implements Launcher.Running {
       // This endpoint is unauthenticated and a sweep is expensive.
       if (accessKeys() > 0) {
         throw ApiException.of(
-            ApiException.Kind.ACCESS_DENIED, "manual TTL sweeps are disabled on a node with access keys");
+            ApiException.Kind.ACCESS_DENIED,
+            "manual TTL sweeps are disabled on a node with access keys");
       }
       return database.sweep(table);
     }
@@ -430,13 +458,13 @@ final class Node implements Launcher.Running {
   }
 
   @Override
-  public String restore(String region, @Nullable Instant at) throws Refusal {
+  public String restore(String region, @Nullable Instant at) throws CommandException {
     try {
       return Objects.requireNonNull(fleet)
           .restore(region, at == null ? null : at.toEpochMilli(), false)
-          .sentence();
+          .message();
     } catch (ApiException e) {
-      throw Refusal.because(String.valueOf(e.getMessage()));
+      throw CommandException.failure(String.valueOf(e.getMessage()));
     }
   }
 
@@ -455,7 +483,7 @@ final class Node implements Launcher.Running {
       if (interruptOpener()) {
         awaitAbandoned();
       } else {
-        parts.close();
+        lifecycle.close();
       }
     }
   }

@@ -1,14 +1,16 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.auth.AccessKeys;
-import dev.evenkeel.auth.ArchivedKeys;
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.Refusal;
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.environment.ObjectStore;
-import dev.evenkeel.runtime.RealEnvironment;
-import dev.evenkeel.telemetry.JsonLines;
-import dev.evenkeel.telemetry.Logs;
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.frontend.auth.ArchivedKeys;
+import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.platform.telemetry.JsonLines;
+import dev.evenkeel.platform.telemetry.Logs;
+import dev.evenkeel.tools.cli.server.Launcher;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.io.IOException;
@@ -22,7 +24,7 @@ import java.util.logging.Level;
 /// Starts nodes for the CLI and for tests that run a node in their own process.
 public final class NodeLauncher implements Launcher {
   @Override
-  public Running start(Settings settings, Consumer<Runnable> stoppable) throws Refusal {
+  public Running start(Settings settings, Consumer<Runnable> stoppable) throws CommandException {
     Logs.toStandardError(new JsonLines(), Level.INFO);
     // Without this, Netty would load SLF4J on every start. SLF4J is present only for the archive's
     // library.
@@ -31,22 +33,22 @@ public final class NodeLauncher implements Launcher {
   }
 
   @Override
-  public AccessKeys accessKeys(Settings settings) throws Refusal {
-    Path directory = DataDirectory.requireOurs(settings.dataDirectory());
+  public AccessKeys accessKeys(Settings settings) throws CommandException {
+    Path directory = DataDirectory.requireValid(settings.dataDirectory());
     try (RealEnvironment environment = RealEnvironment.inMemory(0, NodeLauncher::report)) {
       return AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
     } catch (IOException e) {
-      throw Refusal.because(String.valueOf(e.getMessage()));
+      throw CommandException.failure(String.valueOf(e.getMessage()));
     }
   }
 
   @Override
-  public void restoreKeys(Settings settings, Path masterKey) throws Refusal {
-    try (Parts parts = new Parts()) {
-      ObjectStore archive = Objects.requireNonNull(ArchiveRole.open(settings, parts));
+  public void restoreKeys(Settings settings, Path masterKey) throws CommandException {
+    try (Lifecycle lifecycle = new Lifecycle()) {
+      ObjectStore archive = Objects.requireNonNull(ArchiveWiring.open(settings, lifecycle));
       new ArchivedKeys(accessKeys(settings), archive).restore(masterKey);
     } catch (IOException e) {
-      throw Refusal.because("the access keys cannot be restored: " + e.getMessage());
+      throw CommandException.failure("the access keys cannot be restored: " + e.getMessage());
     }
   }
 
@@ -55,11 +57,11 @@ public final class NodeLauncher implements Launcher {
         .log(System.Logger.Level.ERROR, "this is a bug", bug);
   }
 
-  private static InetAddress resolve(String bind) throws Refusal {
+  private static InetAddress resolve(String bind) throws CommandException {
     try {
       return InetAddress.getAllByName(bind)[0];
     } catch (UnknownHostException e) {
-      throw Refusal.because("cannot listen on " + bind + ": no such address");
+      throw CommandException.failure("cannot listen on " + bind + ": no such address");
     }
   }
 }

@@ -1,62 +1,67 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.admission.RouterBuckets;
-import dev.evenkeel.admission.UseReports;
-import dev.evenkeel.api.Arns;
-import dev.evenkeel.api.Dispatcher;
-import dev.evenkeel.api.ErrorMembers;
-import dev.evenkeel.api.Operation;
-import dev.evenkeel.api.Operations;
-import dev.evenkeel.api.SecondLook;
-import dev.evenkeel.api.admin.AdminOperations;
-import dev.evenkeel.api.admin.ListHotKeys;
-import dev.evenkeel.api.backup.BackupOperations;
-import dev.evenkeel.api.capacity.TableAdmission;
-import dev.evenkeel.api.item.ItemOperations;
-import dev.evenkeel.api.item.ItemService;
-import dev.evenkeel.api.scaling.ScalingOperations;
-import dev.evenkeel.api.statement.StatementOperations;
-import dev.evenkeel.api.stream.StreamOperations;
-import dev.evenkeel.api.table.TableOperations;
-import dev.evenkeel.api.table.TableService;
-import dev.evenkeel.autoadmin.Autoadmin;
-import dev.evenkeel.autoadmin.Bootstrap;
-import dev.evenkeel.autoadmin.CapacityDecision;
-import dev.evenkeel.autoadmin.DroppedNumbers;
-import dev.evenkeel.autoadmin.Enrolment;
-import dev.evenkeel.autoadmin.LedgerOpening;
-import dev.evenkeel.autoadmin.RegionView;
-import dev.evenkeel.catalogue.Catalogue;
-import dev.evenkeel.catalogue.CatalogueWatch;
-import dev.evenkeel.catalogue.CatchUps;
-import dev.evenkeel.catalogue.RegionId;
-import dev.evenkeel.catalogue.ReservedGroups;
-import dev.evenkeel.catalogue.SystemPartition;
-import dev.evenkeel.environment.Environment;
-import dev.evenkeel.environment.Tasks;
-import dev.evenkeel.expiry.ExpiryFiller;
-import dev.evenkeel.expiry.ExpiryOptions;
-import dev.evenkeel.expiry.ExpirySweeper;
-import dev.evenkeel.expiry.TableSweep;
-import dev.evenkeel.index.FreshReads;
-import dev.evenkeel.index.IndexOptions;
-import dev.evenkeel.index.Propagator;
-import dev.evenkeel.message.KeyUse;
-import dev.evenkeel.model.ApiException;
-import dev.evenkeel.model.Partitioning;
-import dev.evenkeel.model.Table;
-import dev.evenkeel.model.TableStreams;
+import dev.evenkeel.cluster.admission.RouterBuckets;
+import dev.evenkeel.cluster.admission.UsageReporter;
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
+import dev.evenkeel.cluster.catalogue.CatalogueWatch;
+import dev.evenkeel.cluster.catalogue.RegionId;
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.catalogue.Tombstones;
+import dev.evenkeel.cluster.message.KeyUsage;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.autoadmin.Autoadmin;
+import dev.evenkeel.control.autoadmin.table.Bootstrap;
+import dev.evenkeel.control.autoadmin.table.CapacityDecision;
+import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
+import dev.evenkeel.control.fleet.RegionFleet;
+import dev.evenkeel.control.membership.NodeRegistry;
+import dev.evenkeel.control.membership.RegionReplicas;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.status.Readiness;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.ErrorMembers;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Operations;
+import dev.evenkeel.frontend.api.StaleCatalogueRetry;
+import dev.evenkeel.frontend.api.admin.AdminOperations;
+import dev.evenkeel.frontend.api.admin.ListHotKeys;
+import dev.evenkeel.frontend.api.backup.BackupOperations;
+import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.frontend.api.item.ItemOperations;
+import dev.evenkeel.frontend.api.item.ItemService;
+import dev.evenkeel.frontend.api.scaling.ScalingOperations;
+import dev.evenkeel.frontend.api.statement.StatementOperations;
+import dev.evenkeel.frontend.api.stream.StreamOperations;
+import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.node.Database.Options;
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.router.RequestRouter;
-import dev.evenkeel.routing.Zones;
-import dev.evenkeel.rpc.NodeIdentity;
-import dev.evenkeel.storagenode.ChangeRetention;
-import dev.evenkeel.storagenode.KeyPoll;
-import dev.evenkeel.storagenode.StorageNode;
-import dev.evenkeel.storagenode.StreamRetention;
-import dev.evenkeel.stream.StreamReader;
-import dev.evenkeel.transaction.TransactionService;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.LogThrottle;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.ChangeRetention;
+import dev.evenkeel.replication.storagenode.HotKeyCollector;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.StreamRetention;
+import dev.evenkeel.service.expiry.ExpiryBackfiller;
+import dev.evenkeel.service.expiry.ExpiryOptions;
+import dev.evenkeel.service.expiry.ExpirySweeper;
+import dev.evenkeel.service.expiry.TableSweep;
+import dev.evenkeel.service.index.IndexOptions;
+import dev.evenkeel.service.index.IndexReadBarrier;
+import dev.evenkeel.service.index.Propagator;
+import dev.evenkeel.service.stream.StreamReader;
+import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +75,7 @@ import org.jspecify.annotations.Nullable;
 /// Constructs and starts the components of a [Database].
 final class Wiring {
   private static final System.Logger LOGGER = System.getLogger(Database.class.getName());
-  private static final Duration LOOK = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Environment environment;
   private final List<StorageNode> nodes;
@@ -79,20 +84,20 @@ final class Wiring {
   private final Arns arns;
 
   /// Whether the region spans several processes.
-  private final boolean isShared;
+  private final boolean isMultiProcess;
 
   private final RegionReplicas replicas;
   private final RequestRouter router;
   private final SystemPartition system;
-  private final Known known;
+  private final StartupState startupState;
   private final Catalogue catalogue;
   private final RegionView region;
-  private final CatchUps catchUps;
-  private final @Nullable ArchiveRole archiving;
+  private final CatalogueRefresher refresher;
+  private final @Nullable ArchiveWiring archiving;
   private final Autoadmin autoadmin;
 
   /// The started components, in closing order.
-  private final List<AutoCloseable> parts = new ArrayList<>();
+  private final List<AutoCloseable> components = new ArrayList<>();
 
   /// Blocks until the system partition responds.
   Wiring(Environment environment, List<StorageNode> nodes, Zones zones, Options options)
@@ -102,18 +107,19 @@ final class Wiring {
     this.zones = zones;
     this.options = options;
     this.arns = new Arns(options.region());
-    this.isShared = zones.mayGrow() || nodes.size() < zones.zones().size();
+    this.isMultiProcess = zones.mayGrow() || nodes.size() < zones.zones().size();
     this.replicas = new RegionReplicas(nodes, zones);
     this.router = new RequestRouter(environment, options.telemetry(), replicas);
-    this.system = new SystemPartition(router, nodes.getFirst().whereabouts()::news);
-    this.known = known();
-    this.catalogue = known.catalogue;
+    this.system = new SystemPartition(router, nodes.getFirst().routeService()::catalogueUpdates);
+    this.startupState = awaitStartupState();
+    this.catalogue = startupState.catalogue;
     this.region = new RegionView(nodes, zones, catalogue);
-    this.catchUps = new CatchUps(environment, catalogue);
+    this.refresher = new CatalogueRefresher(environment, catalogue);
     this.archiving =
         options.archive() == null
             ? null
-            : new ArchiveRole(environment, region, options.archive(), known.region, known.ledger);
+            : new ArchiveWiring(
+                environment, region, options.archive(), startupState.region, startupState.ledger);
     this.autoadmin =
         new Autoadmin(
             new Autoadmin.Setup(
@@ -121,29 +127,29 @@ final class Wiring {
                 region,
                 router,
                 system,
-                known.dropped,
-                known.ledger,
+                startupState.tombstones,
+                startupState.ledger,
                 options.partitionBytesMax(),
-                isShared,
+                isMultiProcess,
                 archiving == null ? null : archiving::awaitEnd,
                 Wiring::stepFailed));
   }
 
   Database start() {
     TransactionService transactions =
-        part(
+        register(
             TransactionService.of(
                 environment,
                 options.telemetry(),
-                () -> nodes.stream().flatMap(node -> node.tended().stream()),
+                () -> nodes.stream().flatMap(node -> node.needingMaintenance().stream()),
                 router,
-                known.ledger,
-                catchUps::isGroup));
+                startupState.ledger,
+                refresher::isGroup));
     transactions.start();
-    parts.add(autoadmin);
-    Enrolment enrolment = followRegion();
+    components.add(autoadmin);
+    NodeRegistry nodeRegistry = followRegion();
     Propagator propagator =
-        part(
+        register(
             new Propagator(
                 environment,
                 nodes,
@@ -151,8 +157,9 @@ final class Wiring {
                 catalogue,
                 IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
                 options.telemetry()));
-    FreshReads reads = new FreshReads(nodes, propagator, environment.tasks(), options.indexWait());
-    tendPartitions(propagator);
+    IndexReadBarrier readBarrier =
+        new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait());
+    startPartitionTasks(propagator);
     TableAdmission admission = startAdmission();
     RegionFleet fleet =
         new RegionFleet(
@@ -160,20 +167,20 @@ final class Wiring {
             region,
             router,
             replicas,
-            enrolment,
+            nodeRegistry,
             autoadmin,
-            archiving == null ? null : archiving.restoration(autoadmin, arns));
+            archiving == null ? null : archiving.restorer(autoadmin, arns));
     nodes.getFirst().peers().serveVerdicts(fleet.verdicts()::respond);
     ItemService items =
         new ItemService(
             catalogue,
             router,
             admission,
-            (table, index) -> reads.behind(table.partitioning(), index.partitioning()));
+            (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()));
     Dispatcher dispatcher = operations(items, transactions, fleet, admission);
     ArchiveStatus archive = startArchive();
     return new Database(
-        parts,
+        components,
         nodes,
         dispatcher,
         new TableSweep(catalogue, router, environment),
@@ -183,60 +190,65 @@ final class Wiring {
         new Readiness(environment, catalogue, router));
   }
 
-  private <P extends AutoCloseable> P part(P part) {
-    parts.add(part);
-    return part;
+  private <P extends AutoCloseable> P register(P component) {
+    components.add(component);
+    return component;
   }
 
   /// Starts tracking catalogue changes made by other processes and the region's node list.
-  private Enrolment followRegion() {
-    nodes.getFirst().whereabouts().tellCatalogue(catchUps::newest);
-    if (isShared) {
-      part(new CatalogueWatch(environment.tasks(), () -> applied(nodes.getFirst()), catalogue))
+  private NodeRegistry followRegion() {
+    nodes.getFirst().routeService().setCataloguePositionSource(refresher::latestPosition);
+    if (isMultiProcess) {
+      register(new CatalogueWatch(environment.tasks(), () -> applied(nodes.getFirst()), catalogue))
           .start();
     }
     int number = NodeIdentity.node(nodes.getFirst().self());
-    Enrolment enrolment =
-        part(new Enrolment(system, zones, number, autoadmin.jobs()::all, environment.tasks()));
+    NodeRegistry nodeRegistry =
+        register(
+            new NodeRegistry(system, zones, number, autoadmin.jobs()::all, environment.tasks()));
     if (zones.mayGrow()) {
-      enrolment.start();
+      nodeRegistry.start();
     }
-    return enrolment;
+    return nodeRegistry;
   }
 
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
-  private void tendPartitions(Propagator propagator) {
-    ChangeRetention retention = part(new ChangeRetention(nodes, environment));
+  private void startPartitionTasks(Propagator propagator) {
+    ChangeRetention retention = register(new ChangeRetention(nodes, environment));
     propagator.start();
     retention.add(propagator);
     StreamRetention streams = new StreamRetention(environment.clock(), TableStreams.RETENTION);
     retention.add(streams);
     retention.start();
-    if (keepsReplicas()) {
+    if (storesReplicas()) {
       autoadmin.start(
           List.of(
               propagator::isDoneWith,
               streams::isDoneWith,
               replica -> !replica.progress().archived().isBehind()));
     }
-    part(new ExpirySweeper(
-            environment, options.telemetry(), nodes, catalogue, ExpiryOptions.DEFAULT))
+    register(
+            new ExpirySweeper(
+                environment, options.telemetry(), nodes, catalogue, ExpiryOptions.DEFAULT))
         .start();
-    part(new ExpiryFiller(environment, nodes, router, catalogue, ExpiryOptions.DEFAULT)).start();
+    register(new ExpiryBackfiller(environment, nodes, router, catalogue, ExpiryOptions.DEFAULT))
+        .start();
   }
 
   private TableAdmission startAdmission() {
     RouterBuckets buckets = new RouterBuckets();
-    UseReports reports =
-        new UseReports(buckets, new AdmissionServers(nodes), this::ageSeconds, environment.tasks());
-    parts.addFirst(reports);
-    reports.start();
+    UsageReporter usageReporter =
+        new UsageReporter(
+            buckets, new AdmissionServers(nodes), this::ageSeconds, environment.tasks());
+    components.addFirst(usageReporter);
+    usageReporter.start();
     nodes.forEach(node ->
-        node.limits().begin(table -> !ReservedGroups.has(table), this::owner, known.enforces));
+        node.limits()
+            .enable(table -> !ReservedGroups.has(table), this::owner, startupState.enforces));
     return new TableAdmission(
         buckets,
         environment.clock(),
-        known.enforces,
+        startupState.enforces,
         () -> nodes.getFirst().limits(),
         options.telemetry());
   }
@@ -256,10 +268,10 @@ final class Wiring {
     all.addAll(StatementOperations.of(items, transactions.coordinator(), tasks));
     all.addAll(StreamOperations.of(streams, arns, tasks));
     List<Operation> control = new ArrayList<>();
-    control.addAll(TableOperations.of(tables, options.endpoint(), known.enforces));
+    control.addAll(TableOperations.of(tables, options.endpoint(), startupState.enforces));
     control.addAll(
         BackupOperations.of(tables, archiving == null ? null : archiving.forBackups(autoadmin)));
-    control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalings(), arns));
+    control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
     control.addAll(
         AdminOperations.of(
             environment,
@@ -269,31 +281,31 @@ final class Wiring {
             autoadmin.splits()::plan,
             fleet));
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
-    if (isShared) {
-      all.replaceAll(each -> new SecondLook(each, tasks, catchUps));
-      control.replaceAll(each -> SecondLook.ofControlPlane(each, tasks, catchUps));
+    if (isMultiProcess) {
+      all.replaceAll(each -> new StaleCatalogueRetry(each, tasks, refresher));
+      control.replaceAll(each -> StaleCatalogueRetry.ofControlPlane(each, tasks, refresher));
     }
     all.addAll(control);
     return new Operations(all, ErrorMembers::write, Wiring::unexpected);
   }
 
-  private LongFunction<List<KeyUse>> hotKeys(TableAdmission admission) {
-    if (!isShared) {
-      return table -> KeyUse.most(admission.hot().of(table));
+  private LongFunction<List<KeyUsage>> hotKeys(TableAdmission admission) {
+    if (!isMultiProcess) {
+      return table -> KeyUsage.top(admission.hot().of(table));
     }
-    KeyPoll poll = nodes.getFirst().peers().keyPoll();
-    poll.answerBy(admission.hot()::of);
-    return poll::ofRegion;
+    HotKeyCollector collector = nodes.getFirst().peers().hotKeyCollector();
+    collector.setLocalUsage(admission.hot()::of);
+    return collector::collect;
   }
 
   private ArchiveStatus startArchive() {
-    if (archiving == null || !keepsReplicas()) {
+    if (archiving == null || !storesReplicas()) {
       return new ArchiveStatus(nodes, null);
     }
-    ArchiveRole.Running running = archiving.start(options.telemetry(), autoadmin, router);
-    parts.addAll(0, running.parts());
-    if (isShared) {
-      nodes.getFirst().peers().tellArchiving(running.status());
+    ArchiveWiring.Running running = archiving.start(options.telemetry(), autoadmin, router);
+    components.addAll(0, running.tasks());
+    if (isMultiProcess) {
+      nodes.getFirst().peers().setArchiveReportSource(running.status());
     }
     return new ArchiveStatus(nodes, running.status());
   }
@@ -312,7 +324,7 @@ final class Wiring {
   }
 
   /// Whether this process stores replicas. A router-only process belongs to no replica zone.
-  private boolean keepsReplicas() {
+  private boolean storesReplicas() {
     return nodes.stream().anyMatch(node -> !zones.of(node.self()).isEmpty());
   }
 
@@ -322,7 +334,7 @@ final class Wiring {
     if (system != null) {
       // Track changed items, so that other nodes can keep refreshing incrementally if this replica
       // becomes leader.
-      system.followItems();
+      system.trackChangedItems();
     }
     return system != null && system.state().isServing() ? system.state().appliedSlot() : -1;
   }
@@ -332,42 +344,42 @@ final class Wiring {
   /// @param enforces whether table throughput limits are enforced
   /// @param ledger the partitioning of the transaction ledger
   /// @param region the region's ID
-  private record Known(
+  private record StartupState(
       Catalogue catalogue,
-      DroppedNumbers dropped,
+      Tombstones tombstones,
       boolean enforces,
       Partitioning ledger,
       String region) {
     /// Reads the state, initializing it in a new region. Blocks.
     ///
     /// @throws ApiException if the system partition does not respond
-    static Known of(
-        SystemPartition system, Options options, boolean isShared, RandomGenerator random) {
-      DroppedNumbers dropped = new DroppedNumbers(system);
-      dropped.begin();
-      boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isShared);
-      Partitioning ledger = LedgerOpening.decide(system, options.partitions());
+    static StartupState of(
+        SystemPartition system, Options options, boolean isMultiProcess, RandomGenerator random) {
+      Tombstones tombstones = new Tombstones(system);
+      tombstones.initialize();
+      boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
+      Partitioning ledger = LedgerBootstrap.decide(system, options.partitions());
       String region = RegionId.of(system, () -> HexFormat.of().toHexDigits(random.nextLong()));
-      return new Known(Catalogue.open(system), dropped, enforces, ledger, region);
+      return new StartupState(Catalogue.open(system), tombstones, enforces, ledger, region);
     }
   }
 
   /// Waits until the system partition exists and has a leader, then reads the startup state.
-  private Known known() throws IOException {
+  private StartupState awaitStartupState() throws IOException {
     try {
       new Bootstrap(nodes.getFirst(), zones, SystemPartition.ID).run(environment.tasks()::pause);
-      Repetitions repetitions = new Repetitions();
+      LogThrottle logThrottle = new LogThrottle();
       RandomGenerator random = environment.entropy().stream("region-id");
       while (true) {
         try {
-          return Known.of(system, options, isShared, random);
+          return StartupState.of(system, options, isMultiProcess, random);
         } catch (ApiException e) {
           requireLog(nodes);
-          String why = "waiting for a quorum: " + e.getMessage();
-          if (repetitions.isNew(why, environment.clock().monotonicNanos())) {
-            LOGGER.log(System.Logger.Level.INFO, why);
+          String reason = "waiting for a quorum: " + e.getMessage();
+          if (logThrottle.isNew(reason, environment.clock().monotonicNanos())) {
+            LOGGER.log(System.Logger.Level.INFO, reason);
           }
-          environment.tasks().pause(LOOK);
+          environment.tasks().pause(POLL_INTERVAL);
         }
       }
     } catch (InterruptedException e) {

@@ -26,39 +26,39 @@ class ArchitectureRulesTest {
       Map.of("model", Set.of(), "wal", Set.of("model"), "odd", Set.of());
 
   @Test
-  void arrowAgainstTheMapIsFound() {
-    assertThat(OFFENDERS.arrowsThatAreNotOnTheMap(ARROWS))
+  void detectsForbiddenDependency() {
+    assertThat(OFFENDERS.forbiddenDependencies(ARROWS))
         .anyMatch(line -> line.startsWith("model -> wal: "))
         .noneMatch(line -> line.startsWith("wal -> model"));
   }
 
   @Test
-  void packageThatIsNotOnTheMapIsFound() {
-    assertThat(OFFENDERS.arrowsThatAreNotOnTheMap(ARROWS))
+  void detectsUnlistedPackage() {
+    assertThat(OFFENDERS.forbiddenDependencies(ARROWS))
         .contains("package shadow is not on the map");
   }
 
   @Test
-  void circleIsFound() {
-    assertThat(OFFENDERS.circles()).anyMatch(line -> line.contains("Cycle detected"));
+  void detectsCycle() {
+    assertThat(OFFENDERS.cycles()).anyMatch(line -> line.contains("Cycle detected"));
   }
 
   @Test
-  void libraryOutOfPlaceIsFound() {
+  void detectsLibraryInWrongPackage() {
     assertThat(OFFENDERS.librariesOutOfPlace(Map.of("org.assertj", Set.of("wal"))))
         .anyMatch(line -> line.startsWith("odd uses org.assertj"));
   }
 
   @ParameterizedTest
   @EnumSource(BannedCalls.class)
-  void bannedCallIsFound(BannedCalls banned) {
+  void detectsBannedCall(BannedCalls banned) {
     String offender = ROOT + ".odd.Banned." + banned.name().toLowerCase(Locale.ROOT);
     assertThat(OFFENDERS.calls(banned, Set.of())).anyMatch(line -> line.contains(offender));
     assertThat(OFFENDERS.calls(banned, Set.of("odd"))).isEmpty();
   }
 
   @Test
-  void permittedCallIsLeftAlone() {
+  void ignoresPermittedCall() {
     for (BannedCalls banned : BannedCalls.values()) {
       assertThat(OFFENDERS.calls(banned, Set.of()))
           .noneMatch(line -> line.contains(ROOT + ".odd.Permitted"));
@@ -66,28 +66,28 @@ class ArchitectureRulesTest {
   }
 
   @Test
-  void synchronizedMethodAndBlockAreFound() throws IOException, URISyntaxException {
+  void detectsSynchronizedMethodAndBlock() throws IOException, URISyntaxException {
     Path classes = Path.of(getClass().getResource("offenders").toURI());
     assertThat(OFFENDERS.synchronizedMethods()).singleElement().asString().contains("locksItself");
     assertThat(Monitors.in(classes)).singleElement().asString().endsWith(".locksInside");
   }
 
   @Test
-  void packageWithoutNullMarkedIsFound() {
+  void detectsPackageWithoutNullMarked() {
     assertThat(OFFENDERS.packagesWithoutNullMarked()).contains(ROOT + ".shadow");
     assertThat(OFFENDERS.packagesWithoutNullMarked()).doesNotContain(ROOT + ".wal");
   }
 
   @Test
-  void vagueNameIsFound() {
+  void detectsVagueName() {
     assertThat(OFFENDERS.vagueNames()).containsExactly(ROOT + ".shadow.ThingManager");
   }
 
   @Test
-  void longOrUnfinishedFileIsFound(@TempDir Path folder) throws IOException {
-    Files.write(folder.resolve("Long.java"), Collections.nCopies(601, "//"));
-    Files.write(folder.resolve("Unfinished.java"), List.of("// TO" + "DO: later"));
-    SourceRules sources = new SourceRules(folder);
+  void detectsLongOrUnfinishedFile(@TempDir Path directory) throws IOException {
+    Files.write(directory.resolve("Long.java"), Collections.nCopies(601, "//"));
+    Files.write(directory.resolve("Unfinished.java"), List.of("// TO" + "DO: later"));
+    SourceRules sources = new SourceRules(directory);
     assertThat(sources.tooLong()).containsExactly("Long.java: 601");
     assertThat(sources.unfinished()).containsExactly("Unfinished.java");
   }

@@ -27,12 +27,12 @@ class ArchitectureTest {
   private static final HouseRules HOUSE = new HouseRules("dev.evenkeel", CLASSES);
 
   @Test
-  void packagesUseOnlyWhatTheMapAllows() {
-    assertThat(HOUSE.arrowsThatAreNotOnTheMap(Blueprint.ARROWS)).isEmpty();
+  void packagesUseOnlyAllowedDependencies() {
+    assertThat(HOUSE.forbiddenDependencies(Blueprint.ARROWS)).isEmpty();
   }
 
   @Test
-  void arrowsOfTheMapPointDownOnly() {
+  void allowedDependenciesAreAcyclic() {
     Map<String, Set<String>> left = new TreeMap<>(Blueprint.ARROWS);
     while (left.values().removeIf(below -> Collections.disjoint(below, left.keySet()))) {
       assertThat(left.size()).isLessThan(Blueprint.ARROWS.size());
@@ -41,18 +41,18 @@ class ArchitectureTest {
   }
 
   @Test
-  void packagesFormNoCircles() {
-    assertThat(HOUSE.circles()).isEmpty();
+  void packagesFormNoCycles() {
+    assertThat(HOUSE.cycles()).isEmpty();
   }
 
   @Test
-  void librariesStayBehindTheirDoors() {
+  void librariesAreUsedOnlyInAllowedPackages() {
     assertThat(HOUSE.librariesOutOfPlace(Blueprint.LIBRARIES)).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource(BannedCalls.class)
-  void theWorldStaysOutside(BannedCalls banned) {
+  void deterministicCodeMakesNoBannedCalls(BannedCalls banned) {
     Set<String> exempt =
         banned == BannedCalls.DEFAULT_LOCALE_AND_ZONE ? Set.of() : Blueprint.OUTSIDE;
     assertThat(HOUSE.calls(banned, exempt)).isEmpty();
@@ -70,7 +70,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void everyTypeIsNamedAfterWhatItIs() {
+  void noTypeHasAVagueName() {
     assertThat(HOUSE.vagueNames()).isEmpty();
   }
 

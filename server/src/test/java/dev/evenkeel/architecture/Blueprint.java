@@ -3,217 +3,158 @@ package dev.evenkeel.architecture;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
-/// The allowed dependencies between packages. They must be acyclic.
+/// The allowed dependencies between packages, from the lowest layer up. A package may use the
+/// packages on its line, everything that those may use, and [#COMMON].
 ///
-/// When you add a dependency, or allow a library in another package, explain why in the commit
-/// message.
+/// Adding a dependency or a library is a design decision: give the reason in the commit message.
 final class Blueprint {
   /// Maps each package to the project packages that it may use. Every package must be listed.
   static final Map<String, Set<String>> ARROWS = new TreeMap<>();
 
-  /// Maps each library's package prefix to the project packages that may use it.
+  /// Maps each library's package prefix to the project packages that may use it, including their
+  /// subpackages.
   static final Map<String, Set<String>> LIBRARIES = new TreeMap<>();
 
-  /// Packages that are exempt from the determinism rules: the real environment and the system's
-  /// edges. All others run in the simulation. `RocksBulk` is exempt because it writes files for
-  /// RocksDB, which simulations do not use.
+  /// Packages that are exempt from the determinism rules, including their subpackages: the real
+  /// environment and the system's edges. All others run in the simulation. `RocksBulk` is exempt
+  /// because it writes files for RocksDB, which simulations do not use.
   static final Set<String> OUTSIDE =
       Set.of(
-          "runtime",
-          "pem",
-          "http",
-          "auth",
-          "client",
-          "transfer",
-          "cli",
           "node",
-          "bench",
-          "storage.RocksBulk");
+          "tools",
+          "config",
+          "frontend.http",
+          "frontend.auth",
+          "engine.storage.RocksBulk",
+          "platform.runtime",
+          "platform.pem");
+
+  private static final Set<String> COMMON =
+      Set.of("data.model", "platform.environment", "platform.telemetry", "platform.task");
 
   static {
-    arrow("model");
-    arrow("environment");
-    arrow("telemetry");
-    // All user-written files are decoded the same way: settings, keys and certificates.
-    arrow("text");
-    arrow("paxos");
-    arrow("codec", "model");
-    arrow("expression", "codec", "model");
-    // PartiQL statements compile to conditions, updates and paths.
-    arrow("partiql", "expression", "codec", "model");
-    arrow("wal", "environment", "telemetry");
-    arrow("storage", "environment", "telemetry");
-    arrow("rpc", "environment", "telemetry");
-    // Node-to-node messages carry conditions, items and Paxos messages directly.
-    arrow("message", "paxos", "rpc", "expression", "codec", "model");
-    // Maps keys to partitions, leaders, nodes and zones.
-    arrow("routing", "message", "paxos", "rpc", "codec", "model");
-    // A partition evaluates and applies writes. It has no access to clocks, logs, leases or the
-    // network.
-    arrow("partition", "message", "storage", "expression", "codec", "model");
-    // Token buckets. Routers and admission servers communicate through messages.
-    arrow("admission", "message", "model", "environment", "telemetry");
-    // A replica connects the consensus protocol to the log, the store and the partition.
-    arrow(
-        "replica",
-        "admission",
-        "partition",
-        "message",
-        "paxos",
-        "rpc",
-        "wal",
-        "storage",
-        "codec",
-        "model",
-        "environment",
-        "telemetry");
-    // The partition map is populated from the leaders' route updates.
-    arrow(
-        "memds",
-        "routing",
-        "message",
-        "paxos",
-        "rpc",
-        "codec",
-        "model",
-        "environment",
-        "telemetry");
-    // A storage node may also host the partition map.
-    arrow(
-        "storagenode",
-        "admission",
-        "memds",
-        "replica",
-        "partition",
-        "routing",
-        "message",
-        "paxos",
-        "rpc",
-        "wal",
-        "storage",
-        "codec",
-        "model",
-        "environment",
-        "telemetry");
-    // The router addresses local and remote replicas the same way, so it needs no storage node.
-    arrow("router", "routing", "message", "rpc", "codec", "model", "environment", "telemetry");
-    // The catalogue is stored in a table and accessed like any other table.
-    arrow("catalogue", "router", "message", "expression", "codec", "model", "environment");
-    // Autoadmin chooses the initial members of a group and notifies their nodes.
-    arrow(
-        "autoadmin",
-        "admission",
-        "catalogue",
-        "router",
-        "storagenode",
-        "replica",
-        "routing",
-        "message",
-        "paxos",
-        "rpc",
-        "codec",
-        "model",
-        "environment",
-        "telemetry");
-    // Stream readers are clients of the partitions.
-    arrow("stream", "catalogue", "router", "message", "codec", "model", "environment");
-    // TTL and indexes both run on partition leaders and report finished backfills to the catalogue.
-    arrow(
-        "expiry",
-        "catalogue",
-        "router",
-        "storagenode",
-        "replica",
-        "partition",
-        "message",
-        "codec",
-        "model",
-        "environment",
-        "telemetry");
-    arrow(
-        "index",
-        "catalogue",
-        "router",
-        "storagenode",
-        "replica",
-        "partition",
-        "message",
-        "codec",
-        "model",
-        "environment",
-        "telemetry");
-    // Each leader archives its partition, and the replicas of a restored table are loaded locally.
-    arrow(
-        "archive",
-        "catalogue",
-        "router",
-        "storagenode",
-        "replica",
-        "partition",
-        "paxos",
-        "transaction",
-        "message",
-        "storage",
-        "codec",
-        "model",
-        "environment",
-        "telemetry");
-    // Transactions apply the writes that API operations have prepared, and update the ledger
-    // conditionally.
-    arrow(
-        "transaction",
-        "router",
-        "message",
-        "expression",
-        "codec",
-        "model",
-        "environment",
-        "telemetry");
-    // Servers present certificates, and clients verify them.
-    arrow("pem", "text");
-    arrow("runtime", "environment", "pem");
-    arrow("auth", "text", "model", "environment");
-    // Operations build requests (ItemWrite, PageRead) and interpret their outcomes. They also
-    // compute consumed capacity and format throttling errors.
-    arrow(
-        "api",
-        "admission",
-        "catalogue",
-        "router",
-        "message",
-        "partiql",
-        "stream",
-        "transaction",
-        "expression",
-        "codec",
-        "model",
-        "environment",
-        "telemetry");
-    arrow("console");
-    arrow("http", "api", "auth", "console", "model", "telemetry", "environment");
-    // The client works with any DynamoDB endpoint and does not depend on server code.
-    arrow("client", "pem", "model", "text");
-    arrow("transfer", "client", "model", "text");
-    arrow("bench", "client", "model");
-    arrow("cli", "auth", "bench", "transfer", "client", "model", "text");
+    allowOnly("platform.environment");
+    allowOnly("platform.telemetry");
+    allowOnly("platform.text");
+    allowOnly("platform.task", "platform.environment", "platform.telemetry");
+    allowOnly("platform.pem", "platform.text");
+    allowOnly("platform.runtime", "platform.environment", "platform.pem");
+
+    allowOnly("data.model");
+    allowOnly("data.codec", "data.model");
+    allowOnly("data.expression", "data.codec", "data.model");
+    allowOnly("data.partiql", "data.expression", "data.codec", "data.model");
+
+    // The protocol is pure: it has no clock, thread, disk or socket.
+    allowOnly("engine.paxos");
+    allowOnly("engine.storage");
+    allowOnly("engine.wal", "platform.environment", "platform.telemetry");
+    allowOnly("engine.rpc", "platform.environment", "platform.telemetry");
+
+    allow("cluster.message", "engine.paxos", "engine.rpc", "data.expression");
+    allow("cluster.admission", "cluster.message");
+    allow("cluster.routing", "cluster.message");
+    allow("cluster.memds", "cluster.routing");
+    // The router treats local and remote replicas alike, so it needs no storage node.
+    allow("cluster.router", "cluster.routing");
+    allow("cluster.catalogue", "cluster.router");
+
+    // The state machine knows no clock, log, lease or network.
+    allowOnly(
+        "replication.partition",
+        "cluster.message",
+        "engine.storage",
+        "data.expression",
+        "data.codec",
+        "data.model");
+    allow("replication.replica", "replication.partition", "cluster.admission", "engine.wal");
+    allow("replication.storagenode", "replication.replica", "cluster.memds");
+
+    allow("service.transaction", "cluster.router");
+    allow("service.stream", "cluster.catalogue");
+    allow("service.expiry", "replication.storagenode", "cluster.catalogue");
+    allow("service.index", "replication.storagenode", "cluster.catalogue");
+    allow("service.archive", "replication.storagenode", "cluster.catalogue");
+    allow("service.backup", "service.archive", "service.transaction");
+
+    allow("frontend.api.wire", "data.expression");
+    allow("frontend.api.capacity", "cluster.admission");
+    allow("frontend.api", "frontend.api.wire", "cluster.catalogue");
+    allow("frontend.api.admin", "frontend.api");
+    allow("frontend.api.scaling", "frontend.api");
+    allow("frontend.api.schema", "frontend.api");
+    allow("frontend.api.table", "frontend.api.schema", "service.stream");
+    allow("frontend.api.stream", "frontend.api.table");
+    allow("frontend.api.backup", "frontend.api.table");
+    allow("frontend.api.item", "frontend.api", "frontend.api.capacity", "service.transaction");
+    allow("frontend.api.statement", "frontend.api.item", "data.partiql");
+    allow("frontend.auth", "platform.text");
+    allowOnly("frontend.console");
+    allow("frontend.http", "frontend.api.admin", "frontend.auth", "frontend.console");
+
+    allow("control.membership", "replication.storagenode", "cluster.catalogue");
+    allow("control.autoadmin.scaling", "control.membership");
+    allow("control.autoadmin.balance", "control.membership");
+    allow("control.autoadmin.table", "control.membership");
+    allow("control.autoadmin.split", "control.autoadmin.table");
+    allow(
+        "control.autoadmin",
+        "control.autoadmin.split",
+        "control.autoadmin.balance",
+        "control.autoadmin.scaling");
+    allow("control.health", "control.membership");
+    allow(
+        "control.fleet",
+        "control.autoadmin",
+        "control.health",
+        "frontend.api.admin",
+        "service.archive");
+    allow("control.status", "control.fleet", "frontend.http", "service.index");
+
+    allow("config", "platform.text");
+
+    // The client works with any DynamoDB endpoint and knows nothing about the server.
+    allow("tools.client", "platform.pem");
+    allow("tools.transfer", "tools.client");
+    allow("tools.bench", "tools.client");
+    allow("tools.cli.shell", "tools.transfer", "config");
+    allow("tools.cli.item", "tools.cli.shell");
+    allow("tools.cli.admin", "tools.cli.shell");
+    allow("tools.cli.server", "tools.cli.admin", "frontend.auth");
+    allow("tools.cli", "tools.cli.server", "tools.cli.item", "tools.bench");
+
+    allow("node.directory", "service.archive", "platform.runtime", "config");
+    allow("node.topology", "node.directory", "frontend.auth");
     ARROWS.put("node", Set.copyOf(ARROWS.keySet()));
 
-    // The runtime uses Netty for connections between nodes.
-    LIBRARIES.put("io.netty", Set.of("http", "bench", "node", "runtime"));
-    LIBRARIES.put("org.rocksdb", Set.of("storage", "node"));
-    LIBRARIES.put("com.github.luben.zstd", Set.of("archive"));
-    LIBRARIES.put("software.amazon.awssdk", Set.of("runtime"));
-    LIBRARIES.put("tools.jackson", Set.of("api", "auth", "bench", "client", "transfer"));
-    LIBRARIES.put("picocli", Set.of("cli", "bench"));
-    LIBRARIES.put("io.micrometer", Set.of("telemetry", "http", "node"));
-    LIBRARIES.put("io.prometheus", Set.of("telemetry"));
-    LIBRARIES.put("com.github.benmanes.caffeine", Set.of("expression", "auth"));
+    LIBRARIES.put("io.netty", Set.of("frontend.http", "tools.bench", "node", "platform.runtime"));
+    LIBRARIES.put("org.rocksdb", Set.of("engine.storage", "node"));
+    LIBRARIES.put("com.github.luben.zstd", Set.of("service.archive"));
+    LIBRARIES.put("software.amazon.awssdk", Set.of("platform.runtime"));
+    LIBRARIES.put(
+        "tools.jackson",
+        Set.of("frontend.api", "frontend.auth", "tools.bench", "tools.client", "tools.transfer"));
+    LIBRARIES.put("picocli", Set.of("tools.cli", "tools.bench"));
+    LIBRARIES.put("io.micrometer", Set.of("platform.telemetry", "frontend.http", "node"));
+    LIBRARIES.put("io.prometheus", Set.of("platform.telemetry"));
+    LIBRARIES.put("com.github.benmanes.caffeine", Set.of("data.expression", "frontend.auth"));
   }
 
   private Blueprint() {}
 
-  private static void arrow(String from, String... to) {
+  private static void allow(String from, String... to) {
+    Set<String> allowed = new TreeSet<>(COMMON);
+    for (String each : to) {
+      allowed.add(each);
+      allowed.addAll(ARROWS.get(each));
+    }
+    ARROWS.put(from, allowed);
+  }
+
+  /// Allows exactly these packages, without their dependencies or [#COMMON].
+  private static void allowOnly(String from, String... to) {
     ARROWS.put(from, Set.of(to));
   }
 }

@@ -28,7 +28,13 @@ class DocumentsTest {
     try (Stream<Path> documents = Files.walk(PROJECT.resolve("docs"))) {
       return Stream.concat(
           documents.filter(file -> file.toString().endsWith(".md")),
-          Stream.of("README.md", "bench/README.md", "spec/README.md").map(PROJECT::resolve))
+          Stream.of(
+                  "README.md",
+                  "CONTRIBUTING.md",
+                  "console/README.md",
+                  "bench/README.md",
+                  "spec/README.md")
+              .map(PROJECT::resolve))
           .toList()
           .stream();
     }
@@ -54,7 +60,7 @@ class DocumentsTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void testsThatAPageNamesAreThere(Path page) throws IOException {
+  void referencedTestsExist(Path page) throws IOException {
     assertThat(tests())
         .containsAll(
             TEST.matcher(Files.readString(page)).results().map(test -> test.group(1)).toList());
@@ -62,7 +68,7 @@ class DocumentsTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void linksLeadSomewhere(Path page) throws IOException {
+  void linkTargetsExist(Path page) throws IOException {
     assertThat(LINK.matcher(Files.readString(page)).results())
         .allSatisfy(link -> {
           Path other =

@@ -31,7 +31,7 @@ record HouseRules(String root, JavaClasses classes) {
           "(Abstract|Base)[A-Z].*|.*[a-z](Util|Utils|Manager|Helper|Impl|Base|Data|Info)");
 
   /// Returns the dependencies between project packages that are not allowed.
-  List<String> arrowsThatAreNotOnTheMap(Map<String, Set<String>> arrows) {
+  List<String> forbiddenDependencies(Map<String, Set<String>> arrows) {
     Collection<String> violations = new TreeSet<>();
     for (JavaClass type : ours()) {
       String from = role(type).orElseThrow();
@@ -49,14 +49,14 @@ record HouseRules(String root, JavaClasses classes) {
   }
 
   /// Returns the uses of a library outside the packages that are allowed to use it.
-  List<String> librariesOutOfPlace(Map<String, Set<String>> doors) {
+  List<String> librariesOutOfPlace(Map<String, Set<String>> allowedPackages) {
     Collection<String> violations = new TreeSet<>();
     for (JavaClass type : ours()) {
       String from = role(type).orElseThrow();
       for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
         String target = dependency.getTargetClass().getBaseComponentType().getPackageName();
-        doors.forEach((library, packages) -> {
-          if (within(library, target) && !packages.contains(from)) {
+        allowedPackages.forEach((library, packages) -> {
+          if (within(library, target) && !withinAny(packages, from)) {
             violations.add(from + " uses " + library + ": " + brief(dependency));
           }
         });
@@ -66,7 +66,7 @@ record HouseRules(String root, JavaClasses classes) {
   }
 
   /// Returns the dependency cycles between packages, including subpackages.
-  List<String> circles() {
+  List<String> cycles() {
     return SlicesRuleDefinition.slices()
         .matching(root + ".(**)")
         .should()
@@ -82,7 +82,7 @@ record HouseRules(String root, JavaClasses classes) {
     Collection<String> violations = new TreeSet<>();
     for (JavaClass type : ours()) {
       String role = role(type).orElseThrow();
-      if (exempt.contains(role) || exempt.contains(role + "." + type.getSimpleName())) {
+      if (withinAny(exempt, role + "." + type.getSimpleName())) {
         continue;
       }
       for (JavaAccess<?> access : accesses(type)) {
@@ -137,16 +137,17 @@ record HouseRules(String root, JavaClasses classes) {
     return all;
   }
 
-  /// Returns the top-level package under the root that contains the type, or empty for an external
-  /// type.
+  /// Returns the type's package relative to the root, or empty for an external type.
   private Optional<String> role(JavaClass type) {
     String name = type.getPackageName();
     if (!within(root, name) || name.equals(root)) {
       return Optional.empty();
     }
-    String rest = name.substring(root.length() + 1);
-    int dot = rest.indexOf('.');
-    return Optional.of(dot < 0 ? rest : rest.substring(0, dot));
+    return Optional.of(name.substring(root.length() + 1));
+  }
+
+  private static boolean withinAny(Set<String> parents, String name) {
+    return parents.stream().anyMatch(parent -> within(parent, name));
   }
 
   private static boolean within(String parent, String name) {

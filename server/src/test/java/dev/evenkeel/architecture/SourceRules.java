@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /// The rules that [ArchitectureTest] applies to source files.
 ///
-/// @param folder the directory to search for `.java` files
-record SourceRules(Path folder) {
+/// @param directory the directory to search for `.java` files
+record SourceRules(Path directory) {
   private static final int LINES_MAX = 600;
   private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
 
@@ -29,9 +29,10 @@ record SourceRules(Path folder) {
 
   private List<String> violations(Rule rule) {
     List<String> found = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(folder)) {
+    try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".java")).sorted().toList()) {
-        String violation = rule.judge(folder.relativize(file).toString(), Files.readAllLines(file));
+        String violation =
+            rule.check(directory.relativize(file).toString(), Files.readAllLines(file));
         if (!violation.isEmpty()) {
           found.add(violation);
         }
@@ -44,6 +45,6 @@ record SourceRules(Path folder) {
 
   private interface Rule {
     /// Returns the violation, or an empty string if there is none.
-    String judge(String file, List<String> lines);
+    String check(String file, List<String> lines);
   }
 }

@@ -30,7 +30,7 @@ interface Choices {
   }
 
   /// Returns true with a probability of 1 in `in`.
-  default boolean once(int in) {
+  default boolean oneIn(int in) {
     return below(in) == in - 1;
   }
 

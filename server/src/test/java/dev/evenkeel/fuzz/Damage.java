@@ -72,11 +72,11 @@ final class Damage {
       change(request, choices);
     }
     byte[] body = Json.text(request).getBytes(StandardCharsets.UTF_8);
-    return choices.once(25) ? bytes(body, choices) : body;
+    return choices.oneIn(25) ? bytes(body, choices) : body;
   }
 
   /// A position in a request that can be mutated.
-  private interface Place {
+  private interface Position {
     Object get();
 
     void set(Object value);
@@ -85,20 +85,20 @@ final class Damage {
   }
 
   private static void change(Map<String, Object> request, Choices choices) {
-    List<Place> places = new ArrayList<>();
-    collect(request, places);
-    if (places.isEmpty()) {
+    List<Position> positions = new ArrayList<>();
+    collect(request, positions);
+    if (positions.isEmpty()) {
       request.put(choices.among(Values.ATTRIBUTES), choices.among(RAW));
       return;
     }
-    Place place = choices.among(places);
+    Position position = choices.among(positions);
     switch (choices.below(6)) {
-      case 0 -> place.remove();
-      case 1 -> place.set(choices.among(RAW));
-      case 2 -> place.set(choices.among(STRINGS));
-      case 3 -> place.set(new Json.Raw(Json.text(choices.among(places).get())));
-      case 4 -> place.set(cut(place.get(), choices));
-      default -> place.set(more(place.get(), choices));
+      case 0 -> position.remove();
+      case 1 -> position.set(choices.among(RAW));
+      case 2 -> position.set(choices.among(STRINGS));
+      case 3 -> position.set(new Json.Raw(Json.text(choices.among(positions).get())));
+      case 4 -> position.set(cut(position.get(), choices));
+      default -> position.set(grow(position.get(), choices));
     }
   }
 
@@ -115,7 +115,7 @@ final class Damage {
     };
   }
 
-  private static Object more(Object value, Choices choices) {
+  private static Object grow(Object value, Choices choices) {
     return switch (value) {
       case String text when text.length() < 1_000 ->
           text + choices.among(List.of(text, "x", " AND a = :v0", "\u0000", "]", "'"));
@@ -143,28 +143,28 @@ final class Damage {
   }
 
   @SuppressWarnings("unchecked")
-  private static void collect(Object part, List<Place> places) {
+  private static void collect(Object part, List<Position> positions) {
     switch (part) {
       case Map<?, ?> members -> {
         Map<Object, Object> map = (Map<Object, Object>) members;
         map.forEach((name, value) -> {
-          places.add(place(map, name, value));
-          collect(value, places);
+          positions.add(position(map, name, value));
+          collect(value, positions);
         });
       }
       case List<?> elements when elements instanceof ArrayList -> {
         List<Object> list = (List<Object>) elements;
         for (int i = 0; i < list.size(); i++) {
-          places.add(place(list, i));
-          collect(list.get(i), places);
+          positions.add(position(list, i));
+          collect(list.get(i), positions);
         }
       }
       default -> {}
     }
   }
 
-  private static Place place(Map<Object, Object> map, Object name, Object value) {
-    return new Place() {
+  private static Position position(Map<Object, Object> map, Object name, Object value) {
+    return new Position() {
       @Override
       public Object get() {
         return value;
@@ -182,8 +182,8 @@ final class Damage {
     };
   }
 
-  private static Place place(List<Object> list, int index) {
-    return new Place() {
+  private static Position position(List<Object> list, int index) {
+    return new Position() {
       @Override
       public Object get() {
         return list.get(index);

@@ -30,13 +30,13 @@ final class Findings {
 
   private final Map<String, List<Object>> found = new HashMap<>();
 
-  void note(Object answer) {
-    switch (answer) {
+  void note(Object response) {
+    switch (response) {
       case Map<?, ?> members ->
           members.forEach((name, value) -> {
-            String use = USES.get(name);
-            if (use != null) {
-              keep(use, value);
+            String requestMember = USES.get(name);
+            if (requestMember != null) {
+              keep(requestMember, value);
             }
             note(value);
           });
@@ -45,8 +45,8 @@ final class Findings {
     }
   }
 
-  private void keep(String use, Object value) {
-    List<Object> kept = found.computeIfAbsent(use, _ -> new ArrayList<>());
+  private void keep(String requestMember, Object value) {
+    List<Object> kept = found.computeIfAbsent(requestMember, _ -> new ArrayList<>());
     if (!kept.contains(value)) {
       kept.add(value);
     }
@@ -56,8 +56,8 @@ final class Findings {
   }
 
   /// Returns a random saved value for a request member, or null if there is none.
-  @Nullable Object any(String use, Choices choices) {
-    List<Object> kept = found.get(use);
+  @Nullable Object any(String requestMember, Choices choices) {
+    List<Object> kept = found.get(requestMember);
     return kept == null ? null : copy(choices.among(kept));
   }
 

@@ -3,20 +3,20 @@ package dev.evenkeel.fuzz;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.management.ThreadMXBean;
-import dev.evenkeel.api.Dispatcher;
-import dev.evenkeel.api.Operation;
-import dev.evenkeel.api.Response;
-import dev.evenkeel.api.wire.ServiceModel;
-import dev.evenkeel.archive.ArchiveOptions;
-import dev.evenkeel.archive.Scratch;
+import dev.evenkeel.engine.storage.MemoryItemStore;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.wire.ServiceModel;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.TestPartitions;
-import dev.evenkeel.runtime.MemoryObjects;
-import dev.evenkeel.runtime.RealEnvironment;
-import dev.evenkeel.storage.MemoryItemStore;
-import dev.evenkeel.storagenode.StorageOptions;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.LogOptions;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.service.archive.ScratchStore;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class FuzzedDatabase implements AutoCloseable {
   private static final long DISK_BYTES = 64L << 20;
 
   /// The time limit for a request, with allowance for a busy machine.
-  private static final long ANSWER_SECONDS_MAX = 60;
+  private static final long RESPONSE_SECONDS_MAX = 60;
 
   /// The base allocation limit per request, across the whole process. Each byte of the body raises
   /// it.
@@ -46,10 +46,10 @@ final class FuzzedDatabase implements AutoCloseable {
   private static final long ALLOCATED_FOR_EACH_BYTE_MAX = 2_000;
 
   /// The number of requests between checks that ordinary requests still work.
-  private static final int LOOK_EVERY = 50;
+  private static final int HEALTH_CHECK_EVERY = 50;
 
   /// The database is replaced after this many requests, to keep its data small.
-  private static final int LIFE = 5_000;
+  private static final int REQUESTS_PER_DATABASE = 5_000;
 
   /// The operations that exercise the most code. They are chosen more often.
   private static final List<String> RICH =
@@ -75,7 +75,7 @@ final class FuzzedDatabase implements AutoCloseable {
   private static final Set<String> COMMON =
       Set.of("ValidationException", "SerializationException", "AccessDeniedException");
 
-  private static final String OWN_FAULT = "InternalServerError";
+  private static final String INTERNAL_ERROR = "InternalServerError";
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   private final ServiceModel tables = ServiceModel.load();
@@ -92,7 +92,7 @@ final class FuzzedDatabase implements AutoCloseable {
   private long requests;
 
   /// @param measuresMemory whether to enforce the allocation limit; pass false if other code, such
-  ///     as a fuzzer, allocates in the same process
+  ///   as a fuzzer, allocates in the same process
   FuzzedDatabase(boolean measuresMemory) throws IOException {
     this.measuresMemory = measuresMemory;
     environment = newEnvironment();
@@ -128,7 +128,8 @@ final class FuzzedDatabase implements AutoCloseable {
                     new Telemetry(),
                     LogOptions.DEFAULT.inMemory(),
                     StorageOptions.DEFAULT)
-                .withArchive(new MemoryObjects(), ArchiveOptions.DEFAULT, Scratch::inMemory)));
+                .withArchive(
+                    new MemoryObjectStore(), ArchiveOptions.DEFAULT, ScratchStore::inMemory)));
   }
 
   /// Returns all operations that the server implements.
@@ -145,10 +146,10 @@ final class FuzzedDatabase implements AutoCloseable {
     String operation = choices.among(choices.below(2) == 0 ? operations : RICH);
     Map<String, Object> request = Requests.of(operation, model(operation), findings, choices);
     request(operation, Damage.body(request, choices));
-    if (++requests % LOOK_EVERY == 0) {
-      look();
+    if (++requests % HEALTH_CHECK_EVERY == 0) {
+      checkHealth();
     }
-    if (requests % LIFE == 0) {
+    if (requests % REQUESTS_PER_DATABASE == 0) {
       renew();
     }
   }
@@ -161,7 +162,7 @@ final class FuzzedDatabase implements AutoCloseable {
     long before = THREADS.getTotalThreadAllocatedBytes();
     try {
       Response response = call(operation, body);
-      judge(operation, response);
+      checkResponse(operation, response);
       long allocated = THREADS.getTotalThreadAllocatedBytes() - before;
       if (measuresMemory
           && allocated > ALLOCATED_BYTES_MAX + body.length * ALLOCATED_FOR_EACH_BYTE_MAX) {
@@ -180,9 +181,9 @@ final class FuzzedDatabase implements AutoCloseable {
         .tasks()
         .fork("request", () -> database.dispatcher().dispatch(operation, body, reply::complete));
     try {
-      return reply.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+      return reply.get(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      throw new AssertionError("no answer within " + ANSWER_SECONDS_MAX + " s", e);
+      throw new AssertionError("no answer within " + RESPONSE_SECONDS_MAX + " s", e);
     } catch (ExecutionException e) {
       throw new AssertionError(e);
     } catch (InterruptedException e) {
@@ -191,7 +192,7 @@ final class FuzzedDatabase implements AutoCloseable {
     }
   }
 
-  private void judge(String operation, Response response) {
+  private void checkResponse(String operation, Response response) {
     String error = String.valueOf(response.error());
     boolean done = response.status() == 200;
     outcomes
@@ -199,17 +200,19 @@ final class FuzzedDatabase implements AutoCloseable {
         .merge(done ? "done" : error, 1, Integer::sum);
     ServiceModel model = model(operation);
     if (response.length() == 0) {
-      require(done && model.answers(operation).isEmpty(), "no body");
+      require(done && model.outputMembers(operation).isEmpty(), "no body");
       return;
     }
-    Map<String, Object> answer = Json.object(response.body(), response.length());
+    Map<String, Object> parsed = Json.object(response.body(), response.length());
     if (done) {
-      require(model.answers(operation).containsAll(answer.keySet()), "members " + answer.keySet());
-      findings.note(answer);
+      require(
+          model.outputMembers(operation).containsAll(parsed.keySet()),
+          "members " + parsed.keySet());
+      findings.note(parsed);
     } else {
       boolean declared = model.errors(operation).contains(error) || COMMON.contains(error);
-      require(declared && !error.equals(OWN_FAULT), response.status() + " " + answer);
-      require(String.valueOf(answer.get("__type")).endsWith("#" + error), "type of " + answer);
+      require(declared && !error.equals(INTERNAL_ERROR), response.status() + " " + parsed);
+      require(String.valueOf(parsed.get("__type")).endsWith("#" + error), "type of " + parsed);
     }
   }
 
@@ -220,7 +223,7 @@ final class FuzzedDatabase implements AutoCloseable {
   }
 
   /// Checks that ordinary requests still work after the fuzzed ones.
-  private void look() {
+  private void checkHealth() {
     createTables();
     for (TableKind kind : TableKind.ALL) {
       List<String> key = new ArrayList<>();
@@ -230,17 +233,17 @@ final class FuzzedDatabase implements AutoCloseable {
       }
       String item = "{" + String.join(",", key) + "}";
       String table = "{\"TableName\":\"" + kind.name() + "\",";
-      must("PutItem", table + "\"Item\":" + item + "}");
+      callSuccessfully("PutItem", table + "\"Item\":" + item + "}");
       Map<String, Object> got =
-          must("GetItem", table + "\"ConsistentRead\":true,\"Key\":" + item + "}");
+          callSuccessfully("GetItem", table + "\"ConsistentRead\":true,\"Key\":" + item + "}");
       require(got.containsKey("Item"), "no item in " + got);
     }
   }
 
   private void createTables() {
     for (TableKind kind : TableKind.ALL) {
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(ANSWER_SECONDS_MAX);
-      while (!isThere(kind)) {
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(RESPONSE_SECONDS_MAX);
+      while (!ensureTable(kind)) {
         require(System.nanoTime() < end, kind.name() + " does not become ACTIVE");
         Thread.onSpinWait();
       }
@@ -249,11 +252,11 @@ final class FuzzedDatabase implements AutoCloseable {
 
   /// Returns whether the table is active with the expected keys. Creates it if it is missing, and
   /// deletes it if a fuzzed request recreated it with different keys.
-  private boolean isThere(TableKind kind) {
+  private boolean ensureTable(TableKind kind) {
     String table = "{\"TableName\":\"" + kind.name() + "\"";
     Response described = call("DescribeTable", (table + "}").getBytes(UTF_8));
     if (described.status() != 200) {
-      findings.note(must("CreateTable", kind.create()));
+      findings.note(callSuccessfully("CreateTable", kind.create()));
       return false;
     }
     String text = Json.object(described.body(), described.length()).toString();
@@ -280,7 +283,7 @@ final class FuzzedDatabase implements AutoCloseable {
     return described.contains("{AttributeName=" + key + ", AttributeType=" + type + "}");
   }
 
-  private Map<String, Object> must(String operation, String body) {
+  private Map<String, Object> callSuccessfully(String operation, String body) {
     Response response = call(operation, body.getBytes(UTF_8));
     require(
         response.status() == 200,

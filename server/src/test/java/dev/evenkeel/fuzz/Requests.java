@@ -1,6 +1,6 @@
 package dev.evenkeel.fuzz;
 
-import dev.evenkeel.api.wire.ServiceModel;
+import dev.evenkeel.frontend.api.wire.ServiceModel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,7 +37,7 @@ final class Requests {
 
   /// Members that are rejected or that interfere with later requests. They are included only
   /// rarely.
-  private static final Set<String> ABSENT =
+  private static final Set<String> RARE =
       Set.of(
           "DeletionProtectionEnabled",
           "VectorIndexes",
@@ -53,7 +53,8 @@ final class Requests {
           "ProvisionedThroughput");
 
   /// The inputs of the operations that create or delete a table.
-  private static final Set<String> LIVES = Set.of("CreateTableInput", "DeleteTableInput");
+  private static final Set<String> LIFECYCLE_INPUTS =
+      Set.of("CreateTableInput", "DeleteTableInput");
 
   private static final String NAMES = "ExpressionAttributeNames";
   private static final String VALUES = "ExpressionAttributeValues";
@@ -78,7 +79,7 @@ final class Requests {
     this.findings = findings;
     this.choices = choices;
     sparsity = 2 + choices.below(8);
-    legacy = choices.once(5);
+    legacy = choices.oneIn(5);
     reading = choices.below(2) == 0;
     table = choices.among(TableKind.ALL);
   }
@@ -118,63 +119,63 @@ final class Requests {
     Map<String, String> members = new LinkedHashMap<>(model.members(shape));
     List<String> required = model.required(shape);
     Texts texts = new Texts(choices);
-    Map<String, Object> made = new LinkedHashMap<>();
+    Map<String, Object> generated = new LinkedHashMap<>();
     if (members.containsKey("TableName")) {
-      made.put("TableName", tableName(shape));
+      generated.put("TableName", tableName(shape));
     }
     if (shape.equals("ExecuteStatementInput")) {
-      statement(made);
+      statement(generated);
     }
     if (isOneOf(shape, members)) {
       Map.Entry<String, String> only = choices.among(List.copyOf(members.entrySet()));
-      made.put(only.getKey(), value(only.getKey(), only.getValue(), depth));
-      return made;
+      generated.put(only.getKey(), value(only.getKey(), only.getValue(), depth));
+      return generated;
     }
     members.forEach((name, memberShape) -> {
       boolean wanted = required.contains(name) || isWanted(name);
-      if (wanted && !made.containsKey(name)) {
-        made.put(
+      if (wanted && !generated.containsKey(name)) {
+        generated.put(
             name,
             EXPRESSIONS.contains(name)
-                ? expression(name, made, texts)
+                ? expression(name, generated, texts)
                 : value(name, memberShape, depth));
       }
     });
-    if (!choices.once(20)) {
-      agree(shape, made);
+    if (!choices.oneIn(20)) {
+      makeConsistent(shape, generated);
     }
     if (members.containsKey(NAMES) && !texts.names().isEmpty()) {
-      made.put(NAMES, texts.names());
+      generated.put(NAMES, texts.names());
     }
     if (members.containsKey(VALUES) && !texts.values().isEmpty()) {
-      made.put(VALUES, texts.values());
+      generated.put(VALUES, texts.values());
     }
-    return made;
+    return generated;
   }
 
   /// Adjusts members that are valid only together or only with certain values.
-  private void agree(String shape, Map<String, Object> made) {
-    if (made.containsKey("ReturnValues") && !shape.equals("UpdateItemInput")) {
-      made.put("ReturnValues", choices.among(List.of("NONE", "ALL_OLD")));
+  private void makeConsistent(String shape, Map<String, Object> generated) {
+    if (generated.containsKey("ReturnValues") && !shape.equals("UpdateItemInput")) {
+      generated.put("ReturnValues", choices.among(List.of("NONE", "ALL_OLD")));
     }
-    if (made.containsKey("Segment") || made.containsKey("TotalSegments")) {
-      made.put("TotalSegments", 1L + choices.below(5));
-      made.put("Segment", 0L);
+    if (generated.containsKey("Segment") || generated.containsKey("TotalSegments")) {
+      generated.put("TotalSegments", 1L + choices.below(5));
+      generated.put("Segment", 0L);
     }
     if (shape.equals("Projection")) {
-      made.putIfAbsent("ProjectionType", "KEYS_ONLY");
-      if (!made.get("ProjectionType").equals("INCLUDE")) {
-        made.remove("NonKeyAttributes");
+      generated.putIfAbsent("ProjectionType", "KEYS_ONLY");
+      if (!generated.get("ProjectionType").equals("INCLUDE")) {
+        generated.remove("NonKeyAttributes");
       } else {
-        made.put("NonKeyAttributes", new ArrayList<>(List.of("a", "b")));
+        generated.put("NonKeyAttributes", new ArrayList<>(List.of("a", "b")));
       }
     }
-    if (made.get("ShardIteratorType") instanceof String type) {
+    if (generated.get("ShardIteratorType") instanceof String type) {
       Object number = findings.any("SequenceNumber", choices);
       if (number == null || !type.endsWith("SEQUENCE_NUMBER")) {
-        made.remove("SequenceNumber");
+        generated.remove("SequenceNumber");
       } else {
-        made.put("SequenceNumber", number);
+        generated.put("SequenceNumber", number);
       }
     }
   }
@@ -191,44 +192,44 @@ final class Requests {
       return false;
     }
     if (name.equals("KeyConditionExpression") && !legacy) {
-      return !choices.once(20);
+      return !choices.oneIn(20);
     }
     if (name.equals("KeyConditions") && legacy) {
       return true;
     }
     if (name.equals("IndexName") && table.indexes().isEmpty()) {
-      return choices.once(50);
+      return choices.oneIn(50);
     }
     if ((legacy ? EXPRESSIONS : LEGACY).contains(name)) {
-      return choices.once(200);
+      return choices.oneIn(200);
     }
-    return choices.once(ABSENT.contains(name) ? 40 : sparsity);
+    return choices.oneIn(RARE.contains(name) ? 40 : sparsity);
   }
 
   private Object tableName(String shape) {
-    boolean lives = LIVES.contains(shape);
-    if (lives && !choices.once(20)) {
+    boolean isLifecycle = LIFECYCLE_INPUTS.contains(shape);
+    if (isLifecycle && !choices.oneIn(20)) {
       return choices.among(TableKind.OTHERS);
     }
-    if (choices.once(15)) {
+    if (choices.oneIn(15)) {
       Object arn = findings.any("TableArn", choices);
       return arn == null ? "missing" : arn;
     }
     table = choices.among(TableKind.ALL);
-    return choices.once(20) ? choices.among(TableKind.OTHERS) : table.name();
+    return choices.oneIn(20) ? choices.among(TableKind.OTHERS) : table.name();
   }
 
-  private String expression(String name, Map<String, Object> made, Texts texts) {
+  private String expression(String name, Map<String, Object> generated, Texts texts) {
     return switch (name) {
       case "UpdateExpression" -> texts.update();
       case "ProjectionExpression" -> texts.projection();
-      case "KeyConditionExpression" -> texts.keyCondition(table, keys(made));
+      case "KeyConditionExpression" -> texts.keyCondition(table, keys(generated));
       default -> texts.condition();
     };
   }
 
-  private List<String> keys(Map<String, Object> made) {
-    return table.indexes().getOrDefault(String.valueOf(made.get("IndexName")), table.keys());
+  private List<String> keys(Map<String, Object> generated) {
+    return table.indexes().getOrDefault(String.valueOf(generated.get("IndexName")), table.keys());
   }
 
   /// Returns a meaningful value for a shape that needs context, or null if a generic value will do.
@@ -236,7 +237,7 @@ final class Requests {
     return switch (shape) {
       case "Key" -> {
         Object found = member.equals("ExclusiveStartKey") ? findings.any(member, choices) : null;
-        yield found != null && !choices.once(4) ? found : key();
+        yield found != null && !choices.oneIn(4) ? found : key();
       }
       case "PutItemInputAttributeMap" -> item();
       case "AttributeValue" -> Values.any(choices);
@@ -261,18 +262,18 @@ final class Requests {
   }
 
   /// Adds a statement and its parameters to the request.
-  private Map<String, Object> statement(Map<String, Object> made) {
+  private Map<String, Object> statement(Map<String, Object> generated) {
     List<Object> parameters = new ArrayList<>();
     table = choices.among(TableKind.ALL);
-    made.put("Statement", new Texts(choices).statement(table, reading, parameters));
+    generated.put("Statement", new Texts(choices).statement(table, reading, parameters));
     if (!parameters.isEmpty()) {
-      made.put("Parameters", parameters);
+      generated.put("Parameters", parameters);
     }
-    return made;
+    return generated;
   }
 
   private String indexName() {
-    return table.indexes().isEmpty() || choices.once(10)
+    return table.indexes().isEmpty() || choices.oneIn(10)
         ? "nothing"
         : choices.among(List.copyOf(table.indexes().keySet()));
   }
@@ -325,7 +326,7 @@ final class Requests {
 
   /// Defines exactly the attributes that are used as keys of a new table and its indexes.
   private void define(Map<String, Object> request) {
-    if (choices.once(8)) {
+    if (choices.oneIn(8)) {
       return;
     }
     request.putIfAbsent("KeySchema", keySchema());
@@ -354,7 +355,7 @@ final class Requests {
   private Object list(String member, String shape, int depth) {
     List<Object> list = new ArrayList<>();
     int min = (int) Math.max(1, model.bound(shape, "min", 0));
-    int size = min + (choices.once(40) ? choices.below(120) : choices.below(4));
+    int size = min + (choices.oneIn(40) ? choices.below(120) : choices.below(4));
     for (int i = 0; i < size; i++) {
       list.add(value(member, model.part(shape, "member"), depth));
     }

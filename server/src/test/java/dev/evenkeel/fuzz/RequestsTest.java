@@ -17,7 +17,7 @@ class RequestsTest {
 
   /// Operations that need not succeed, because they refer to resources that cannot be created or,
   /// like backups, rarely are.
-  private static final Set<String> OF_NOTHING =
+  private static final Set<String> NEED_NOT_SUCCEED =
       Set.of(
           "DeleteBackup",
           "DescribeBackup",
@@ -30,7 +30,7 @@ class RequestsTest {
           "DescribeTableReplicaAutoScaling");
 
   @Test
-  void everyRequestIsAnsweredAsTheModelDeclares() throws Exception {
+  void everyResponseConformsToTheModel() throws Exception {
     long end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
     try (FuzzedDatabase database = new FuzzedDatabase(true)) {
       for (int i = 0; i < REQUESTS || System.nanoTime() < end; i++) {
@@ -48,7 +48,7 @@ class RequestsTest {
       database
           .outcomes()
           .forEach((operation, outcomes) -> {
-            if (!OF_NOTHING.contains(operation)) {
+            if (!NEED_NOT_SUCCEED.contains(operation)) {
               assertThat(outcomes).as(operation).containsKey("done");
             }
           });

@@ -94,15 +94,15 @@ final class Texts {
   String update() {
     List<String> clauses = new ArrayList<>();
     if (choices.below(3) > 0) {
-      clauses.add("SET " + set() + (choices.once(3) ? ", " + set() : ""));
+      clauses.add("SET " + set() + (choices.oneIn(3) ? ", " + set() : ""));
     }
-    if (choices.once(4)) {
+    if (choices.oneIn(4)) {
       clauses.add("REMOVE " + path());
     }
-    if (choices.once(4)) {
+    if (choices.oneIn(4)) {
       clauses.add("ADD " + path() + " " + value());
     }
-    if (choices.once(6) || clauses.isEmpty()) {
+    if (choices.oneIn(6) || clauses.isEmpty()) {
       clauses.add("DELETE " + path() + " " + value());
     }
     return String.join(" ", clauses);
@@ -161,7 +161,7 @@ final class Texts {
   /// @param parameters receives the statement's parameters in order
   String statement(TableKind table, boolean reading, List<Object> parameters) {
     String name = '"' + table.name() + '"';
-    return switch (reading == choices.once(20) ? choices.below(3) : 3) {
+    return switch (reading == choices.oneIn(20) ? choices.below(3) : 3) {
       case 0 -> "INSERT INTO " + name + " VALUE " + tuple(table, parameters);
       case 1 ->
           "UPDATE "
@@ -210,7 +210,7 @@ final class Texts {
       case 3 -> terms.add("NOT (a IS MISSING OR contains(set, " + parameter(parameters) + "))");
       default -> {}
     }
-    return " WHERE " + String.join(choices.once(8) ? " OR " : " AND ", terms);
+    return " WHERE " + String.join(choices.oneIn(8) ? " OR " : " AND ", terms);
   }
 
   private String parameter(List<Object> parameters) {

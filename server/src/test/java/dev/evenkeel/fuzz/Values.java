@@ -122,11 +122,11 @@ final class Values {
   }
 
   static String string(Choices choices) {
-    return choices.once(60) ? "x".repeat(1 << choices.below(18)) : choices.among(STRINGS);
+    return choices.oneIn(60) ? "x".repeat(1 << choices.below(18)) : choices.among(STRINGS);
   }
 
   static String number(Choices choices) {
-    return choices.once(20) ? choices.among(WRONG_NUMBERS) : choices.among(NUMBERS);
+    return choices.oneIn(20) ? choices.among(WRONG_NUMBERS) : choices.among(NUMBERS);
   }
 
   static String binary(Choices choices) {

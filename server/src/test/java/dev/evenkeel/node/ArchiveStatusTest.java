@@ -3,8 +3,8 @@ package dev.evenkeel.node;
 import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.message.HealthVerdict;
-import dev.evenkeel.runtime.MemoryObjects;
+import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.campaign.RegionCalls;
 import java.io.IOException;
@@ -25,9 +25,9 @@ class ArchiveStatusTest {
           List.of(),
           new TreeMap<>());
 
-  private final MemoryObjects archive = new MemoryObjects();
+  private final MemoryObjectStore archive = new MemoryObjectStore();
   private final RegionCalls calls =
-      RegionCalls.begin(
+      RegionCalls.start(
           1,
           3,
           1,
@@ -37,10 +37,10 @@ class ArchiveStatusTest {
           });
 
   @BeforeEach
-  void fill() {
+  void createTable() {
     calls.createTable("tab");
     calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"a\"}}}");
-    calls.rest(45 * SECOND);
+    calls.sleep(45 * SECOND);
   }
 
   private List<String> statuses() {
@@ -54,7 +54,7 @@ class ArchiveStatusTest {
   }
 
   @Test
-  void alsoWhoHasComparedNothingItself() {
+  void everyNodeReportsVerificationResult() {
     assertThat(statuses())
         .hasSize(4)
         .allSatisfy(status ->
@@ -62,10 +62,10 @@ class ArchiveStatusTest {
   }
 
   @Test
-  void aRehearsalFindsThatObjectsAreGone() throws IOException {
+  void verificationDetectsMissingObjects() throws IOException {
     archive.deleteAll("regions/");
 
-    calls.rest(60 * SECOND);
+    calls.sleep(60 * SECOND);
 
     assertThat(statuses())
         .allSatisfy(status ->
@@ -74,11 +74,11 @@ class ArchiveStatusTest {
   }
 
   @Test
-  void aNodeThatArchivesNothingIsNamed() {
+  void reportsNodeWithoutArchive() {
     ZonedNode second = List.copyOf(calls.region().nodes()).get(1);
-    Objects.requireNonNull(second.storage()).peers().tellArchiving(() -> null);
+    Objects.requireNonNull(second.storage()).peers().setArchiveReportSource(() -> null);
 
-    calls.rest(SECOND);
+    calls.sleep(SECOND);
 
     assertThat(statuses().getFirst()).contains("node 2 has no archive");
   }

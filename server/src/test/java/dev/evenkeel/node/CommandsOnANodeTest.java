@@ -2,8 +2,8 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.Settings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CommandsOnANodeTest {
   private static final int POLLS_MAX = 10_000;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final Shell shell = new Shell();
   private final HttpClient client = HttpClient.newHttpClient();
   private Launcher.Running node;
@@ -26,7 +26,7 @@ class CommandsOnANodeTest {
 
   @BeforeEach
   void start() throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, folder, true, "local", 1);
+    Settings settings = new Settings("127.0.0.1", 0, directory, true, "local", 1);
     node = new NodeLauncher().start(settings, _ -> {});
     endpoint = "http://127.0.0.1:" + node.address().getPort();
   }
@@ -50,18 +50,18 @@ class CommandsOnANodeTest {
                     + "0".repeat(64))
             .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
             .build();
-    HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-    return answer.body().replace('"', '\'');
+    HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return response.body().replace('"', '\'');
   }
 
-  private void awaitSaid(String operation, String said) throws Exception {
+  private void awaitResponse(String operation, String expected) throws Exception {
     for (int i = 0; i < POLLS_MAX; i++) {
-      if (call(operation, "{'TableName':'tab'}").contains(said)) {
+      if (call(operation, "{'TableName':'tab'}").contains(expected)) {
         return;
       }
     }
-    throw new AssertionError("never " + said);
+    throw new AssertionError("never " + expected);
   }
 
   private void createTable() throws Exception {
@@ -70,7 +70,7 @@ class CommandsOnANodeTest {
         "{'TableName':'tab','BillingMode':'PAY_PER_REQUEST',"
             + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],"
             + "'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]}");
-    awaitSaid("DescribeTable", "'TableStatus':'ACTIVE'");
+    awaitResponse("DescribeTable", "'TableStatus':'ACTIVE'");
   }
 
   @Test
@@ -80,12 +80,12 @@ class CommandsOnANodeTest {
   }
 
   @Test
-  void afterASweepNothingIsLeftThatHasExpired() throws Exception {
+  void sweepDeletesAllExpiredItems() throws Exception {
     createTable();
     call(
         "UpdateTimeToLive",
         "{'TableName':'tab','TimeToLiveSpecification':{'AttributeName':'until','Enabled':true}}");
-    awaitSaid("DescribeTimeToLive", "'TimeToLiveStatus':'ENABLED'");
+    awaitResponse("DescribeTimeToLive", "'TimeToLiveStatus':'ENABLED'");
     long past = System.currentTimeMillis() / 1000 - 10;
     for (int i = 0; i < 20; i++) {
       call(
@@ -101,7 +101,7 @@ class CommandsOnANodeTest {
   }
 
   @Test
-  void whatCannotBeSweptIsOneLine() throws Exception {
+  void sweepErrorsAreOneLine() throws Exception {
     createTable();
     assertThat(shell.run("ttl", "sweep", "tab", "--endpoint", endpoint)).isEqualTo(1);
     assertThat(shell.err()).isEqualTo("evenkeel: time to live is not enabled on table tab\n");
@@ -119,8 +119,8 @@ class CommandsOnANodeTest {
   }
 
   @Test
-  void aNodeWithAccessKeysSweepsByItselfOnly() throws Exception {
-    assertThat(shell.run("keys", "add", "--data-dir", folder.toString())).isZero();
+  void rejectsManualSweepWithAccessKeys() throws Exception {
+    assertThat(shell.run("keys", "add", "--data-dir", directory.toString())).isZero();
     for (int i = 0; node.accessKeys() == 0; i++) {
       assertThat(i).as("looks at the keys").isLessThan(POLLS_MAX);
       shell.run("status", "--endpoint", endpoint);

@@ -3,13 +3,16 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.cli.Refusal;
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.storage.Batch;
-import dev.evenkeel.storage.CorruptStoreException;
-import dev.evenkeel.storage.ItemStore;
-import dev.evenkeel.storagenode.StorageNode;
-import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.engine.storage.Batch;
+import dev.evenkeel.engine.storage.CorruptStoreException;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.node.topology.SingleProcessTopology;
+import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,15 +26,23 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests a single-process region with corrupt stores in some of its zones.
 @Tag("extended")
 class DamagedZoneTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /// Opens and closes the region, and returns the identities of its nodes.
   private List<Long> run() throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, folder, false, "local", 3);
-    try (Parts parts = new Parts()) {
-      Region.Ends ends = new Region.Ends(_ -> {}, _ -> {});
+    Settings settings = new Settings("127.0.0.1", 0, directory, false, "local", 3);
+    try (Lifecycle lifecycle = new Lifecycle()) {
+      Topology.StopHandlers stopHandlers = new Topology.StopHandlers(_ -> {}, _ -> {});
       List<StorageNode> nodes =
-          new LocalRegion(settings, ArchiveRole.storage(settings), folder, new Telemetry(), ends, parts).open().nodes();
+          new SingleProcessTopology(
+                  settings,
+                  ArchiveWiring.storage(settings),
+                  directory,
+                  new Telemetry(),
+                  stopHandlers,
+                  lifecycle)
+              .open()
+              .nodes();
       List<Long> identities = new ArrayList<>();
       for (StorageNode node : nodes) {
         identities.add(node.self());
@@ -46,7 +57,7 @@ class DamagedZoneTest {
   }
 
   private void damage(String zone, String pattern) throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve(zone).resolve("store"))) {
+    try (Stream<Path> files = Files.list(directory.resolve(zone).resolve("store"))) {
       Path file =
           files
               .filter(each -> each.getFileName().toString().matches(pattern))
@@ -59,7 +70,7 @@ class DamagedZoneTest {
   }
 
   @Test
-  void oneIsSetAsideAndComesBackUnderANewIdentity() throws Exception {
+  void damagedZoneRejoinsUnderNewIdentity() throws Exception {
     List<Long> before = run();
     damage("zone-b");
     assertThatThrownBy(this::run)
@@ -71,18 +82,26 @@ class DamagedZoneTest {
     assertThat(after.get(0)).isEqualTo(before.get(0));
     assertThat(after.get(1)).isNotEqualTo(before.get(1));
     assertThat(after.get(2)).isEqualTo(before.get(2));
-    assertThat(folder.resolve("zone-b").resolve("damaged-1").resolve("store")).isDirectory();
+    assertThat(directory.resolve("zone-b").resolve("damaged-1").resolve("store")).isDirectory();
     assertThat(run()).as("and that is all").isEqualTo(after);
   }
 
   @Test
-  void oneThatIsFoundDamagedWhileItRunsStopsTheProcess() throws Exception {
-    List<String> why = new ArrayList<>();
-    Settings settings = new Settings("127.0.0.1", 0, folder, false, "local", 3);
-    try (Parts parts = new Parts()) {
-      Region.Ends ends = new Region.Ends(_ -> {}, why::add);
+  void damageFoundAtRuntimeStopsTheProcess() throws Exception {
+    List<String> reasons = new ArrayList<>();
+    Settings settings = new Settings("127.0.0.1", 0, directory, false, "local", 3);
+    try (Lifecycle lifecycle = new Lifecycle()) {
+      Topology.StopHandlers stopHandlers = new Topology.StopHandlers(_ -> {}, reasons::add);
       List<StorageNode> nodes =
-          new LocalRegion(settings, ArchiveRole.storage(settings), folder, new Telemetry(), ends, parts).open().nodes();
+          new SingleProcessTopology(
+                  settings,
+                  ArchiveWiring.storage(settings),
+                  directory,
+                  new Telemetry(),
+                  stopHandlers,
+                  lifecycle)
+              .open()
+              .nodes();
       ItemStore store = nodes.get(2).store();
       byte[] key = {1, 2, 3};
       try (Batch batch = store.batch()) {
@@ -96,25 +115,25 @@ class DamagedZoneTest {
         node.close();
       }
     }
-    assertThat(why).hasSize(1);
-    assertThat(why.getFirst()).contains("zone-c").contains("on the next start");
+    assertThat(reasons).hasSize(1);
+    assertThat(reasons.getFirst()).contains("zone-c").contains("on the next start");
     run();
-    assertThat(folder.resolve("zone-c").resolve("damaged-1").resolve("node")).exists();
+    assertThat(directory.resolve("zone-c").resolve("damaged-1").resolve("node")).exists();
   }
 
   /// The remaining zone may not have every acknowledged write.
   @Test
-  void twoAreLeftAsTheyAre() throws Exception {
+  void twoDamagedZonesAreLeftUntouched() throws Exception {
     run();
     damage("zone-a");
     damage("zone-c");
     assertThatThrownBy(this::run).hasMessageContaining("zone-a").hasMessageContaining("zone-c");
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(this::run)
-          .isInstanceOf(Refusal.class)
+          .isInstanceOf(CommandException.class)
           .hasMessageContaining("2 of 3 zones");
     }
-    assertThat(folder.resolve("zone-a").resolve("damaged-1")).doesNotExist();
-    assertThat(folder.resolve("zone-a").resolve("store")).isDirectory();
+    assertThat(directory.resolve("zone-a").resolve("damaged-1")).doesNotExist();
+    assertThat(directory.resolve("zone-a").resolve("store")).isDirectory();
   }
 }

@@ -3,13 +3,14 @@ package dev.evenkeel.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.api.Response;
-import dev.evenkeel.routing.Zones;
-import dev.evenkeel.runtime.RealEnvironment;
-import dev.evenkeel.storage.MemoryItemStore;
-import dev.evenkeel.storagenode.StorageOptions;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.LogOptions;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.status.RegionStatus;
+import dev.evenkeel.engine.storage.MemoryItemStore;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +54,7 @@ class DatabaseTest {
   }
 
   @Test
-  void anItemThatWasPutIsRead() throws Exception {
+  void getsItemAfterPut() throws Exception {
     createMusic();
     assertThat(
             call(
@@ -69,14 +70,14 @@ class DatabaseTest {
   }
 
   @Test
-  void aFailedConditionShowsTheItemWhenAsked() throws Exception {
+  void failedConditionReturnsItemOnRequest() throws Exception {
     createMusic();
     call("PutItem", "{'TableName':'Music','Item':{'Artist':{'S':'a'},'Song':{'S':'b'}}}");
-    String answer =
+    String response =
         call(
             "PutItem",
             "{'TableName':'Music','Item':{'Artist':{'S':'a'},'Song':{'S':'b'}},'ConditionExpression':'attribute_not_exists(Artist)','ReturnValuesOnConditionCheckFailure':'ALL_OLD'}");
-    assertThat(answer)
+    assertThat(response)
         .isEqualTo(
             "{'__type':'com.amazonaws.dynamodb.v20120810#ConditionalCheckFailedException','message':'The"
                 + " conditional request failed','Item':{'Artist':{'S':'a'},'Song':{'S':'b'}}}");
@@ -94,7 +95,7 @@ class DatabaseTest {
   }
 
   @Test
-  void aQueryAnswersInTheOrderOfTheSortKeyPageByPage() throws Exception {
+  void queryPagesInSortKeyOrder() throws Exception {
     createMusic();
     for (String song : new String[] {"c", "a", "b"}) {
       call(
@@ -132,7 +133,7 @@ class DatabaseTest {
   }
 
   @Test
-  void theStatusTellsOfGroupsAndOfIndexes() throws Exception {
+  void statusReportsGroupsAndIndexes() throws Exception {
     RegionStatus status = database.status("local", new Zones(Map.of(1, "a")));
     createMusic();
     assertThat(status.json(database.verdicts().fresh()))

@@ -3,8 +3,8 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.Settings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Verifies that the documented metric names match `/metrics` and that the documented alerts fire.
 class DocumentedMetricsTest {
   private static final Path DOCUMENTS = Path.of("../docs");
-  private static final Path PAGE = DOCUMENTS.resolve("watching.md");
+  private static final Path PAGE = DOCUMENTS.resolve("operate/monitoring.md");
   private static final String PREFIX = "evenkeel_";
   private static final Pattern FAMILY = Pattern.compile("# TYPE (\\S+) (\\S+)");
   private static final Pattern FULL_NAME = Pattern.compile("\\bevenkeel_[a-z_]+\\b");
@@ -37,14 +37,14 @@ class DocumentedMetricsTest {
   private static final Pattern ALERTS = Pattern.compile("(?s)```yaml\n(groups:\n.*?)```");
   private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
 
-  private static Set<String> shown = Set.of();
+  private static Set<String> exported = Set.of();
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   /// Sends a failing request before scraping, because some metrics appear only after a request or
   /// an error.
   @BeforeAll
-  static void ask() throws Exception {
+  static void scrape() throws Exception {
     Settings settings = new Settings("127.0.0.1", 0, Path.of("unused"), true, "local", 3);
     Launcher.Running node = new NodeLauncher().start(settings, _ -> {});
     try (node;
@@ -58,7 +58,7 @@ class DocumentedMetricsTest {
               .build();
       assertThat(client.send(wrong, BodyHandlers.ofString()).statusCode()).isEqualTo(400);
       HttpRequest metrics = HttpRequest.newBuilder(endpoint.resolve("/metrics")).build();
-      shown =
+      exported =
           FAMILY
               .matcher(client.send(metrics, BodyHandlers.ofString()).body())
               .results()
@@ -68,8 +68,8 @@ class DocumentedMetricsTest {
   }
 
   @AfterAll
-  static void forget() {
-    shown = Set.of();
+  static void reset() {
+    exported = Set.of();
   }
 
   private static Stream<String> series(MatchResult family) {
@@ -90,7 +90,7 @@ class DocumentedMetricsTest {
   }
 
   @Test
-  void everyMetricThatIsNamedIsShown() throws IOException {
+  void everyDocumentedMetricIsExported() throws IOException {
     Set<String> named =
         FULL_NAME
             .matcher(documents())
@@ -98,14 +98,14 @@ class DocumentedMetricsTest {
             .map(MatchResult::group)
             .collect(Collectors.toCollection(TreeSet::new));
     assertThat(named).isNotEmpty();
-    assertThat(shown).containsAll(named);
+    assertThat(exported).containsAll(named);
   }
 
   @Test
-  void noneIsNamedWithoutItsPrefix() throws IOException {
+  void documentedMetricsIncludePrefix() throws IOException {
     assertThat(QUOTED.matcher(documents()).results().map(name -> PREFIX + name.group(1)))
         .isNotEmpty()
-        .doesNotContainAnyElementsOf(shown);
+        .doesNotContainAnyElementsOf(exported);
   }
 
   /// `alerts-test.yml` defines the input series and the alerts that they should trigger.
@@ -121,18 +121,18 @@ class DocumentedMetricsTest {
         .allSatisfy(alert -> assertThat(tests).contains("alertname: " + alert.group(1) + "\n"));
 
     assumeTrue(isInstalled(), "no promtool on this machine (Debian: apt install prometheus)");
-    Files.writeString(folder.resolve("alerts.yml"), rules);
-    Path file = Files.writeString(folder.resolve("alerts-test.yml"), tests);
+    Files.writeString(directory.resolve("alerts.yml"), rules);
+    Path file = Files.writeString(directory.resolve("alerts-test.yml"), tests);
     Process promtool =
         new ProcessBuilder("promtool", "test", "rules", file.toString())
             .redirectErrorStream(true)
             .start();
-    String said = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(promtool.waitFor()).as(said).isZero();
+    String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(promtool.waitFor()).as(output).isZero();
   }
 
   private static boolean isInstalled() {
     return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
+        .anyMatch(entry -> Files.isExecutable(Path.of(entry, "promtool")));
   }
 }

@@ -2,14 +2,14 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cli.ArchiveLimits;
-import dev.evenkeel.cli.ArchivePlace;
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.ServerTls;
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.model.CapacityMode;
-import dev.evenkeel.rpc.Certificates;
-import dev.evenkeel.runtime.NetworkOptions.TlsFiles;
+import dev.evenkeel.config.ArchiveLimits;
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.ServerTls;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.engine.rpc.Certificates;
+import dev.evenkeel.platform.runtime.NetworkOptions.TlsFiles;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests CLI commands against a node that serves clients over TLS.
 @Tag("extended")
 class EncryptedNodeTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final Shell shell = new Shell();
   private TlsFiles files;
   private Launcher.Running node;
@@ -28,12 +28,12 @@ class EncryptedNodeTest {
 
   @BeforeEach
   void start() throws Exception {
-    files = Certificates.in(folder).issue("localhost");
+    files = Certificates.in(directory).issue("localhost");
     Settings settings =
         new Settings(
             "127.0.0.1",
             0,
-            folder.resolve("data"),
+            directory.resolve("data"),
             true,
             "local",
             1,
@@ -42,7 +42,7 @@ class EncryptedNodeTest {
             0,
             Settings.COPIED_PER_SECOND,
             CapacityMode.AS_FOUNDED,
-            new ArchivePlace.Memory(),
+            new ArchiveLocation.Memory(),
             ArchiveLimits.DEFAULT,
             new ServerTls(files.certificate(), files.key()),
             null);
@@ -56,7 +56,7 @@ class EncryptedNodeTest {
   }
 
   @Test
-  void commandsBelieveTheAuthorityThatTheyAreTold() {
+  void commandsTrustConfiguredCa() {
     shell.variables.put("AWS_CA_BUNDLE", files.authority().toString());
     assertThat(shell.run("create", "places", "country", "--endpoint", endpoint)).isZero();
     assertThat(shell.run("tables", "--endpoint", endpoint)).isZero();
@@ -65,7 +65,7 @@ class EncryptedNodeTest {
   }
 
   @Test
-  void aCertificateOfNobodyKnownIsRefusedWithWhatHelps() {
+  void rejectsUntrustedCertificateWithHint() {
     for (String command : new String[] {"tables", "status"}) {
       assertThat(shell.run(command, "--endpoint", endpoint)).isNotZero();
       assertThat(shell.err()).contains("set AWS_CA_BUNDLE to the CA's PEM file");
@@ -73,12 +73,12 @@ class EncryptedNodeTest {
   }
 
   @Test
-  void healthKnowsTheCertificateOfTheSettings() throws Exception {
+  void healthTrustsConfiguredCertificate() throws Exception {
     shell.variables.put("EVENKEEL_PORT", Integer.toString(node.address().getPort()));
     shell.variables.put("EVENKEEL_CERT", files.certificate().toString());
     shell.variables.put("EVENKEEL_KEY", files.key().toString());
     assertThat(shell.run("health")).as(shell.err()).isZero();
-    TlsFiles another = Certificates.in(folder.resolve("another")).issue("localhost");
+    TlsFiles another = Certificates.in(directory.resolve("another")).issue("localhost");
     shell.variables.put("EVENKEEL_CERT", another.certificate().toString());
     assertThat(shell.run("health")).isEqualTo(1);
   }

@@ -3,10 +3,10 @@ package dev.evenkeel.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.client.JsonText;
-import dev.evenkeel.client.TypedForm;
-import dev.evenkeel.model.AttributeValue;
-import dev.evenkeel.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.tools.client.DynamoJson;
+import dev.evenkeel.tools.client.JsonText;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -120,8 +120,8 @@ class ExportRoundTripTest extends NodeCommands {
         }
       });
       item.put(key, keyType == 1 ? value(1, 0) : scalar(keyType, nonEmptyText()));
-      in = new String(JsonText.bytes(TypedForm.ofItem(AttributeValue.M.of(item))), UTF_8);
-      done("put", "things", "-");
+      in = new String(JsonText.bytes(DynamoJson.ofItem(AttributeValue.M.of(item))), UTF_8);
+      succeed("put", "things", "-");
     }
     List<String> expected = items();
     for (String format : List.of("jsonl", "json", "dynamodb", "csv")) {

@@ -7,48 +7,51 @@ import org.junit.jupiter.api.Test;
 /// Tests the CLI commands that list, drain and decommission nodes, against a single-node region.
 class FleetCommandsTest extends NodeCommands {
   @Test
-  void nodesAreShownWithWhatTheyHave() {
-    assertThat(done("nodes"))
+  void listsNodesWithReplicaCounts() {
+    assertThat(succeed("nodes"))
         .matches(
             "NODE +ZONE +STATE +REPLICAS +LEADS +SIZE +ADDRESS\n1 +a +here +([1-9][0-9]*) +\\1 +[0-9.]+ \\w+\n");
-    assertThat(done("nodes", "--json"))
+    assertThat(succeed("nodes", "--json"))
         .startsWith("[{'node':1,'zone':'a','address':'','state':'here','replicas':");
   }
 
   @Test
-  void aNodeLeavesAndStays() {
-    assertThat(done("drain", "1", "--dry-run")).startsWith("dry run: ").contains("of node 1 move to");
-    assertThat(done("nodes")).contains("here");
-    assertThat(done("drain", "1", "--no-wait")).contains("must wait until a suitable node is available");
-    assertThat(done("nodes")).contains("leaving");
-    assertThat(done("jobs")).contains("drain node 1");
-    assertThat(done("jobs", "--json")).startsWith("[{'job':1,'kind':'drain','table':'',");
-    assertThat(done("drain", "1", "--undo", "--dry-run")).startsWith("dry run: ");
-    assertThat(done("nodes")).contains("leaving");
-    assertThat(done("drain", "1", "--undo")).isEqualTo("node 1 keeps its replicas\n");
-    assertThat(done("nodes")).contains("here");
+  void drainCanBeUndone() {
+    assertThat(succeed("drain", "1", "--dry-run"))
+        .startsWith("dry run: ")
+        .contains("of node 1 move to");
+    assertThat(succeed("nodes")).contains("here");
+    assertThat(succeed("drain", "1", "--no-wait"))
+        .contains("must wait until a suitable node is available");
+    assertThat(succeed("nodes")).contains("leaving");
+    assertThat(succeed("jobs")).contains("drain node 1");
+    assertThat(succeed("jobs", "--json")).startsWith("[{'job':1,'kind':'drain','table':'',");
+    assertThat(succeed("drain", "1", "--undo", "--dry-run")).startsWith("dry run: ");
+    assertThat(succeed("nodes")).contains("leaving");
+    assertThat(succeed("drain", "1", "--undo")).isEqualTo("node 1 keeps its replicas\n");
+    assertThat(succeed("nodes")).contains("here");
   }
 
   @Test
-  void whoIsNeededIsNotTakenOut() {
-    assertRefused(1, "Node 1 is running: stop it first", "decommission", "1");
-    assertRefused(1, "The region has no node 7", "decommission", "7");
-    assertRefused(1, "The region has no node 7", "drain", "7");
+  void rejectsRemovingRunningOrUnknownNode() {
+    assertRejected(1, "Node 1 is running: stop it first", "decommission", "1");
+    assertRejected(1, "The region has no node 7", "decommission", "7");
+    assertRejected(1, "The region has no node 7", "drain", "7");
   }
 
   @Test
   void theOnlyNodeIsNotSafeToStop() {
-    assertRefused(
+    assertRejected(
         1,
         "node 1 is not safe to stop: too few complete replicas would remain for 2 groups (the catalogue, transactions)",
         "safe-to-stop",
         "1");
-    assertRefused(1, "The region has no node 7", "safe-to-stop", "7");
+    assertRejected(1, "The region has no node 7", "safe-to-stop", "7");
   }
 
   @Test
-  void whatCannotMoveIsRefusedWithTheReason() {
-    assertRefused(
+  void rejectsInvalidMoveWithReason() {
+    assertRejected(
         1,
         "Partition 1 cannot move there: the region has no node 7 that stores replicas",
         "move",
@@ -57,9 +60,9 @@ class FleetCommandsTest extends NodeCommands {
         "1",
         "--to",
         "7");
-    assertRefused(
+    assertRejected(
         1, "Node 2 has no replica of partition 1", "move", "1", "--from", "2", "--to", "1");
-    assertRefused(
+    assertRejected(
         1,
         "Partition 4711 does not exist or has no leader",
         "move",
@@ -68,13 +71,13 @@ class FleetCommandsTest extends NodeCommands {
         "1",
         "--to",
         "2");
-    assertRefused(1, "Node 2 has no replica of partition 1", "transfer", "1", "--to", "2");
-    assertThat(done("transfer", "1", "--to", "1")).isEqualTo("node 1 leads partition 1\n");
+    assertRejected(1, "Node 2 has no replica of partition 1", "transfer", "1", "--to", "2");
+    assertThat(succeed("transfer", "1", "--to", "1")).isEqualTo("node 1 leads partition 1\n");
   }
 
   @Test
-  void peopleSeeTheRegionOnOneScreen() {
-    assertThat(done("status", "--text", "--endpoint", endpoint()))
+  void textStatusSummarizesRegion() {
+    assertThat(succeed("status", "--text", "--endpoint", endpoint()))
         .matches("(?s)region local is sound\n  one node: .*\n  archive \\d+ s behind\n\nNODE .*");
   }
 }

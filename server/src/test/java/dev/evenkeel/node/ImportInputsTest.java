@@ -46,7 +46,7 @@ class ImportInputsTest extends NodeCommands {
   }
 
   private List<String> items() {
-    return done("scan", "things").lines().sorted().toList();
+    return succeed("scan", "things").lines().sorted().toList();
   }
 
   @ParameterizedTest

@@ -3,10 +3,10 @@ package dev.evenkeel.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.Program;
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.cli.Surroundings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.tools.cli.RootCommand;
+import dev.evenkeel.tools.cli.server.Launcher;
+import dev.evenkeel.tools.cli.shell.CommandContext;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -31,11 +31,11 @@ abstract class NodeCommands {
   String in = "";
 
   /// Whether commands treat their output as a terminal.
-  boolean isRead;
+  boolean isTerminal;
 
   @BeforeAll
-  static void start(@TempDir Path folder) throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, folder, true, "local", 1);
+  static void start(@TempDir Path directory) throws Exception {
+    Settings settings = new Settings("127.0.0.1", 0, directory, true, "local", 1);
     node = new NodeLauncher().start(settings, _ -> {});
   }
 
@@ -56,15 +56,15 @@ abstract class NodeCommands {
     for (int at = 0; at < command.length; at++) {
       command[at] = command[at].startsWith("{") ? command[at].replace('\'', '"') : command[at];
     }
-    Surroundings surroundings =
-        new Surroundings(
+    CommandContext context =
+        new CommandContext(
             variables,
             new ByteArrayInputStream(in.getBytes(UTF_8)),
             new PrintStream(out, true, UTF_8),
             new PrintStream(err, true, UTF_8),
-            isRead,
+            isTerminal,
             false);
-    return Program.run(command, new NodeLauncher(), surroundings);
+    return RootCommand.run(command, new NodeLauncher(), context);
   }
 
   /// Returns the standard output of the last command.
@@ -78,13 +78,13 @@ abstract class NodeCommands {
   }
 
   /// Runs a command, asserts that it succeeds and returns its output.
-  final String done(String... command) {
+  final String succeed(String... command) {
     assertThat(run(command)).as(err.toString(UTF_8)).isZero();
     assertThat(err.size()).isZero();
     return out.toString(UTF_8).replace('"', '\'');
   }
 
-  final void assertRefused(int code, String message, String... command) {
+  final void assertRejected(int code, String message, String... command) {
     assertThat(run(command)).isEqualTo(code);
     assertThat(err.toString(UTF_8)).isEqualTo("evenkeel: " + message + "\n");
     assertThat(out.size()).isZero();

@@ -2,14 +2,18 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.model.Partition;
-import dev.evenkeel.paxos.Configuration;
-import dev.evenkeel.paxos.Member;
-import dev.evenkeel.routing.Zones;
-import dev.evenkeel.storagenode.StorageNode;
-import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.control.status.RegionStatus;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.node.topology.SingleProcessTopology;
+import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +24,24 @@ import org.junit.jupiter.api.Test;
 /// Tests the per-node metrics of a process that runs three nodes.
 class NodeGaugesTest {
   private final Telemetry telemetry = new Telemetry();
-  private final Parts parts = new Parts();
+  private final Lifecycle lifecycle = new Lifecycle();
   private List<StorageNode> nodes = List.of();
 
   @BeforeEach
   void open() throws Exception {
     Settings settings = new Settings("127.0.0.1", 0, Path.of("unused"), true, "local", 3);
-    Region.Ends ends = new Region.Ends(_ -> {}, _ -> {});
-    nodes = new LocalRegion(settings, ArchiveRole.storage(settings), Path.of("unused"), telemetry, ends, parts).open().nodes();
-    RegionStatus.meter(telemetry, nodes, new Zones(Map.of(1, "a", 2, "b", 3, "c")));
+    Topology.StopHandlers stopHandlers = new Topology.StopHandlers(_ -> {}, _ -> {});
+    nodes =
+        new SingleProcessTopology(
+                settings,
+                ArchiveWiring.storage(settings),
+                Path.of("unused"),
+                telemetry,
+                stopHandlers,
+                lifecycle)
+            .open()
+            .nodes();
+    RegionStatus.registerGauges(telemetry, nodes, new Zones(Map.of(1, "a", 2, "b", 3, "c")));
   }
 
   @AfterEach
@@ -36,7 +49,7 @@ class NodeGaugesTest {
     for (StorageNode node : nodes) {
       node.close();
     }
-    parts.close();
+    lifecycle.close();
   }
 
   private static void openGroup(StorageNode node, long group) {
@@ -45,7 +58,7 @@ class NodeGaugesTest {
     assertThat(node.open(new NodeMessage.Open(Partition.whole(group), 0, false, alone))).isEmpty();
   }
 
-  private List<String> shown(String family) {
+  private List<String> series(String family) {
     return telemetry.scrape().lines().filter(line -> line.startsWith(family)).toList();
   }
 
@@ -54,7 +67,7 @@ class NodeGaugesTest {
     openGroup(nodes.get(0), 11);
     openGroup(nodes.get(0), 12);
     openGroup(nodes.get(1), 13);
-    assertThat(shown("evenkeel_replica_groups"))
+    assertThat(series("evenkeel_replica_groups"))
         .containsExactlyInAnyOrder(
             "evenkeel_replica_groups{node=\"1\"} 2.0",
             "evenkeel_replica_groups{node=\"2\"} 1.0",
@@ -62,10 +75,10 @@ class NodeGaugesTest {
   }
 
   @Test
-  void gaugesOfTheLogAndOfMessagesAreTheNodesToo() {
+  void logAndRpcGaugesArePerNode() {
     for (String family :
         List.of("wal_segments_live", "wal_pending_bytes", "rpc_peers", "rpc_calls_in_flight")) {
-      assertThat(shown("evenkeel_" + family + "{"))
+      assertThat(series("evenkeel_" + family + "{"))
           .as(family)
           .extracting(line -> line.substring(0, line.indexOf('}')))
           .containsExactlyInAnyOrder(
@@ -76,8 +89,8 @@ class NodeGaugesTest {
   }
 
   @Test
-  void whatNodesCountAddsUp() {
-    assertThat(shown("evenkeel_wal_")).noneMatch(line -> line.matches(".*_total\\{.*node=.*"));
-    assertThat(shown("evenkeel_rpc_calls_total")).isNotEmpty();
+  void countersAreSummedAcrossNodes() {
+    assertThat(series("evenkeel_wal_")).noneMatch(line -> line.matches(".*_total\\{.*node=.*"));
+    assertThat(series("evenkeel_rpc_calls_total")).isNotEmpty();
   }
 }

@@ -3,14 +3,14 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.auth.AccessKey;
-import dev.evenkeel.cli.ArchiveLimits;
-import dev.evenkeel.cli.ArchivePlace;
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.RegionMember;
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.model.CapacityMode;
-import dev.evenkeel.telemetry.CapturedWarnings;
+import dev.evenkeel.config.ArchiveLimits;
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.platform.telemetry.CapturedWarnings;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -38,7 +38,7 @@ class NodeReplacementTest {
   private static final String WILDCARD = "0.0.0.0";
 
   @TempDir private Path directory;
-  private final SortedMap<Integer, RegionMember.Peer> peers = new TreeMap<>();
+  private final SortedMap<Integer, MemberSettings.Peer> peers = new TreeMap<>();
   private final List<Launcher.Running> running = new ArrayList<>();
 
   @BeforeEach
@@ -46,9 +46,9 @@ class NodeReplacementTest {
     try (ServerSocket a = new ServerSocket(0);
         ServerSocket b = new ServerSocket(0);
         ServerSocket c = new ServerSocket(0)) {
-      peers.put(1, new RegionMember.Peer("a", LOOPBACK, a.getLocalPort()));
-      peers.put(2, new RegionMember.Peer("b", LOOPBACK, b.getLocalPort()));
-      peers.put(3, new RegionMember.Peer("c", LOOPBACK, c.getLocalPort()));
+      peers.put(1, new MemberSettings.Peer("a", LOOPBACK, a.getLocalPort()));
+      peers.put(2, new MemberSettings.Peer("b", LOOPBACK, b.getLocalPort()));
+      peers.put(3, new MemberSettings.Peer("c", LOOPBACK, c.getLocalPort()));
     }
   }
 
@@ -112,9 +112,9 @@ class NodeReplacementTest {
         0,
         Settings.COPIED_PER_SECOND,
         CapacityMode.AS_FOUNDED,
-        new ArchivePlace.Nowhere(),
+        new ArchiveLocation.None(),
         ArchiveLimits.DEFAULT,
         null,
-        new RegionMember(node, peers, List.of(), null, RegionMember.Roles.ALL, listen));
+        new MemberSettings(node, peers, List.of(), null, MemberSettings.Roles.ALL, listen));
   }
 }

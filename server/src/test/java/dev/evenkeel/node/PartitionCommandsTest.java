@@ -15,12 +15,12 @@ class PartitionCommandsTest extends NodeCommands {
   private static final int POLLS_MAX = 10_000;
 
   @BeforeEach
-  void makePlaces() {
+  void createPlaces() {
     run("drop", "places", "--yes");
-    done("create", "places", "country", "city", "--index", "by_size=country,people:N");
+    succeed("create", "places", "country", "city", "--index", "by_size=country,people:N");
     for (String country : new String[] {"PT", "ES", "FR", "IT"}) {
-      done("put", "places", "{'country':'" + country + "','city':'one','people':1}");
-      done("put", "places", "{'country':'" + country + "','city':'two','people':2}");
+      succeed("put", "places", "{'country':'" + country + "','city':'one','people':1}");
+      succeed("put", "places", "{'country':'" + country + "','city':'two','people':2}");
     }
   }
 
@@ -39,31 +39,31 @@ class PartitionCommandsTest extends NodeCommands {
 
   @Test
   void aTableBeginsWithOnePartition() {
-    assertThat(done("partitions", "places", "--json"))
+    assertThat(succeed("partitions", "places", "--json"))
         .matches(
             "\\[\\{'partition':'\\d+','from':'','to':'','items':8,'bytes':\\d+,'leader':1,"
                 + "'members':\\[\\{'node':1,'zone':'a','kind':'storage'}]}]\n");
-    assertThat(done("partitions", "places"))
+    assertThat(succeed("partitions", "places"))
         .matches("PARTITION +FROM +ITEMS +SIZE +ZONE a\n\\d+ +start +8 +\\d+ B +1 leads\n");
   }
 
   @Test
   void aPartitionIsSplitInTheMiddle() {
-    assertThat(done("split", "places")).matches("partition \\d+ is now \\d+ and \\d+\n");
-    assertThat(done("partitions", "places")).hasLineCount(3).doesNotContain(" 0 B");
-    assertThat(done("scan", "places")).hasLineCount(8);
-    assertThat(done("partitions", "places", "--index", "by_size")).hasLineCount(2);
+    assertThat(succeed("split", "places")).matches("partition \\d+ is now \\d+ and \\d+\n");
+    assertThat(succeed("partitions", "places")).hasLineCount(3).doesNotContain(" 0 B");
+    assertThat(succeed("scan", "places")).hasLineCount(8);
+    assertThat(succeed("partitions", "places", "--index", "by_size")).hasLineCount(2);
   }
 
   @Test
   void aPartitionIsSplitAtAKey() {
-    done("split", "places", "--at", "{'country':{'S':'PT'},'city':{'S':'two'}}");
-    done("split", "places", "--at", "{'country':'FR'}");
-    done("split", "places", "--index", "by_size", "--at", "{'country':'PT','people':2}");
-    done("split", "places", "--index", "by_size", "--at", "00ff");
-    assertThat(done("partitions", "places")).hasLineCount(4);
-    assertThat(done("partitions", "places", "--index", "by_size")).hasLineCount(4);
-    assertThat(done("query", "places", "country = PT")).hasLineCount(2);
+    succeed("split", "places", "--at", "{'country':{'S':'PT'},'city':{'S':'two'}}");
+    succeed("split", "places", "--at", "{'country':'FR'}");
+    succeed("split", "places", "--index", "by_size", "--at", "{'country':'PT','people':2}");
+    succeed("split", "places", "--index", "by_size", "--at", "00ff");
+    assertThat(succeed("partitions", "places")).hasLineCount(4);
+    assertThat(succeed("partitions", "places", "--index", "by_size")).hasLineCount(4);
+    assertThat(succeed("query", "places", "country = PT")).hasLineCount(2);
   }
 
   /// Local index entries are stored with the table's items, so only the table must be split between
@@ -89,29 +89,30 @@ class PartitionCommandsTest extends NodeCommands {
                     + "'Projection':{'ProjectionType':'ALL'}}]}")
             .body();
     assertThat(created).contains("CREATING");
-    for (int i = 0; !done("tables", "both").contains("ACTIVE"); i++) {
+    for (int i = 0; !succeed("tables", "both").contains("ACTIVE"); i++) {
       assertThat(i).as("becomes ACTIVE").isLessThan(POLLS_MAX);
     }
     for (int i = 0; i < 4; i++) {
-      done("put", "both", "{'h':'h','r':" + i + ",'o':" + i + ",'g':'same'}");
+      succeed("put", "both", "{'h':'h','r':" + i + ",'o':" + i + ",'g':'same'}");
     }
-    assertThat(done("query", "both", "g = same", "--index", "global")).hasLineCount(4);
-    done("split", "both", "--index", "global");
-    assertThat(done("partitions", "both", "--index", "global"))
+    assertThat(succeed("query", "both", "g = same", "--index", "global")).hasLineCount(4);
+    succeed("split", "both", "--index", "global");
+    assertThat(succeed("partitions", "both", "--index", "global"))
         .hasLineCount(3)
         .doesNotContain(" 0 B");
-    assertRefused(
+    assertRejected(
         1,
-        "There is no key to split at: the partition has at most one item, or only one" + " partition key in a table with local indexes",
+        "There is no key to split at: the partition has at most one item, or only one"
+            + " partition key in a table with local indexes",
         "split",
         "both");
-    done("put", "both", "{'h':'other','r':1,'o':1}");
-    done("split", "both");
-    assertThat(done("partitions", "both")).hasLineCount(3).doesNotContain(" 0 B");
+    succeed("put", "both", "{'h':'other','r':1,'o':1}");
+    succeed("split", "both");
+    assertThat(succeed("partitions", "both")).hasLineCount(3).doesNotContain(" 0 B");
   }
 
   @Test
-  void routesAreTheSameOperations() throws Exception {
+  void adminRoutesOfferSameOperations() throws Exception {
     assertThat(post("/admin/v1/split", "", "{'TableName':'places'}").body())
         .containsPattern(Pattern.compile("\"children\":\\[.*\"done\":true"));
     HttpResponse<String> partitions = post("/admin/v1/partitions", "", "{'TableName':'places'}");
@@ -123,31 +124,31 @@ class PartitionCommandsTest extends NodeCommands {
   }
 
   @Test
-  void whatCannotBeSplitIsOneLine() {
-    assertRefused(4, "table 'place' not found; did you mean 'places'?", "partitions", "place");
-    assertRefused(4, "table 'place' not found; did you mean 'places'?", "split", "place");
-    assertRefused(
+  void splitErrorsAreOneLine() {
+    assertRejected(4, "table 'place' not found; did you mean 'places'?", "partitions", "place");
+    assertRejected(4, "table 'place' not found; did you mean 'places'?", "split", "place");
+    assertRejected(
         4,
         "places has no index 'by_siez'; did you mean 'by_size'?",
         "split",
         "places",
         "--index",
         "by_siez");
-    assertRefused(
+    assertRejected(
         2,
         "--at: 'PT' is neither a JSON key nor hexadecimal digits",
         "split",
         "places",
         "--at",
         "PT");
-    assertRefused(
+    assertRejected(
         2,
         "'country' is missing: the key of places is country and city",
         "split",
         "places",
         "--at",
         "{'city':'one'}");
-    assertRefused(
+    assertRejected(
         2,
         "--at and --by-load cannot be used together",
         "split",
@@ -155,14 +156,15 @@ class PartitionCommandsTest extends NodeCommands {
         "--at",
         "80",
         "--by-load");
-    assertRefused(
+    assertRejected(
         1,
-        "Cannot split by load: the partition had too few recent requests, or all of them" + " were for one key",
+        "Cannot split by load: the partition had too few recent requests, or all of them"
+            + " were for one key",
         "split",
         "places",
         "--by-load");
-    done("split", "places", "--at", "80");
-    assertRefused(
+    succeed("split", "places", "--at", "80");
+    assertRejected(
         1,
         "The partition cannot be split at this key: one side would be empty",
         "split",
@@ -170,10 +172,11 @@ class PartitionCommandsTest extends NodeCommands {
         "--at",
         "80");
     run("drop", "empty", "--yes");
-    done("create", "empty", "key");
-    assertRefused(
+    succeed("create", "empty", "key");
+    assertRejected(
         1,
-        "There is no key to split at: the partition has at most one item, or only one" + " partition key in a table with local indexes",
+        "There is no key to split at: the partition has at most one item, or only one"
+            + " partition key in a table with local indexes",
         "split",
         "empty");
   }

@@ -2,7 +2,7 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.message.HealthVerdict;
+import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
@@ -51,9 +51,7 @@ class RebuildStatusTest {
 
   private String status(ZonedNode node, HealthVerdict verdict) {
     Database database = node.machine().service();
-    return database == null
-        ? ""
-        : database.status("local", region.zones()).json(verdict);
+    return database == null ? "" : database.status("local", region.zones()).json(verdict);
   }
 
   private static Set<String> groups(Pattern pattern, String status) {
@@ -68,62 +66,62 @@ class RebuildStatusTest {
     return found.group(1);
   }
 
-  private boolean lacks(ZonedNode node) {
+  private boolean hasUnderReplicatedGroups(ZonedNode node) {
     return status(node).matches(".*\"lacking\":[1-9].*");
   }
 
   @Test
-  void groupsThatNoNodeIsLeftForAreCountedAsLacking() {
+  void countsGroupsWithoutReplacementAsUnderReplicated() {
     region.start();
-    await(() -> region.serves() && agreement.isAtRest());
-    assertThat(region.nodes()).noneMatch(this::lacks);
+    await(() -> region.serves() && agreement.isQuiescent());
+    assertThat(region.nodes()).noneMatch(this::hasUnderReplicatedGroups);
     ZonedNode gone = region.nodes().iterator().next();
     gone.losePower(CrashLoss.NOTHING, 5 * SECOND);
-    await(() -> region.nodes().stream().anyMatch(this::lacks));
+    await(() -> region.nodes().stream().anyMatch(this::hasUnderReplicatedGroups));
     assertThat(region.nodes())
-        .filteredOn(this::lacks)
+        .filteredOn(this::hasUnderReplicatedGroups)
         .allSatisfy(node -> {
           assertThat(status(node)).as("nobody takes its place").contains(NOTHING);
         });
-    await(() -> region.nodes().stream().noneMatch(this::lacks));
+    await(() -> region.nodes().stream().noneMatch(this::hasUnderReplicatedGroups));
   }
 
   /// With two of three nodes down, the third leads nothing and reports which groups are unavailable
   /// and why.
   @Test
-  void whoIsLeftAloneNamesWhatStandsStill() {
+  void isolatedNodeReportsUnavailableGroups() {
     region.start();
-    await(() -> region.serves() && agreement.isAtRest());
-    ZonedNode left = region.nodes().iterator().next();
-    assertThat(statusWithVerdict(left)).endsWith("\"state\":\"sound\",\"problems\":[]}");
+    await(() -> region.serves() && agreement.isQuiescent());
+    ZonedNode survivor = region.nodes().iterator().next();
+    assertThat(statusWithVerdict(survivor)).endsWith("\"state\":\"sound\",\"problems\":[]}");
     region.nodes().stream()
-        .filter(node -> node != left)
+        .filter(node -> node != survivor)
         .forEach(node -> node.losePower(CrashLoss.NOTHING, 15 * SECOND));
-    await(() -> status(left).contains("\"stopped\":[1"));
-    assertThat(statusWithVerdict(left))
+    await(() -> status(survivor).contains("\"stopped\":[1"));
+    assertThat(statusWithVerdict(survivor))
         .contains(
             "\"state\":\"unknown\"",
             "\"stopped\":[1",
             "can be neither written nor read consistently");
     await(() ->
-        status(left)
+        status(survivor)
             .matches(
                 ".*\"away\":\\[\\{\"node\":2,\"zone\":\"b\",\"since\":.*\"node\":3,\"zone\":\"c\".*"));
-    await(() -> region.serves() && agreement.isAtRest());
-    assertThat(statusWithVerdict(left)).contains("\"state\":\"sound\"");
+    await(() -> region.serves() && agreement.isQuiescent());
+    assertThat(statusWithVerdict(survivor)).contains("\"state\":\"sound\"");
   }
 
   @Test
-  void repairsAndRestoresAreListedWhileTheyAreUnderWay() {
+  void listsRepairsAndRestoresInProgress() {
     region.start();
-    await(() -> region.serves() && agreement.isAtRest());
+    await(() -> region.serves() && agreement.isQuiescent());
     assertThat(region.nodes()).allMatch(node -> status(node).contains(NOTHING));
     ZonedNode lost = region.nodes().iterator().next();
     lost.loseDisk();
     await(() -> {
       region.nodes().forEach(node -> repaired.addAll(groups(REPAIR, status(node))));
       restored.addAll(groups(RESTORE, status(lost)));
-      return lost.serves() && agreement.isAtRest();
+      return lost.serves() && agreement.isQuiescent();
     });
     assertThat(restored).isNotEmpty();
     assertThat(repaired).isNotEmpty();

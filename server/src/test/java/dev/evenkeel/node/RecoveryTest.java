@@ -3,12 +3,12 @@ package dev.evenkeel.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.api.Response;
-import dev.evenkeel.runtime.RealEnvironment;
-import dev.evenkeel.storage.MemoryItemStore;
-import dev.evenkeel.storagenode.StorageOptions;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.LogOptions;
+import dev.evenkeel.engine.storage.MemoryItemStore;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +26,7 @@ class RecoveryTest {
   private static final String LARGE = "x".repeat(380_000);
 
   @Test
-  void aTableThatWasDroppedSinceTheLastFlushDoesNotStopTheStart() throws Exception {
+  void startsAfterTableWasDroppedSinceLastFlush() throws Exception {
     try (RealEnvironment environment =
         RealEnvironment.inMemory(
             MEMORY_BYTES,
@@ -83,13 +83,13 @@ class RecoveryTest {
         .isEqualTo("{}");
   }
 
-  private static void await(Database database, String answer) throws Exception {
+  private static void await(Database database, String expected) throws Exception {
     for (int i = 0; i < 10_000; i++) {
-      if (call(database, "DescribeTable", "{'TableName':'doomed'}").contains(answer)) {
+      if (call(database, "DescribeTable", "{'TableName':'doomed'}").contains(expected)) {
         return;
       }
     }
-    throw new AssertionError("the table is never described as " + answer);
+    throw new AssertionError("the table is never described as " + expected);
   }
 
   /// Calls an operation. Single quotes in the request and response stand for double quotes.

@@ -3,16 +3,19 @@ package dev.evenkeel.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.api.Response;
-import dev.evenkeel.routing.Zones;
-import dev.evenkeel.rpc.LocalExchange;
-import dev.evenkeel.runtime.RealEnvironment;
-import dev.evenkeel.storage.StoppedStoreException;
-import dev.evenkeel.storage.StoreMemory;
-import dev.evenkeel.storagenode.StorageNode;
-import dev.evenkeel.storagenode.StorageOptions;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.LogOptions;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.engine.rpc.LocalExchange;
+import dev.evenkeel.engine.storage.StoppedStoreException;
+import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.node.directory.Quarantine;
+import dev.evenkeel.node.topology.EmbeddedNode;
+import dev.evenkeel.node.topology.StoreReopener;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,15 +41,15 @@ class ReopeningUnderLoadTest {
   private static final int CLIENTS = 6;
   private static final Pattern VALUE = Pattern.compile("\"N\":\"([0-9]+)\"");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
-  private final List<String> ends = new CopyOnWriteArrayList<>();
+  private final List<String> stopReasons = new CopyOnWriteArrayList<>();
   private final List<StorageNode> nodes = new CopyOnWriteArrayList<>();
-  private final List<LocalNode> locals = new ArrayList<>();
-  private final List<Reopening> reopenings = new ArrayList<>();
+  private final List<EmbeddedNode> locals = new ArrayList<>();
+  private final List<StoreReopener> reopeners = new ArrayList<>();
   private final StoreMemory memory = StoreMemory.of(64 << 20);
   private final RealEnvironment environment =
-      RealEnvironment.inMemory(0, bug -> ends.add(bug.toString()));
+      RealEnvironment.inMemory(0, bug -> stopReasons.add(bug.toString()));
   private Database database;
   private volatile boolean ended;
 
@@ -54,22 +57,24 @@ class ReopeningUnderLoadTest {
   void open() throws Exception {
     Zones zones = new Zones(Map.of(1, "a", 2, "b", 3, "c"));
     Telemetry telemetry = new Telemetry();
-    LocalNode.Shared shared =
-        new LocalNode.Shared(
+    EmbeddedNode.Shared shared =
+        new EmbeddedNode.Shared(
             "local",
             zones,
             StorageOptions.DEFAULT,
             memory,
             new LocalExchange<>(),
             telemetry,
-            bug -> ends.add(bug.toString()));
+            bug -> stopReasons.add(bug.toString()));
     for (int number = 1; number <= ZONES; number++) {
-      Path home = Files.createDirectory(folder.resolve("zone-" + number));
-      LocalNode local = new LocalNode(shared, number, new DamagedDirectory(home, ZONES, ends::add));
-      Reopening reopening = new Reopening(nodes, number - 1, local::reopen, ends::add);
+      Path home = Files.createDirectory(directory.resolve("zone-" + number));
+      EmbeddedNode local =
+          new EmbeddedNode(shared, number, new Quarantine(home, ZONES, stopReasons::add));
+      StoreReopener reopener =
+          new StoreReopener(nodes, number - 1, local::reopen, stopReasons::add);
       locals.add(local);
-      reopenings.add(reopening);
-      nodes.add(local.open(reopening::stopped));
+      reopeners.add(reopener);
+      nodes.add(local.open(reopener::onStoreStopped));
     }
     database =
         Database.over(
@@ -87,10 +92,10 @@ class ReopeningUnderLoadTest {
 
   @AfterEach
   void close() throws Exception {
-    reopenings.forEach(Reopening::close);
+    reopeners.forEach(StoreReopener::close);
     database.close();
     environment.close();
-    locals.forEach(LocalNode::close);
+    locals.forEach(EmbeddedNode::close);
     memory.close();
   }
 
@@ -103,7 +108,7 @@ class ReopeningUnderLoadTest {
 
   @Test
   @Tag("slow")
-  void whatWasAcknowledgedIsReadWhoeverWasOpenedAnew() throws Exception {
+  void acknowledgedWritesSurviveReopening() throws Exception {
     call(
         "CreateTable",
         """
@@ -125,19 +130,19 @@ class ReopeningUnderLoadTest {
             }
           });
     }
-    for (int round = 0; round < ROUNDS && ends.isEmpty(); round++) {
-      int place = round % ZONES;
-      StorageNode former = nodes.get(place);
-      reopenings
-          .get(place)
-          .stopped(new StoppedStoreException("flush failed: x.sst: Too many open files"));
-      while (nodes.get(place) == former && ends.isEmpty()) {
+    for (int round = 0; round < ROUNDS && stopReasons.isEmpty(); round++) {
+      int index = round % ZONES;
+      StorageNode previous = nodes.get(index);
+      reopeners
+          .get(index)
+          .onStoreStopped(new StoppedStoreException("flush failed: x.sst: Too many open files"));
+      while (nodes.get(index) == previous && stopReasons.isEmpty()) {
         environment.tasks().pause(Duration.ofMillis(10));
       }
       environment.tasks().pause(Duration.ofSeconds(3));
     }
     ended = true;
-    assertThat(ends).isEmpty();
+    assertThat(stopReasons).isEmpty();
     for (CompletableFuture<Long> client : clients) {
       assertThat(client.get(60, TimeUnit.SECONDS)).isPositive();
     }
@@ -156,11 +161,11 @@ class ReopeningUnderLoadTest {
       String get =
           "{\"TableName\":\"tab\",\"ConsistentRead\":true,\"Key\":{\"k\":{\"S\":\"%s\"}}}"
               .formatted(key);
-      String answer = call("GetItem", get);
-      if (!answer.contains("__type")) {
-        Matcher value = VALUE.matcher(answer);
+      String response = call("GetItem", get);
+      if (!response.contains("__type")) {
+        Matcher value = VALUE.matcher(response);
         long read = value.find() ? Long.parseLong(value.group(1)) : 0;
-        assertThat(read).as(answer).isBetween(acknowledged, next);
+        assertThat(read).as(response).isBetween(acknowledged, next);
       }
     }
     return acknowledged;

@@ -2,8 +2,8 @@ package dev.evenkeel.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.cli.Program;
-import dev.evenkeel.cli.Surroundings;
+import dev.evenkeel.tools.cli.RootCommand;
+import dev.evenkeel.tools.cli.shell.CommandContext;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.HashMap;
@@ -19,10 +19,10 @@ final class Shell {
   int run(String... command) {
     out.reset();
     err.reset();
-    Surroundings surroundings =
-        new Surroundings(
+    CommandContext context =
+        new CommandContext(
             variables, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
-    return Program.run(command, new NodeLauncher(), surroundings);
+    return RootCommand.run(command, new NodeLauncher(), context);
   }
 
   String out() {

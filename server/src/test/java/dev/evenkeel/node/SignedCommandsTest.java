@@ -2,8 +2,8 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.Settings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,10 +13,10 @@ class SignedCommandsTest {
   private final Shell shell = new Shell();
 
   @Test
-  void aServerWithAccessKeysAnswersWhoHasOne(@TempDir Path folder) throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, folder, false, "eu-1", 1);
+  void serverAcceptsOnlyCorrectlySignedRequests(@TempDir Path directory) throws Exception {
+    Settings settings = new Settings("127.0.0.1", 0, directory, false, "eu-1", 1);
     new NodeLauncher().start(settings, _ -> {}).close();
-    assertThat(shell.run("keys", "add", "--data-dir", folder.toString())).isZero();
+    assertThat(shell.run("keys", "add", "--data-dir", directory.toString())).isZero();
     shell
         .out()
         .lines()
@@ -32,7 +32,8 @@ class SignedCommandsTest {
       assertThat(shell.run("tables", "--region", "eu-2")).isEqualTo(1);
       assertThat(shell.err())
           .isEqualTo(
-              "evenkeel: Credential should be scoped to a valid region, not 'eu-2'. Pass the server's" + " region with --region.\n");
+              "evenkeel: Credential should be scoped to a valid region, not 'eu-2'. Pass the server's"
+                  + " region with --region.\n");
       shell.variables.put("AWS_SECRET_ACCESS_KEY", "other");
       assertThat(shell.run("tables")).isEqualTo(1);
       assertThat(shell.err()).contains("signature").hasLineCount(1);

@@ -2,12 +2,12 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cli.ArchiveLimits;
-import dev.evenkeel.cli.ArchivePlace;
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.RegionMember;
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.config.ArchiveLimits;
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -37,10 +37,10 @@ import org.junit.jupiter.api.io.TempDir;
 class StartingNodeTest {
   private static final long POLL_NANOS = 20_000_000;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final HttpClient client = HttpClient.newHttpClient();
   private final List<Runnable> stops = new CopyOnWriteArrayList<>();
-  private final SortedMap<Integer, RegionMember.Peer> peers = new TreeMap<>();
+  private final SortedMap<Integer, MemberSettings.Peer> peers = new TreeMap<>();
   private final int port;
 
   StartingNodeTest() throws IOException {
@@ -51,7 +51,7 @@ class StartingNodeTest {
     port = free.getFirst().getLocalPort();
     for (int node = 1; node <= 3; node++) {
       peers.put(
-          node, new RegionMember.Peer("zone" + node, "127.0.0.1", free.get(node).getLocalPort()));
+          node, new MemberSettings.Peer("zone" + node, "127.0.0.1", free.get(node).getLocalPort()));
     }
     for (ServerSocket socket : free) {
       socket.close();
@@ -69,7 +69,7 @@ class StartingNodeTest {
         new Settings(
             "127.0.0.1",
             node == 1 ? port : 0,
-            folder.resolve("node-" + node),
+            directory.resolve("node-" + node),
             false,
             "local",
             1,
@@ -78,10 +78,10 @@ class StartingNodeTest {
             0,
             Settings.COPIED_PER_SECOND,
             CapacityMode.AS_FOUNDED,
-            new ArchivePlace.Memory(),
+            new ArchiveLocation.Memory(),
             ArchiveLimits.DEFAULT,
             null,
-            new RegionMember(node, peers, List.of(), null));
+            new MemberSettings(node, peers, List.of(), null));
     FutureTask<Launcher.Running> started =
         new FutureTask<>(() -> new NodeLauncher().start(settings, stops::add));
     Thread.ofPlatform().start(started);

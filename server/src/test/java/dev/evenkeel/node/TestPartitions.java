@@ -16,7 +16,7 @@ public final class TestPartitions {
   }
 
   /// Returns the configured partition count or, if none is set, randomly picks one or several.
-  public static int drawn(RandomGenerator random) {
+  public static int pick(RandomGenerator random) {
     return COUNT > 0 ? COUNT : random.nextBoolean() ? SEVERAL : 1;
   }
 }

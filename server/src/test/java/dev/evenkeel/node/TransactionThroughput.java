@@ -2,11 +2,11 @@ package dev.evenkeel.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.runtime.RealEnvironment;
-import dev.evenkeel.storage.MemoryItemStore;
-import dev.evenkeel.storagenode.StorageOptions;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.LogOptions;
+import dev.evenkeel.engine.storage.MemoryItemStore;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -114,22 +114,22 @@ final class TransactionThroughput {
 
   private double rate(String operation, LongFunction<String> body, int items)
       throws InterruptedException {
-    Semaphore room = new Semaphore(IN_FLIGHT);
+    Semaphore permits = new Semaphore(IN_FLIGHT);
     AtomicLong done = new AtomicLong();
     AtomicLong failed = new AtomicLong();
     long begin = System.nanoTime();
     long n = 0;
     while (System.nanoTime() - begin < nanos) {
-      room.acquire();
+      permits.acquire();
       call(
           operation,
           body.apply(n++),
-          good -> {
-            (good ? done : failed).incrementAndGet();
-            room.release();
+          succeeded -> {
+            (succeeded ? done : failed).incrementAndGet();
+            permits.release();
           });
     }
-    room.acquire(IN_FLIGHT);
+    permits.acquire(IN_FLIGHT);
     double seconds = (System.nanoTime() - begin) / 1e9;
     if (failed.get() > 0) {
       System.out.println(operation + ": " + failed + " failed");
@@ -138,9 +138,9 @@ final class TransactionThroughput {
   }
 
   private boolean call(String operation, String body) {
-    CompletableFuture<Boolean> good = new CompletableFuture<>();
-    call(operation, body, good::complete);
-    return good.join();
+    CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
+    call(operation, body, succeeded::complete);
+    return succeeded.join();
   }
 
   private void call(String operation, String body, Consumer<Boolean> done) {

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.Program;
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.cli.Surroundings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.tools.cli.RootCommand;
+import dev.evenkeel.tools.cli.server.Launcher;
+import dev.evenkeel.tools.cli.shell.CommandContext;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class TransferTest {
 
   private static Launcher.Running node;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private byte[] in = {};
@@ -56,7 +56,7 @@ class TransferTest {
   }
 
   @BeforeEach
-  void makeTable() {
+  void createTable() {
     run("drop", "places", "--yes");
     assertThat(run("create", "places", "country", "city")).isZero();
   }
@@ -64,19 +64,19 @@ class TransferTest {
   private int run(String... command) {
     out.reset();
     err.reset();
-    Surroundings surroundings =
-        new Surroundings(
+    CommandContext context =
+        new CommandContext(
             Map.of("AWS_ENDPOINT_URL_DYNAMODB", "http://127.0.0.1:" + node.address().getPort()),
             new ByteArrayInputStream(in),
             new PrintStream(out, true, UTF_8),
             new PrintStream(err, true, UTF_8),
             false,
             false);
-    return Program.run(command, new NodeLauncher(), surroundings);
+    return RootCommand.run(command, new NodeLauncher(), context);
   }
 
   private Path file(String name, String text, Charset encoding) throws IOException {
-    return Files.write(folder.resolve(name), text.getBytes(encoding));
+    return Files.write(directory.resolve(name), text.getBytes(encoding));
   }
 
   /// Imports a file and returns the table's items, sorted.
@@ -88,13 +88,13 @@ class TransferTest {
   }
 
   private List<String> items() {
-    String said = err.toString(UTF_8);
+    String previousErrors = err.toString(UTF_8);
     assertThat(run("export", "places")).isZero();
-    err.writeBytes(said.getBytes(UTF_8));
+    err.writeBytes(previousErrors.getBytes(UTF_8));
     return out.toString(UTF_8).replace('"', '\'').lines().sorted().toList();
   }
 
-  private String said() {
+  private String errors() {
     return err.toString(UTF_8);
   }
 
@@ -111,9 +111,9 @@ class TransferTest {
         "gzip",
         "empty"
       })
-  void aSpreadsheetsFileIsReadHoweverItWasSaved(String way) throws IOException {
+  void importsSpreadsheetCsvVariants(String variant) throws IOException {
     Path file =
-        switch (way) {
+        switch (variant) {
           case "utf-16" -> file("a.csv", CSV, UTF_16);
           case "windows-1252" -> file("a.csv", CSV, Charset.forName("windows-1252"));
           case "mark" -> file("a.csv", "\uFEFF" + CSV, UTF_8);
@@ -125,7 +125,7 @@ class TransferTest {
           case "capitals" -> file("a.csv", CSV.replace("country;city", "Country;CITY"), UTF_8);
           case "spaced" -> file("a.csv", CSV.replace(";", "; "), UTF_8);
           case "gzip" -> {
-            Path packed = folder.resolve("a.csv.gz");
+            Path packed = directory.resolve("a.csv.gz");
             try (GZIPOutputStream to = new GZIPOutputStream(Files.newOutputStream(packed))) {
               to.write(CSV.getBytes(UTF_8));
             }
@@ -137,14 +137,18 @@ class TransferTest {
         .containsExactly(
             "{'city':'Porto','country':'PT','people':231962,'price':'2,75','zip':'04000'}",
             "{'city':'Évora','country':'PT','opened':'01/02/2024','people':53591,'price':'1,50','zip':'07000'}");
-    assertThat(said()).contains("people is number").contains("price is imported as text because its numbers contain commas");
+    assertThat(errors())
+        .contains("people is number")
+        .contains("price is imported as text because its numbers contain commas");
   }
 
   @Test
-  void whatCanBeTwoThingsIsAskedFor() throws IOException {
+  void rejectsAmbiguousNumber() throws IOException {
     Path file = file("a.csv", "country;city;people\nPT;Porto;231.962\n", UTF_8);
     assertThat(run("import", "places", file.toString())).isEqualTo(2);
-    assertThat(said()).contains("line 2: ambiguous number '231.962' in column 'people'").contains("--decimal comma");
+    assertThat(errors())
+        .contains("line 2: ambiguous number '231.962' in column 'people'")
+        .contains("--decimal comma");
     assertThat(imported(file, "--decimal", "comma"))
         .containsExactly("{'city':'Porto','country':'PT','people':231962}");
     assertThat(imported(file, "--decimal", "point"))
@@ -154,48 +158,49 @@ class TransferTest {
   }
 
   @Test
-  void oneOddCellAmongNumbersIsNamed() throws IOException {
+  void reportsNonNumericCellInNumericColumn() throws IOException {
     String text = "country,city,n,m\nPT,A,1,\"1,234.5\"\nPT,B,n/a,2\nPT,C,3,3\n";
     Path file = file("a.csv", text, UTF_8);
     assertThat(imported(file, "--decimal", "point"))
         .contains("{'city':'A','country':'PT','m':1234.5,'n':'1'}");
-    assertThat(said()).contains("n is imported as text because line 3 has 'n/a', which is not a number");
+    assertThat(errors())
+        .contains("n is imported as text because line 3 has 'n/a', which is not a number");
     assertThat(run("import", "places", file.toString(), "--types", "n=number")).isEqualTo(6);
-    assertThat(said()).contains("line 3: invalid value 'n/a' in column 'n': expected number");
+    assertThat(errors()).contains("line 3: invalid value 'n/a' in column 'n': expected number");
   }
 
   @Test
-  void aFileWithoutTheKeyIsRefusedWithItsLine() throws IOException {
+  void rejectsFileWithoutKeyColumns() throws IOException {
     Path file = file("a.csv", "Places\nland,city\nPT,Porto\n", UTF_8);
     assertThat(run("import", "places", file.toString())).isEqualTo(2);
-    assertThat(said())
+    assertThat(errors())
         .isEqualTo(
             "evenkeel: no header row names the key of table 'places' (country, city);"
                 + " the file starts with: Places\n");
   }
 
   @Test
-  void refusedRowsGoIntoAFileThatCanBePutRight() throws IOException {
+  void rejectedRowsCanBeFixedAndReimported() throws IOException {
     Path file =
         file("a.csv", "country,city,people\nPT,Porto,1\n,Faro,2\nPT,Vila,3,4\nPT,Porto,5\n", UTF_8);
     assertThat(run("import", "places", file.toString(), "--json")).isEqualTo(6);
     assertThat(out.toString(UTF_8))
         .startsWith("{\"items\":4,\"refused\":2,\"repeated\":1,\"file\":\"");
-    assertThat(said())
+    assertThat(errors())
         .contains("line 3: key attribute 'country' is missing")
         .contains("line 4: the row has 4 cells but the header has 3")
         .contains("1 replaced an earlier item with the same key")
         .contains("2 of 4 were rejected");
     assertThat(items()).containsExactly("{'city':'Porto','country':'PT','people':5}");
-    Path refused = folder.resolve("a.refused.csv");
-    assertThat(Files.readString(refused).replace("\uFEFF", "").lines())
+    Path rejected = directory.resolve("a.refused.csv");
+    assertThat(Files.readString(rejected).replace("\uFEFF", "").lines())
         .containsExactly(
             "(refused because),country,city,people",
             "line 3: key attribute 'country' is missing,,Faro,2",
             "line 4: the row has 4 cells but the header has 3,PT,Vila,3,4");
     Files.writeString(
-        refused, Files.readString(refused).replace(",,Faro", ",PT,Faro").replace("3,4", "3"));
-    assertThat(imported(refused)).hasSize(3).contains("{'city':'Faro','country':'PT','people':2}");
+        rejected, Files.readString(rejected).replace(",,Faro", ",PT,Faro").replace("3,4", "3"));
+    assertThat(imported(rejected)).hasSize(3).contains("{'city':'Faro','country':'PT','people':2}");
   }
 
   @Test
@@ -215,17 +220,17 @@ class TransferTest {
                 + faro
                 + "],\n  \"Count\": 2,\n  \"ScannedCount\": 2\n}",
             porto.replace(",", ",\n") + "\n" + faro)) {
-      makeTable();
+      createTable();
       assertThat(imported(file("a.json", text, UTF_8))).as(text).isEqualTo(expected);
     }
-    makeTable();
+    createTable();
     in = (porto + "\n" + faro).getBytes(UTF_8);
     assertThat(run("import", "places", "-")).isZero();
     assertThat(items()).isEqualTo(expected);
   }
 
   @Test
-  void aBadLineOfJsonCostsOnlyItself() throws IOException {
+  void invalidJsonLineDoesNotStopImport() throws IOException {
     String good = "{\"country\":\"PT\",\"city\":\"Porto\"}\n";
     Path file =
         file(
@@ -234,7 +239,7 @@ class TransferTest {
             UTF_8);
     assertThat(run("import", "places", file.toString())).isEqualTo(6);
     assertThat(items()).hasSize(1);
-    assertThat(folder.resolve("a.refused.jsonl"))
+    assertThat(directory.resolve("a.refused.jsonl"))
         .content()
         .contains("# line 1: invalid JSON: trailing comma before }")
         .endsWith(
@@ -243,7 +248,7 @@ class TransferTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a.csv", "a.json", "a.jsonl", "a.dynamodb"})
-  void everyValueComesBackFromEveryFormat(String name) throws IOException {
+  void everyFormatRoundTrips(String name) throws IOException {
     String items =
         """
         {"country":"1","city":"=1+1","n":1,"mixed":1,"digits":"12","s":{"SS":["a","b"]},"b":{"B":"aGk="}}
@@ -253,10 +258,10 @@ class TransferTest {
         """;
     List<String> before = imported(file("first.jsonl", items, UTF_8));
     assertThat(before).hasSize(4);
-    Path file = folder.resolve(name);
+    Path file = directory.resolve(name);
     String format = name.substring(2);
-    assertThat(run("export", "places", file.toString(), "--format", format)).as(said()).isZero();
-    makeTable();
+    assertThat(run("export", "places", file.toString(), "--format", format)).as(errors()).isZero();
+    createTable();
     assertThat(imported(file)).isEqualTo(before);
   }
 
@@ -264,16 +269,16 @@ class TransferTest {
   void aCsvFileOpensInASpreadsheetAsText() throws IOException {
     imported(
         file("a.jsonl", "{\"country\":\"PT\",\"city\":\"=1+1\",\"zip\":\"4000\",\"n\":2}", UTF_8));
-    Path file = folder.resolve("b.csv");
+    Path file = directory.resolve("b.csv");
     assertThat(run("export", "places", file.toString())).isZero();
     assertThat(file).content().isEqualTo("\uFEFFcountry,city,n,zip\r\nPT,'=1+1,2,'4000\r\n");
   }
 
   @Test
   void aTableWithoutItemsIsAnEmptyFile() throws IOException {
-    assertThat(run("export", "places", folder.resolve("a.json").toString())).isZero();
-    assertThat(folder.resolve("a.json")).content().isEqualTo("[\n]\n");
+    assertThat(run("export", "places", directory.resolve("a.json").toString())).isZero();
+    assertThat(directory.resolve("a.json")).content().isEqualTo("[\n]\n");
     assertThat(run("import", "places", file("b.csv", "", UTF_8).toString())).isEqualTo(2);
-    assertThat(said()).isEqualTo("evenkeel: the file is empty\n");
+    assertThat(errors()).isEqualTo("evenkeel: the file is empty\n");
   }
 }

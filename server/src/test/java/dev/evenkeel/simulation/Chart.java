@@ -34,7 +34,7 @@ public final class Chart {
   private record Line(String name, double[] values) {}
 
   private record Panel(String name, Axis axis, List<Line> lines) {
-    double most() {
+    double max() {
       return lines.stream().flatMapToDouble(line -> Arrays.stream(line.values)).max().orElse(1);
     }
   }
@@ -81,7 +81,7 @@ public final class Chart {
 
   private void draw(Panel panel, int top, StringBuilder svg) {
     int width = WIDTH - LEFT - RIGHT;
-    double most = round(panel.most());
+    double max = round(panel.max());
     double length = panel.axis.length();
     svg.append(text("<text x=\"%d\" y=\"%d\">%s</text>%n", LEFT, top - 8, panel.name));
     for (int part = 0; part <= 4; part++) {
@@ -90,7 +90,7 @@ public final class Chart {
           text(
               "<path d=\"M%d %.1fh%d\" stroke=\"#ddd\"/><text x=\"%d\" y=\"%.1f\" "
                   + "text-anchor=\"end\">%s</text>%n",
-              LEFT, y, width, LEFT - 6, y + 4, figure(most * part / 4)));
+              LEFT, y, width, LEFT - 6, y + 4, formatTick(max * part / 4)));
     }
     panel
         .axis
@@ -110,7 +110,7 @@ public final class Chart {
       StringBuilder path = new StringBuilder();
       for (int at = 0; at < line.values.length; at++) {
         double x = LEFT + width * (at + 0.5) * panel.axis.step() / length;
-        double y = top + PANEL - PANEL * line.values[at] / most;
+        double y = top + PANEL - PANEL * line.values[at] / max;
         path.append(text("%s%.1f %.1f", at == 0 ? "M" : "L", x, y));
       }
       svg.append(
@@ -143,7 +143,7 @@ public final class Chart {
     return 10 * power;
   }
 
-  private static String figure(double value) {
+  private static String formatTick(double value) {
     return value == Math.rint(value) || value >= 10 ? text("%,.0f", value) : text("%.2f", value);
   }
 

@@ -10,13 +10,13 @@ public final class DiskFaults {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final RandomGenerator random;
-  private final Map<Operation, Double> chances = new EnumMap<>(Operation.class);
+  private final Map<Operation, Double> probabilities = new EnumMap<>(Operation.class);
   private final Map<Operation, Integer> next = new EnumMap<>(Operation.class);
   private final Map<Operation, Integer> failed = new EnumMap<>(Operation.class);
   private long capacityBytes = Long.MAX_VALUE;
   private long operations;
   private long powerLossAt = NEVER;
-  private int refusedForSpace;
+  private int outOfSpaceFailures;
   private boolean off;
 
   /// The kinds of operation that can fail.
@@ -39,8 +39,8 @@ public final class DiskFaults {
   }
 
   /// Sets the probability that an operation of this kind fails.
-  public void chance(Operation operation, double chance) {
-    chances.put(operation, chance);
+  public void failureProbability(Operation operation, double probability) {
+    probabilities.put(operation, probability);
   }
 
   /// Limits the total size of all files.
@@ -67,33 +67,33 @@ public final class DiskFaults {
 
   /// Returns the total number of failed operations, including those that ran out of space.
   int failures() {
-    return failed.values().stream().mapToInt(Integer::intValue).sum() + refusedForSpace;
+    return failed.values().stream().mapToInt(Integer::intValue).sum() + outOfSpaceFailures;
   }
 
   /// Whether the files may grow by the given amount. Counts a failure if not.
-  boolean hasRoom(long growth, long used) {
+  boolean hasSpace(long growth, long used) {
     if (growth <= capacityBytes - used) {
       return true;
     }
-    refusedForSpace++;
+    outOfSpaceFailures++;
     return false;
   }
 
   long freeBytes(long used) {
     if (used > capacityBytes || capacityBytes < Long.MAX_VALUE) {
-      refusedForSpace++;
+      outOfSpaceFailures++;
     }
     return Math.max(0, capacityBytes - used);
   }
 
   /// Cancels the failures scheduled with [#failNext].
-  public void forgive() {
+  public void cancelScheduledFailures() {
     next.clear();
   }
 
   /// Stops injecting faults. The capacity limit stays in place.
   public void heal() {
-    chances.clear();
+    probabilities.clear();
     next.clear();
     powerLossAt = NEVER;
   }
@@ -129,7 +129,7 @@ public final class DiskFaults {
     int due = next.getOrDefault(operation, 0);
     if (due > 0) {
       next.put(operation, due - 1);
-    } else if (random.nextDouble() >= chances.getOrDefault(operation, 0.0)) {
+    } else if (random.nextDouble() >= probabilities.getOrDefault(operation, 0.0)) {
       return false;
     }
     failed.merge(operation, 1, Integer::sum);

@@ -20,8 +20,9 @@ final class FileNames {
 
   /// @param file the file that `to` refers to afterwards, or null if `to` was deleted
   private record Change(@Nullable String from, String to, @Nullable SectorFile file) {
-    boolean isIn(String folder) {
-      return folder.equals(folderOf(to)) || (from != null && folder.equals(folderOf(from)));
+    boolean isIn(String directory) {
+      return directory.equals(directoryOf(to))
+          || (from != null && directory.equals(directoryOf(from)));
     }
 
     void apply(NavigableMap<String, SectorFile> names) {
@@ -66,10 +67,10 @@ final class FileNames {
     unsynced.add(change);
   }
 
-  List<String> list(String folder) {
-    String prefix = folder.isEmpty() ? "" : folder + "/";
+  List<String> list(String directory) {
+    String prefix = directory.isEmpty() ? "" : directory + "/";
     return current.keySet().stream()
-        .filter(name -> folder.equals(folderOf(name)))
+        .filter(name -> directory.equals(directoryOf(name)))
         .map(name -> name.substring(prefix.length()))
         .toList();
   }
@@ -78,11 +79,11 @@ final class FileNames {
     return List.copyOf(current.keySet());
   }
 
-  void sync(String folder) {
+  void sync(String directory) {
     unsynced.stream()
-        .filter(change -> change.isIn(folder))
+        .filter(change -> change.isIn(directory))
         .forEach(change -> change.apply(durable));
-    unsynced.removeIf(change -> change.isIn(folder));
+    unsynced.removeIf(change -> change.isIn(directory));
   }
 
   void crash(CrashLoss loss, RandomGenerator random) {
@@ -112,7 +113,7 @@ final class FileNames {
     return copy;
   }
 
-  private static String folderOf(String name) {
+  private static String directoryOf(String name) {
     int slash = name.lastIndexOf('/');
     return slash < 0 ? "" : name.substring(0, slash);
   }

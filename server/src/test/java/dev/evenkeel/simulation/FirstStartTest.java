@@ -3,13 +3,13 @@ package dev.evenkeel.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.environment.Environment;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.node.Database;
-import dev.evenkeel.storage.ItemStore;
-import dev.evenkeel.storagenode.NodeFile;
-import dev.evenkeel.storagenode.StorageOptions;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.Log;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.NodeFile;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Duration;
@@ -59,14 +59,14 @@ class FirstStartTest {
 
     /// Starts the node and returns whether it began to serve. A node that crashed is left down.
     boolean starts() {
-      int lives = node.lives() + 1;
+      int incarnations = node.incarnations() + 1;
       boolean[] down = new boolean[1];
       node.whenDown(() -> down[0] = true);
       node.start();
-      assertThat(node.lives()).isEqualTo(lives);
+      assertThat(node.incarnations()).isEqualTo(incarnations);
       simulator.runUntil(
-          () -> down[0] || node.service() != null || node.refusal() != null, 10 * SECOND);
-      return !down[0] && node.refusal() == null;
+          () -> down[0] || node.service() != null || node.startError() != null, 10 * SECOND);
+      return !down[0] && node.startError() == null;
     }
 
     private boolean isMarked() {
@@ -87,7 +87,7 @@ class FirstStartTest {
 
     /// Starts the node with a power loss scheduled at the given operation. Returns whether it
     /// crashed.
-    boolean diesAt(long operation) {
+    boolean crashesAt(long operation) {
       node.disk().faults().powerLossAtOperation(operation);
       boolean dies = !starts();
       if (!dies) {
@@ -98,8 +98,8 @@ class FirstStartTest {
 
     /// Checks recovery from a crash at the given operation. Returns false if the first start has
     /// fewer operations.
-    boolean survivesDeathAt(long operation) throws IOException {
-      if (!diesAt(operation)) {
+    boolean survivesCrashAt(long operation) throws IOException {
+      if (!crashesAt(operation)) {
         return false;
       }
       if (!node.disk().files().contains(NodeFile.NAME)) {
@@ -112,22 +112,22 @@ class FirstStartTest {
         node.kill();
       }
       assertThat(starts())
-          .as("after a death at operation %d: %s", operation, node.refusal())
+          .as("after a death at operation %d: %s", operation, node.startError())
           .isTrue();
       assertThat(isMarked()).isTrue();
       node.crash();
       loseLog();
       assertThat(starts()).as("without its log").isFalse();
-      assertThat(node.refusal()).hasMessageContaining("the write-ahead log is missing");
+      assertThat(node.startError()).hasMessageContaining("the write-ahead log is missing");
       return true;
     }
   }
 
   @Test
-  void aStartAfterOneThatDiedBeginsAgain() throws IOException {
+  void initializesAgainAfterACrashedFirstStart() throws IOException {
     for (CrashLoss loss : LOSSES) {
       long operation = 1;
-      while (new Machine(operation, loss).survivesDeathAt(operation)) {
+      while (new Machine(operation, loss).survivesCrashAt(operation)) {
         operation++;
       }
       assertThat(operation).as("operations of a first start").isGreaterThan(20);
@@ -135,18 +135,18 @@ class FirstStartTest {
   }
 
   @Test
-  void twoStartsInARowMayDie() {
+  void survivesTwoCrashedStartsInARow() {
     for (long first = 1; first <= 40; first += 3) {
       for (long second = 1; second <= 40; second += 3) {
         Machine run = new Machine(first * 100 + second, CrashLoss.ARBITRARY);
-        run.diesAt(first);
+        run.crashesAt(first);
         if (!run.node.isUp()) {
-          run.diesAt(second);
+          run.crashesAt(second);
         }
         assertThat(run.node.isUp() || run.starts())
-            .as("after deaths at operations %d and %d: %s", first, second, run.node.refusal())
+            .as("after deaths at operations %d and %d: %s", first, second, run.node.startError())
             .isTrue();
-        assertThat(run.node.refusal()).isNull();
+        assertThat(run.node.startError()).isNull();
       }
     }
   }

@@ -42,9 +42,9 @@ public final class Markers {
 
   /// Returns, in order, the markers that were first synced between `min` and `max` syncs ago. Only
   /// syncs that made a new marker durable are counted.
-  public List<String> syncedAgo(int least, int most) {
+  public List<String> syncedAgo(int min, int max) {
     return durableSince.entrySet().stream()
-        .filter(entry -> syncs - entry.getValue() >= least && syncs - entry.getValue() <= most)
+        .filter(entry -> syncs - entry.getValue() >= min && syncs - entry.getValue() <= max)
         .map(entry -> text(entry.getKey()))
         .toList();
   }

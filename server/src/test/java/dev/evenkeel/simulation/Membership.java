@@ -1,9 +1,9 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.message.Roster;
-import dev.evenkeel.routing.Zones;
-import dev.evenkeel.rpc.NetworkMessenger;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.Roster;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.engine.rpc.NetworkMessenger;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -17,15 +17,16 @@ import java.util.TreeSet;
 final class Membership {
   private final int number;
   private final String zone;
-  private final Roster told;
+  private final Roster configured;
   private Roster saved = Roster.NONE;
 
   Membership(int number, String zone, Map<Integer, String> zones) {
     this.number = number;
     this.zone = zone;
-    SortedMap<Integer, Roster.Place> places = new TreeMap<>();
-    zones.forEach((node, each) -> places.put(node, new Roster.Place(each, "node-" + node, 9000)));
-    this.told = new Roster(0, places);
+    SortedMap<Integer, Roster.Location> places = new TreeMap<>();
+    zones.forEach(
+        (node, each) -> places.put(node, new Roster.Location(each, "node-" + node, 9000)));
+    this.configured = new Roster(0, places);
   }
 
   String zone() {
@@ -34,7 +35,7 @@ final class Membership {
 
   /// Returns the node list that the process starts with.
   Zones open() {
-    Zones zones = Zones.of(told, zone);
+    Zones zones = Zones.of(configured, zone);
     zones.learn(saved);
     return zones;
   }
@@ -54,9 +55,9 @@ final class Membership {
         .forEach(seed -> messenger.connect(seed.number()));
     Runnable follow =
         () -> {
-          saved = zones.said();
+          saved = zones.published();
           zones.places().keySet().stream().filter(wanted::add).forEach(messenger::connect);
-          saved.gone().stream().filter(wanted::remove).forEach(messenger::forget);
+          saved.removed().stream().filter(wanted::remove).forEach(messenger::forget);
           messenger.connected().forEach(peer -> messenger.send(peer, new NodeMessage.Nodes(saved)));
         };
     zones.onChange(follow);

@@ -13,11 +13,11 @@ final class OpenCalls {
   /// Registers a call.
   ///
   /// @return the callback for its response
-  Consumer<Answer> begin(Consumer<Answer> reply) {
+  Consumer<ClientResponse> begin(Consumer<ClientResponse> reply) {
     count++;
-    return answer -> {
+    return response -> {
       count--;
-      reply.accept(answer);
+      reply.accept(response);
     };
   }
 }

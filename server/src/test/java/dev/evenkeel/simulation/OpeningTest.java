@@ -2,11 +2,11 @@ package dev.evenkeel.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.model.Partition;
-import dev.evenkeel.paxos.Configuration;
-import dev.evenkeel.paxos.Member;
-import dev.evenkeel.storagenode.StorageNode;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +26,7 @@ class OpeningTest {
   }
 
   @Test
-  void anOpeningThatTheStoreRefusedSucceedsLater() {
+  void openSucceedsOnRetryAfterStoreFailure() {
     region.start();
     simulator.runUntil(region::serves, 10 * SECOND);
     List<Member> members =

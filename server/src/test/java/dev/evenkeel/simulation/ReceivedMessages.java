@@ -1,10 +1,10 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.message.NodeMessageCodec;
-import dev.evenkeel.rpc.MessageCodec;
-import dev.evenkeel.rpc.MessageInput;
-import dev.evenkeel.rpc.MessageOutput;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.NodeMessageCodec;
+import dev.evenkeel.engine.rpc.MessageCodec;
+import dev.evenkeel.engine.rpc.MessageInput;
+import dev.evenkeel.engine.rpc.MessageOutput;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 

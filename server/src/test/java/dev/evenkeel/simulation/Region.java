@@ -2,14 +2,14 @@ package dev.evenkeel.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.api.Response;
-import dev.evenkeel.model.ApiException;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.engine.wal.CorruptLogException;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.node.Database;
-import dev.evenkeel.storagenode.StorageOptions;
-import dev.evenkeel.telemetry.Probes;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.CorruptLogException;
-import dev.evenkeel.wal.LogOptions;
+import dev.evenkeel.platform.telemetry.Probes;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
 ///
 /// A node that goes down is restarted after a short delay. A failure to start must be explained by
 /// an injected fault.
-public final class Region implements Site {
+public final class Region implements FaultTarget {
   private static final long MILLI = 1_000_000;
   private static final long ROUND_TRIP_NANOS_MAX = 400_000;
   private static final long DOWN_NANOS_MAX = 20 * MILLI;
@@ -32,7 +32,7 @@ public final class Region implements Site {
 
   private final Simulator simulator;
   private final RandomGenerator random;
-  private long strikesUntilNanos = Long.MAX_VALUE;
+  private long faultDeadlineNanos = Long.MAX_VALUE;
   private final SimulatedNode<Database> node;
   private final Probes probes;
   private final Markers markers = new Markers(1);
@@ -48,9 +48,9 @@ public final class Region implements Site {
   /// A request that is waiting for its response.
   private final class Request {
     private final String operation;
-    private final Consumer<Answer> reply;
+    private final Consumer<ClientResponse> reply;
 
-    Request(String operation, Consumer<Answer> reply) {
+    Request(String operation, Consumer<ClientResponse> reply) {
       this.operation = operation;
       this.reply = reply;
     }
@@ -60,15 +60,16 @@ public final class Region implements Site {
         throw new AssertionError(operation + " was answered twice");
       }
       String body = new String(response.body(), 0, response.length(), UTF_8);
-      Answer.Kind kind = response.status() == 200 ? Answer.Kind.OK : Answer.Kind.ERROR;
-      deliver(new Answer(kind, response.error(), body));
+      ClientResponse.Kind kind =
+          response.status() == 200 ? ClientResponse.Kind.OK : ClientResponse.Kind.ERROR;
+      deliver(new ClientResponse(kind, response.error(), body));
     }
 
-    void deliver(Answer answer) {
+    void deliver(ClientResponse clientResponse) {
       simulator.after(
           random.nextLong(ROUND_TRIP_NANOS_MAX),
-          operation + " " + answer.kind(),
-          () -> reply.accept(answer));
+          operation + " " + clientResponse.kind(),
+          () -> reply.accept(clientResponse));
     }
   }
 
@@ -95,7 +96,7 @@ public final class Region implements Site {
             });
     node.disk().observe(bytes -> markers.synced(0, bytes));
     node.whenOpened(this::opened);
-    node.whenRefused(this::refused);
+    node.whenStartFails(this::startFailed);
     node.whenDown(this::down);
   }
 
@@ -124,12 +125,12 @@ public final class Region implements Site {
   }
 
   @Override
-  public void call(String operation, String body, Consumer<Answer> reply) {
-    Consumer<Answer> open = calls.begin(reply);
+  public void call(String operation, String body, Consumer<ClientResponse> reply) {
+    Consumer<ClientResponse> open = calls.begin(reply);
     Request request = new Request(operation, open);
     Database database = closing ? null : node.service();
     if (database == null) {
-      simulator.after(MILLI, "nobody listens", () -> open.accept(Answer.NEVER_SENT));
+      simulator.after(MILLI, "nobody listens", () -> open.accept(ClientResponse.NEVER_SENT));
       return;
     }
     inFlight.add(request);
@@ -150,7 +151,7 @@ public final class Region implements Site {
   }
 
   @Override
-  public SimulatedNode<Database> victim(RandomGenerator chance) {
+  public SimulatedNode<Database> victim(RandomGenerator generator) {
     return node;
   }
 
@@ -160,21 +161,21 @@ public final class Region implements Site {
   }
 
   @Override
-  public void strike(String name, long meanNanos, Runnable action) {
+  public void injectRepeatedly(String name, long meanNanos, Runnable action) {
     simulator.after(
         random.nextLong(2 * meanNanos),
         name,
         () -> {
-          if (!healing && simulator.nowNanos() < strikesUntilNanos) {
+          if (!healing && simulator.nowNanos() < faultDeadlineNanos) {
             action.run();
-            strike(name, meanNanos, action);
+            injectRepeatedly(name, meanNanos, action);
           }
         });
   }
 
   /// Stops injecting new faults at the given virtual time. Faults in progress run their course.
-  public void strikesUntil(long nanos) {
-    strikesUntilNanos = nanos;
+  public void injectFaultsUntil(long nanos) {
+    faultDeadlineNanos = nanos;
   }
 
   /// Whether fault injection has ended.
@@ -209,29 +210,29 @@ public final class Region implements Site {
   }
 
   @Override
-  public void restartInOrder(SimulatedNode<Database> victim) {
-    restartInOrder();
+  public void restartGracefully(SimulatedNode<Database> victim) {
+    restartGracefully();
   }
 
   /// Restarts the node gracefully: stops accepting requests, waits for those in flight and closes
   /// the database.
-  public void restartInOrder() {
+  public void restartGracefully() {
     Database database = node.service();
     if (database == null || closing) {
       return;
     }
     closing = true;
-    closeWhenIdle(database, node.lives());
+    closeWhenIdle(database, node.incarnations());
   }
 
-  private void closeWhenIdle(Database database, int life) {
-    if (life != node.lives() || !node.isUp()) {
+  private void closeWhenIdle(Database database, int incarnation) {
+    if (incarnation != node.incarnations() || !node.isUp()) {
       return;
     }
     if (inFlight.isEmpty()) {
       node.fork("close", () -> close(database));
     } else {
-      simulator.after(MILLI, "wait for requests", () -> closeWhenIdle(database, life));
+      simulator.after(MILLI, "wait for requests", () -> closeWhenIdle(database, incarnation));
     }
   }
 
@@ -283,13 +284,13 @@ public final class Region implements Site {
     whenOpened.forEach(Runnable::run);
   }
 
-  private void refused(IOException reason) {
+  private void startFailed(IOException reason) {
     if (reason instanceof CorruptLogException && damage != Damage.NONE) {
       over = true;
       hit("simulation.damaged-log-refused");
       return;
     }
-    if (reason instanceof CorruptLogException || !node.hadTrouble()) {
+    if (reason instanceof CorruptLogException || !node.hadStorageFailure()) {
       throw new AssertionError("the node refuses to start: " + reason.getMessage(), reason);
     }
     hit("simulation.start-refused-for-a-fault");
@@ -300,7 +301,7 @@ public final class Region implements Site {
     closing = false;
     List<Request> lost = List.copyOf(inFlight);
     inFlight.clear();
-    lost.forEach(request -> request.deliver(Answer.LOST));
+    lost.forEach(request -> request.deliver(ClientResponse.LOST));
     simulator.after(random.nextLong(DOWN_NANOS_MAX), "start", this::startNode);
   }
 }

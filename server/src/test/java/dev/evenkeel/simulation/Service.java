@@ -14,7 +14,7 @@ public interface Service {
   /// Calls an API operation as a client.
   ///
   /// @param reply called exactly once
-  void call(String operation, String body, Consumer<Answer> reply);
+  void call(String operation, String body, Consumer<ClientResponse> reply);
 
   /// Registers an action to run whenever operations with an unknown outcome can no longer take
   /// effect.

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.environment.Clock;
+import dev.evenkeel.platform.environment.Clock;
 import java.util.random.RandomGenerator;
 
 /// A machine's clocks. The monotonic clock has an arbitrary origin and drifts slightly, and the
@@ -19,7 +19,7 @@ public final class SimulatedClock implements Clock {
   /// The total time for which the clocks have been frozen, including the current freeze.
   private long lostNanos;
 
-  private long goesOnAtNanos;
+  private long resumesAtNanos;
 
   SimulatedClock(Simulator simulator, RandomGenerator random) {
     this.simulator = simulator;
@@ -43,13 +43,13 @@ public final class SimulatedClock implements Clock {
   }
 
   /// Freezes both clocks for the given time. They then resume from where they stopped.
-  void standStill(long nanos) {
+  void freeze(long nanos) {
     lostNanos += nanos;
-    goesOnAtNanos = simulator.nowNanos() + nanos;
+    resumesAtNanos = simulator.nowNanos() + nanos;
   }
 
   private long local(long nanos) {
-    long shown = Math.max(nanos, goesOnAtNanos) - lostNanos;
+    long shown = Math.max(nanos, resumesAtNanos) - lostNanos;
     return shown + shown / 1_000_000 * driftPpm;
   }
 }

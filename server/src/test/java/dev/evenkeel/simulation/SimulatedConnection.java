@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.environment.Network;
+import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.simulation.NetworkObserver.Fate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,7 +19,7 @@ final class SimulatedConnection implements Network.Connection {
 
   private final SimulatedNetwork network;
   private final Simulator simulator;
-  private final Life life;
+  private final Incarnation incarnation;
   private final int from;
   private final int to;
   private final Wire wire;
@@ -53,10 +53,10 @@ final class SimulatedConnection implements Network.Connection {
     }
   }
 
-  SimulatedConnection(SimulatedNetwork network, Life life, int from, int to) {
+  SimulatedConnection(SimulatedNetwork network, Incarnation incarnation, int from, int to) {
     this.network = network;
-    this.simulator = life.simulator();
-    this.life = life;
+    this.simulator = incarnation.simulator();
+    this.incarnation = incarnation;
     this.from = from;
     this.to = to;
     this.wire = network.wire(from, to);
@@ -77,8 +77,8 @@ final class SimulatedConnection implements Network.Connection {
     return other;
   }
 
-  Life life() {
-    return life;
+  Incarnation incarnation() {
+    return incarnation;
   }
 
   int from() {
@@ -90,7 +90,7 @@ final class SimulatedConnection implements Network.Connection {
   }
 
   boolean isDead() {
-    return closed || life.isOver();
+    return closed || incarnation.isOver();
   }
 
   @Override
@@ -133,7 +133,7 @@ final class SimulatedConnection implements Network.Connection {
     if (waiting.size() == 1) {
       pump();
     }
-    tellClosed(null);
+    notifyClosed(null);
   }
 
   /// Sends the queued frames, or schedules a retry.
@@ -149,7 +149,7 @@ final class SimulatedConnection implements Network.Connection {
       }
     } else if (target.isDead() && network.isPassable(from, to) && network.isPassable(to, from)) {
       waiting.clear();
-      life.after(wire.delay(0), "reset", () -> reset("connection reset by peer"));
+      incarnation.after(wire.delay(0), "reset", () -> reset("connection reset by peer"));
     } else {
       retry();
     }
@@ -165,7 +165,7 @@ final class SimulatedConnection implements Network.Connection {
       reset("connection timed out");
       return;
     }
-    life.after(retryNanos, "retransmit", this::pump);
+    incarnation.after(retryNanos, "retransmit", this::pump);
     retryNanos = Math.min(2 * retryNanos, RETRY_NANOS_MAX);
   }
 
@@ -177,7 +177,7 @@ final class SimulatedConnection implements Network.Connection {
       queuedBytes -= parcel.bytes();
       return;
     }
-    if (!spared && wire.duplicates() && network.mayComeTwice(parcel.frame)) {
+    if (!spared && wire.duplicates() && network.mayDuplicate(parcel.frame)) {
       network.observe(from, to, Fate.DUPLICATED, parcel.frame);
       target.arrive(new Parcel(copy(parcel.frame), false), at + wire.reorderNanos(), 0);
     }
@@ -202,8 +202,8 @@ final class SimulatedConnection implements Network.Connection {
       return parcel;
     }
     ByteBuffer bad = copy(parcel.frame);
-    int at = wire.place(bad.remaining());
-    bad.put(at, (byte) (bad.get(at) ^ 1 << wire.place(Byte.SIZE)));
+    int at = wire.nextInt(bad.remaining());
+    bad.put(at, (byte) (bad.get(at) ^ 1 << wire.nextInt(Byte.SIZE)));
     network.observe(from, to, Fate.CORRUPTED, bad);
     return new Parcel(bad, false);
   }
@@ -215,7 +215,7 @@ final class SimulatedConnection implements Network.Connection {
 
   /// @param bytes the amount to subtract from the sender's queue on arrival
   private void arrive(Parcel parcel, long atNanos, int bytes) {
-    life.after(
+    incarnation.after(
         atNanos - simulator.nowNanos(),
         "frame " + to + ">" + from,
         () -> {
@@ -231,7 +231,7 @@ final class SimulatedConnection implements Network.Connection {
     }
     if (parcel.last) {
       closed = true;
-      tellClosed(null);
+      notifyClosed(null);
     } else {
       network.observe(to, from, Fate.DELIVERED, parcel.frame);
       now.frame(parcel.frame);
@@ -243,17 +243,17 @@ final class SimulatedConnection implements Network.Connection {
     if (!isDead()) {
       closed = true;
       waiting.clear();
-      tellClosed(new IOException(reason));
+      notifyClosed(new IOException(reason));
     }
   }
 
   /// Notifies the listener asynchronously, so that a caller of `close` or `send` is never
   /// re-entered.
-  private void tellClosed(@Nullable IOException reason) {
+  private void notifyClosed(@Nullable IOException reason) {
     Network.ConnectionListener last = listener;
     listener = null;
     if (last != null) {
-      life.after(0, "closed", () -> last.closed(reason));
+      incarnation.after(0, "closed", () -> last.closed(reason));
     }
   }
 }

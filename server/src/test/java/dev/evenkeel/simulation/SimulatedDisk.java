@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.environment.Disk;
+import dev.evenkeel.platform.environment.Disk;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A disk that loses unsynced data, in 512-byte sectors.
 ///
-/// Bytes become durable only when a sync completes, and names only through [#syncFolder]. As on
+/// Bytes become durable only when a sync completes, and names only through [#syncDirectory]. As on
 /// ext4, XFS and btrfs, a failed sync marks its sectors clean in the page cache and never writes
 /// them again. [#crash] simulates a power loss and [#kill] a process crash. Both invalidate all
 /// open files, and using one afterwards is a bug in the test.
@@ -27,7 +27,7 @@ public final class SimulatedDisk implements Disk {
   private FileNames names = new FileNames();
 
   /// The incarnation of the process, incremented on every crash, kill or wipe.
-  private int life;
+  private int incarnation;
 
   /// Decides when a sync completes.
   @FunctionalInterface
@@ -58,7 +58,7 @@ public final class SimulatedDisk implements Disk {
 
   /// Simulates a power loss. `loss` determines what happens to unsynced data.
   public void crash(CrashLoss loss) {
-    life++;
+    incarnation++;
     faults.poweredUp();
     names.files().forEach(file -> file.crash(loss, random));
     names.crash(loss, random);
@@ -66,14 +66,14 @@ public final class SimulatedDisk implements Disk {
 
   /// Simulates a process crash. Written data survives in the page cache, whether synced or not.
   public void kill() {
-    life++;
+    incarnation++;
     faults.poweredUp();
     names.files().forEach(file -> file.evictLost(random));
   }
 
   /// Erases everything, as if the disk had been replaced.
   void wipe() {
-    life++;
+    incarnation++;
     names = new FileNames();
   }
 
@@ -96,8 +96,8 @@ public final class SimulatedDisk implements Disk {
   }
 
   /// Limits the capacity so that only the given number of bytes remain free.
-  public void fillUpTo(long room) {
-    faults.capacityBytes(names.bytes() + room);
+  public void fillUpTo(long freeBytes) {
+    faults.capacityBytes(names.bytes() + freeBytes);
   }
 
   /// Returns a file's contents as the process would read them. Does not count as an operation and
@@ -117,14 +117,14 @@ public final class SimulatedDisk implements Disk {
   /// Durable on return, as in the real environment. Directories exist here only as prefixes of file
   /// names.
   @Override
-  public void createFolder(String folder) {
+  public void createDirectory(String directory) {
     faults.count();
   }
 
   @Override
-  public List<String> list(String folder) {
+  public List<String> list(String directory) {
     faults.count();
-    return names.list(folder);
+    return names.list(directory);
   }
 
   @Override
@@ -141,7 +141,7 @@ public final class SimulatedDisk implements Disk {
       file = new SectorFile();
       names.create(name, file);
     }
-    return new OpenFile(name, file, life);
+    return new OpenFile(name, file, incarnation);
   }
 
   @Override
@@ -157,9 +157,9 @@ public final class SimulatedDisk implements Disk {
   }
 
   @Override
-  public void syncFolder(String folder) throws IOException {
-    faults.before(DiskFaults.Operation.SYNC_FOLDER, folder);
-    names.sync(folder);
+  public void syncDirectory(String directory) throws IOException {
+    faults.before(DiskFaults.Operation.SYNC_FOLDER, directory);
+    names.sync(directory);
   }
 
   @Override
@@ -207,7 +207,7 @@ public final class SimulatedDisk implements Disk {
       requireOpen();
       faults.count();
       long growth = Math.max(0, position + from.remaining() - file.size());
-      if (growth > 0 && !faults.hasRoom(growth, names.bytes())) {
+      if (growth > 0 && !faults.hasSpace(growth, names.bytes())) {
         throw new IOException("write of " + name + ": No space left on device");
       }
       if (faults.fails(DiskFaults.Operation.WRITE)) {
@@ -223,7 +223,7 @@ public final class SimulatedDisk implements Disk {
       faults.count();
       SectorFile.Sync sync = file.beginSync();
       completion.complete(() -> {
-        if (openedIn == life) {
+        if (openedIn == incarnation) {
           done.accept(end(sync));
         }
       });
@@ -245,7 +245,7 @@ public final class SimulatedDisk implements Disk {
     }
 
     private void requireOpen() {
-      if (closed || openedIn != life) {
+      if (closed || openedIn != incarnation) {
         throw new IllegalStateException(
             name + (closed ? " is closed" : " was opened by a process that is dead"));
       }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.environment.Disk;
+import dev.evenkeel.platform.environment.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -22,7 +22,7 @@ class SimulatedDiskTest {
   private final SimulatedDisk disk = SimulatedDisk.inline(1);
 
   @Test
-  void whatWasNotSyncedIsGoneAfterACrash() throws IOException {
+  void crashLosesUnsyncedData() throws IOException {
     Disk.File file = created("f");
     write(file, 0, "old");
     sync(file);
@@ -33,7 +33,7 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void aProcessThatDiesLeavesThePageCache() throws IOException {
+  void killKeepsThePageCache() throws IOException {
     write(created("f"), 0, "new");
     disk.kill();
     assertThat(text("f")).isEqualTo("new");
@@ -42,7 +42,7 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void aNameIsGoneUnlessItsFolderWasSynced() throws IOException {
+  void nameIsLostUnlessItsDirectoryWasSynced() throws IOException {
     created("a/g");
     sync(disk.open("a/f"));
     disk.rename("a/g", "a/h");
@@ -66,13 +66,13 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void aFailedSyncLosesItsSectorsAndTakesThemForClean() throws IOException {
+  void failedSyncLosesSectorsAndMarksThemClean() throws IOException {
     Disk.File file = created("f");
     write(file, 0, "x".repeat(64 * 512));
     disk.faults().failNext(DiskFaults.Operation.SYNC);
-    assertThat(problemOfSync(file)).hasMessageContaining("Input/output error");
+    assertThat(syncError(file)).hasMessageContaining("Input/output error");
     assertThat(text("f")).doesNotContain("\0");
-    assertThat(problemOfSync(file)).isNull();
+    assertThat(syncError(file)).isNull();
     disk.crash(CrashLoss.EVERYTHING);
     assertThat(text("f")).contains("\0").contains("x");
   }
@@ -82,7 +82,7 @@ class SimulatedDiskTest {
     Queue<Runnable> pending = new ArrayDeque<>();
     SimulatedDisk late = new SimulatedDisk(new SplittableRandom(1), pending::add);
     Disk.File file = late.open("f");
-    late.syncFolder("");
+    late.syncDirectory("");
     write(file, 0, "before");
     List<String> ended = new ArrayList<>();
     file.sync(problem -> ended.add("sync"));
@@ -120,7 +120,7 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void aFullDiskRefusesGrowthAndTakesOverwrites() throws IOException {
+  void fullDiskRejectsGrowthButAllowsOverwrites() throws IOException {
     Disk.File file = created("f");
     write(file, 0, "12345678");
     disk.faults().capacityBytes(10);
@@ -145,7 +145,7 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void aFlippedBitIsThereAfterACrashToo() throws IOException {
+  void flippedBitSurvivesACrash() throws IOException {
     Disk.File file = created("f");
     write(file, 0, "a".repeat(600));
     sync(file);
@@ -180,7 +180,7 @@ class SimulatedDiskTest {
   private Disk.File created(String name) throws IOException {
     Disk.File file = disk.open(name);
     int slash = name.lastIndexOf('/');
-    disk.syncFolder(slash < 0 ? "" : name.substring(0, slash));
+    disk.syncDirectory(slash < 0 ? "" : name.substring(0, slash));
     return file;
   }
 
@@ -189,10 +189,10 @@ class SimulatedDiskTest {
   }
 
   private static void sync(Disk.File file) {
-    assertThat(problemOfSync(file)).isNull();
+    assertThat(syncError(file)).isNull();
   }
 
-  private static @Nullable IOException problemOfSync(Disk.File file) {
+  private static @Nullable IOException syncError(Disk.File file) {
     List<@Nullable IOException> problems = new ArrayList<>();
     file.sync(problems::add);
     return problems.getFirst();

@@ -1,11 +1,11 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.environment.Clock;
-import dev.evenkeel.environment.Disk;
-import dev.evenkeel.environment.Entropy;
-import dev.evenkeel.environment.Environment;
-import dev.evenkeel.environment.Network;
-import dev.evenkeel.environment.Tasks;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Disk;
+import dev.evenkeel.platform.environment.Entropy;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.Network;
+import dev.evenkeel.platform.environment.Tasks;
 import java.util.function.LongSupplier;
 
 /// The environment of one incarnation of a simulated node.

@@ -12,15 +12,16 @@ final class SimulatedExecutor implements Executor {
   private static final long HICCUP_NANOS = 5_000_000;
   private static final int HICCUP_ONE_IN = 500;
 
-  private final Life life;
+  private final Incarnation incarnation;
   private final String name;
   private final RandomGenerator random;
   private final boolean mayRunInline;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private boolean running;
 
-  SimulatedExecutor(Life life, String name, RandomGenerator random, boolean mayRunInline) {
-    this.life = life;
+  SimulatedExecutor(
+      Incarnation incarnation, String name, RandomGenerator random, boolean mayRunInline) {
+    this.incarnation = incarnation;
     this.name = name;
     this.random = random;
     this.mayRunInline = mayRunInline;
@@ -42,7 +43,7 @@ final class SimulatedExecutor implements Executor {
   }
 
   private void schedule() {
-    life.after(delay(random), name, this::runNext);
+    incarnation.after(delay(random), name, this::runNext);
   }
 
   private void runNext() {

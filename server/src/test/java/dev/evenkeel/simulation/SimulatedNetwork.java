@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.environment.Network;
+import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.simulation.NetworkObserver.Fate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,7 +43,7 @@ public final class SimulatedNetwork {
     private String zone = NO_ZONE;
     private boolean powered;
     private long slowNanosMax;
-    private @Nullable Life life;
+    private @Nullable Incarnation incarnation;
     private Network.@Nullable Acceptor acceptor;
   }
 
@@ -62,7 +62,7 @@ public final class SimulatedNetwork {
     duplicable = newDuplicable;
   }
 
-  boolean mayComeTwice(ByteBuffer frame) {
+  boolean mayDuplicate(ByteBuffer frame) {
     return duplicable.test(frame);
   }
 
@@ -136,26 +136,26 @@ public final class SimulatedNetwork {
   }
 
   /// Powers on a node's machine and returns the network interface for its new incarnation.
-  Network attach(int node, Life life) {
+  Network attach(int node, Incarnation incarnation) {
     Host host = host(node);
     host.powered = true;
-    host.life = life;
+    host.incarnation = incarnation;
     host.acceptor = null;
-    return new Port(node, life);
+    return new Port(node, incarnation);
   }
 
   /// Simulates a process crash, after which the operating system resets its connections.
   void died(int node) {
     Host host = host(node);
-    @Nullable Life life = host.life;
-    host.life = null;
+    @Nullable Incarnation incarnation = host.incarnation;
+    host.incarnation = null;
     host.acceptor = null;
     for (SimulatedConnection end : List.copyOf(connections)) {
-      if (end.life().equals(life)) {
+      if (end.incarnation().equals(incarnation)) {
         connections.remove(end);
       } else if (end.to() == node && !end.isDead() && isPassable(node, end.from())) {
         long delay = delay(node, end.from(), 0);
-        end.life().after(delay, "reset", () -> end.reset("connection reset by peer"));
+        end.incarnation().after(delay, "reset", () -> end.reset("connection reset by peer"));
       }
     }
   }
@@ -163,10 +163,10 @@ public final class SimulatedNetwork {
   /// Simulates a power loss. Peers are not notified.
   void off(int node) {
     Host host = host(node);
-    @Nullable Life life = host.life;
-    connections.removeIf(end -> end.life().equals(life));
+    @Nullable Incarnation incarnation = host.incarnation;
+    connections.removeIf(end -> end.incarnation().equals(incarnation));
     host.powered = false;
-    host.life = null;
+    host.incarnation = null;
     host.acceptor = null;
   }
 
@@ -177,7 +177,7 @@ public final class SimulatedNetwork {
   long delay(int from, int to, int bytes) {
     long slow = Math.max(host(from).slowNanosMax, host(to).slowNanosMax);
     Wire wire = wire(from, to);
-    return wire.delay(bytes) + (slow == 0 ? 0 : wire.place((int) Math.min(slow, 1 << 30)));
+    return wire.delay(bytes) + (slow == 0 ? 0 : wire.nextInt((int) Math.min(slow, 1 << 30)));
   }
 
   void observe(int from, int to, Fate fate, ByteBuffer frame) {
@@ -198,11 +198,11 @@ public final class SimulatedNetwork {
   /// The network interface of one incarnation of a node.
   private final class Port implements Network {
     private final int node;
-    private final Life life;
+    private final Incarnation incarnation;
 
-    Port(int node, Life life) {
+    Port(int node, Incarnation incarnation) {
       this.node = node;
-      this.life = life;
+      this.incarnation = incarnation;
     }
 
     @Override
@@ -222,7 +222,7 @@ public final class SimulatedNetwork {
     @Override
     public void connect(int to, ConnectionListener listener) {
       long arrives = delay(node, to, 0);
-      life.after(arrives, "connect " + node + ">" + to, () -> arrive(to, listener));
+      incarnation.after(arrives, "connect " + node + ">" + to, () -> arrive(to, listener));
     }
 
     private void arrive(int to, ConnectionListener listener) {
@@ -231,26 +231,27 @@ public final class SimulatedNetwork {
         return;
       }
       Host host = host(to);
-      if (host.acceptor == null || host.life == null) {
+      if (host.acceptor == null || host.incarnation == null) {
         fail(delay(to, node, 0), "connection refused", listener);
         return;
       }
-      join(to, host.life, host.acceptor, listener);
+      join(to, host.incarnation, host.acceptor, listener);
     }
 
     private void fail(long delayNanos, String reason, ConnectionListener listener) {
-      life.after(delayNanos, reason, () -> listener.closed(new IOException(reason)));
+      incarnation.after(delayNanos, reason, () -> listener.closed(new IOException(reason)));
     }
 
-    private void join(int to, Life there, Acceptor acceptor, ConnectionListener listener) {
+    private void join(int to, Incarnation remote, Acceptor acceptor, ConnectionListener listener) {
       connections.removeIf(SimulatedConnection::isDead);
-      SimulatedConnection near = new SimulatedConnection(SimulatedNetwork.this, life, node, to);
-      SimulatedConnection far = new SimulatedConnection(SimulatedNetwork.this, there, to, node);
+      SimulatedConnection near =
+          new SimulatedConnection(SimulatedNetwork.this, incarnation, node, to);
+      SimulatedConnection far = new SimulatedConnection(SimulatedNetwork.this, remote, to, node);
       connections.add(near);
       connections.add(far);
       long back = delay(to, node, 0);
       trace("connected", node, to);
-      there.after(
+      remote.after(
           0,
           "accept " + node + ">" + to,
           () -> {
@@ -258,7 +259,7 @@ public final class SimulatedNetwork {
             far.join(near, accepted, simulator.nowNanos());
             near.join(far, listener, simulator.nowNanos() + back);
             accepted.opened(far);
-            life.after(back, "connected " + node + ">" + to, () -> listener.opened(near));
+            incarnation.after(back, "connected " + node + ">" + to, () -> listener.opened(near));
           });
     }
   }

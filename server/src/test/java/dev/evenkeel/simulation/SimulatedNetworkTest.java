@@ -2,9 +2,9 @@ package dev.evenkeel.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.environment.Environment;
-import dev.evenkeel.environment.Network.Connection;
-import dev.evenkeel.environment.Network.ConnectionListener;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.Network.Connection;
+import dev.evenkeel.platform.environment.Network.ConnectionListener;
 import dev.evenkeel.simulation.NetworkObserver.Fate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,11 +25,11 @@ class SimulatedNetworkTest {
   private final SimulatedNetwork network = new SimulatedNetwork(simulator);
   private final SimulatedNode<Environment> one = node(1);
   private final SimulatedNode<Environment> two = node(2);
-  private final Ear caller = new Ear();
-  private final Ear callee = new Ear();
+  private final Endpoint caller = new Endpoint();
+  private final Endpoint callee = new Endpoint();
 
   /// One end of a connection, which records everything it receives.
-  private final class Ear implements ConnectionListener {
+  private final class Endpoint implements ConnectionListener {
     private final List<Integer> frames = new ArrayList<>();
     private final List<Long> times = new ArrayList<>();
     private @Nullable Connection connection;
@@ -82,18 +82,18 @@ class SimulatedNetworkTest {
 
   @BeforeEach
   void connect() throws IOException {
-    Environment there = start(two);
-    there.network().listen(() -> callee);
+    Environment remote = start(two);
+    remote.network().listen(() -> callee);
     start(one).network().connect(2, caller);
-    pass(SECOND);
+    advance(SECOND);
     assertThat(caller.connection).isNotNull();
     assertThat(callee.connection).isNotNull();
   }
 
-  private void pass(long nanos) {
-    long until = simulator.nowNanos() + nanos;
+  private void advance(long nanos) {
+    long deadline = simulator.nowNanos() + nanos;
     simulator.after(nanos, "time", () -> {});
-    simulator.runUntil(() -> simulator.nowNanos() >= until, 2 * nanos);
+    simulator.runUntil(() -> simulator.nowNanos() >= deadline, 2 * nanos);
   }
 
   private static List<Integer> upTo(int count) {
@@ -106,30 +106,30 @@ class SimulatedNetworkTest {
     for (int i = 0; i < 200; i++) {
       caller.send(i, 100);
     }
-    pass(SECOND);
+    advance(SECOND);
     assertThat(callee.frames).isEqualTo(upTo(200));
     assertThat(callee.times.getFirst() - since).isBetween(50_000L, 20 * MILLI);
   }
 
   @Test
-  void aCutHoldsOneDirectionUntilItHeals() {
+  void cutBlocksOneDirectionUntilHealed() {
     network.wire(1, 2).cut(true);
     caller.send(0, 100);
     callee.send(0, 100);
-    pass(5 * SECOND);
+    advance(5 * SECOND);
     assertThat(callee.frames).isEmpty();
     assertThat(caller.frames).isEqualTo(upTo(1));
     network.heal();
     caller.send(1, 100);
-    pass(5 * SECOND);
+    advance(5 * SECOND);
     assertThat(callee.frames).isEqualTo(upTo(2));
   }
 
   @Test
-  void aCutThatLastsBreaksTheSendersEnd() {
+  void longCutTimesOutTheSender() {
     network.wire(1, 2).cut(true);
     caller.send(0, 100);
-    pass(30 * SECOND);
+    advance(30 * SECOND);
     assertThat(caller.end).contains("timed out");
     assertThat(callee.end).isNull();
   }
@@ -140,15 +140,15 @@ class SimulatedNetworkTest {
     network.place(2, "a");
     network.cutZone("a", true);
     caller.send(0, 100);
-    pass(SECOND);
+    advance(SECOND);
     assertThat(callee.frames).hasSize(1);
     network.place(2, "b");
     network.cutZone("a", true);
     caller.send(1, 100);
-    pass(SECOND);
+    advance(SECOND);
     assertThat(callee.frames).hasSize(1);
     network.cutZone("a", false);
-    pass(5 * SECOND);
+    advance(5 * SECOND);
     assertThat(callee.frames).hasSize(2);
   }
 
@@ -159,7 +159,7 @@ class SimulatedNetworkTest {
     for (int i = 0; i < 10; i++) {
       caller.send(i, 100_000);
     }
-    pass(3 * SECOND);
+    advance(3 * SECOND);
     assertThat(callee.times.getLast() - since).isBetween(SECOND, SECOND + 50 * MILLI);
     network.heal();
     network.slow(2, 500 * MILLI);
@@ -167,12 +167,12 @@ class SimulatedNetworkTest {
     for (int i = 0; i < 10; i++) {
       caller.send(i, 4);
     }
-    pass(SECOND);
+    advance(SECOND);
     assertThat(callee.times.getLast() - since).isGreaterThan(100 * MILLI);
   }
 
   @Test
-  void aFullQueueTakesNothingMore() {
+  void fullQueueRejectsFrames() {
     network.wire(1, 2).cut(true);
     int taken = 0;
     while (caller.send(taken, 1 << 20)) {
@@ -180,21 +180,21 @@ class SimulatedNetworkTest {
     }
     assertThat(taken).isEqualTo(16);
     network.heal();
-    pass(5 * SECOND);
+    advance(5 * SECOND);
     assertThat(callee.frames).hasSize(16);
     assertThat(caller.send(16, 100)).isTrue();
   }
 
   @Test
-  void anUnreliableWayLosesDoublesAndReorders() {
+  void unreliableWireDropsDuplicatesAndReorders() {
     Map<Fate, Integer> fates = new EnumMap<>(Fate.class);
     network.observe((from, to, fate, frame) -> fates.merge(fate, 1, Integer::sum));
     network.everyWire(wire -> wire.unreliable(.1, .1, .1));
     for (int i = 0; i < 1_000; i++) {
       caller.send(i, 100);
-      pass(MILLI);
+      advance(MILLI);
     }
-    pass(SECOND);
+    advance(SECOND);
     assertThat(fates).containsOnlyKeys(Fate.DELIVERED, Fate.LOST, Fate.DUPLICATED, Fate.REORDERED);
     assertThat(fates.get(Fate.LOST)).isBetween(50, 200);
     assertThat(callee.frames)
@@ -203,11 +203,11 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void closingSendsWhatCameBefore() {
+  void closeDeliversQueuedFrames() {
     caller.send(0, 100);
     caller.close();
     assertThat(caller.send(1, 100)).isFalse();
-    pass(SECOND);
+    advance(SECOND);
     assertThat(callee.frames).isEqualTo(upTo(1));
     assertThat(callee.end).isEqualTo("in order");
     assertThat(caller.end).isEqualTo("in order");
@@ -215,34 +215,34 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void aDeadProcessResetsItsConnectionsAndAMachineWithoutPowerDoesNot() {
+  void killedProcessResetsItsConnections() {
     two.kill();
-    pass(SECOND);
+    advance(SECOND);
     assertThat(caller.end).contains("reset");
   }
 
   @Test
-  void aMachineWithoutPowerIsNoticedOnlyByWhoSends() {
+  void powerLossIsNoticedOnlyOnSend() {
     two.crash();
-    pass(60 * SECOND);
+    advance(60 * SECOND);
     assertThat(caller.end).isNull();
     caller.send(0, 100);
-    pass(SECOND);
+    advance(SECOND);
     start(two);
-    pass(5 * SECOND);
+    advance(5 * SECOND);
     assertThat(caller.end).contains("reset by peer");
   }
 
   @Test
-  void connectingFailsAsItDoesInReality() {
+  void connectIsRefusedOrTimesOut() {
     one.kill();
-    Environment here = start(one);
-    Ear refused = new Ear();
+    Environment local = start(one);
+    Endpoint refused = new Endpoint();
     two.kill();
-    here.network().connect(2, refused);
-    Ear lost = new Ear();
-    here.network().connect(7, lost);
-    pass(10 * SECOND);
+    local.network().connect(2, refused);
+    Endpoint lost = new Endpoint();
+    local.network().connect(7, lost);
+    advance(10 * SECOND);
     assertThat(refused.end).contains("refused");
     assertThat(lost.end).contains("timed out");
   }
@@ -254,7 +254,7 @@ class SimulatedNetworkTest {
     while (caller.send(sent, 100)) {
       sent++;
     }
-    pass(SECOND);
+    advance(SECOND);
     assertThat(callee.frames).isEqualTo(upTo(callee.frames.size())).hasSizeLessThan(sent);
     assertThat(caller.end).contains("reset");
     assertThat(callee.end).contains("reset");

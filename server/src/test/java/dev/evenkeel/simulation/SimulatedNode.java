@@ -1,7 +1,7 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.environment.Environment;
-import dev.evenkeel.storage.ItemStore;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.platform.environment.Environment;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -24,18 +24,18 @@ public final class SimulatedNode<S> {
   private final SimulatedStore store;
   private final SimulatedNetwork network;
   private final int number;
-  private int lives;
-  private @Nullable Life life;
+  private int incarnations;
+  private @Nullable Incarnation incarnation;
   private @Nullable SimulatedTasks tasks;
   private @Nullable SimulatedClock clock;
   private @Nullable S service;
-  private @Nullable IOException refusal;
-  private int troublesAtStart;
+  private @Nullable IOException startError;
+  private int storageFailuresAtStart;
   private boolean slow;
   private long queueDelayNanos;
   private Runnable whenOpened = () -> {};
   private Runnable whenDown = () -> {};
-  private Consumer<IOException> whenRefused = refused -> {};
+  private Consumer<IOException> whenStartFails = refused -> {};
   private CrashLoss loss = CrashLoss.ARBITRARY;
 
   /// The program that runs on the machine.
@@ -81,18 +81,18 @@ public final class SimulatedNode<S> {
   }
 
   /// Returns the error with which the current incarnation failed to start, or null.
-  public @Nullable IOException refusal() {
-    return refusal;
+  public @Nullable IOException startError() {
+    return startError;
   }
 
   /// Whether a process is running: starting, serving, or idle after a failed start.
   public boolean isUp() {
-    return life != null;
+    return incarnation != null;
   }
 
   /// Returns the number of times the node has been started.
-  public int lives() {
-    return lives;
+  public int incarnations() {
+    return incarnations;
   }
 
   /// Turns slow syncs on or off.
@@ -132,7 +132,7 @@ public final class SimulatedNode<S> {
   /// Pauses the process for at least the given time. Incoming events wait, and its clocks keep
   /// running.
   public void pause(long nanos) {
-    present().pause(nanos);
+    current().pause(nanos);
     simulator.trace(name, "pauses", nanos);
   }
 
@@ -140,7 +140,7 @@ public final class SimulatedNode<S> {
   public void suspend(long nanos) {
     pause(nanos);
     if (clock != null) {
-      clock.standStill(nanos);
+      clock.freeze(nanos);
     }
   }
 
@@ -148,8 +148,8 @@ public final class SimulatedNode<S> {
     whenOpened = action;
   }
 
-  void whenRefused(Consumer<IOException> action) {
-    whenRefused = action;
+  void whenStartFails(Consumer<IOException> action) {
+    whenStartFails = action;
   }
 
   /// @param action runs after a crash or a kill
@@ -159,7 +159,7 @@ public final class SimulatedNode<S> {
 
   /// Runs a task in the current incarnation after the given delay.
   void run(long delayNanos, String kind, Runnable task) {
-    present().after(delayNanos, kind, task);
+    current().after(delayNanos, kind, task);
   }
 
   /// Starts a virtual thread in the current incarnation.
@@ -171,32 +171,32 @@ public final class SimulatedNode<S> {
   }
 
   /// Whether the disk or the store has failed or been full during this incarnation.
-  boolean hadTrouble() {
-    return troubles() > troublesAtStart;
+  boolean hadStorageFailure() {
+    return storageFailures() > storageFailuresAtStart;
   }
 
-  private int troubles() {
+  private int storageFailures() {
     return disk.faults().failures() + store.failures();
   }
 
-  private Life present() {
-    if (life == null) {
+  private Incarnation current() {
+    if (incarnation == null) {
       throw new IllegalStateException(name + " is down");
     }
-    return life;
+    return incarnation;
   }
 
   /// Starts a new incarnation of the program.
   public void start() {
-    if (life != null) {
+    if (incarnation != null) {
       throw new IllegalStateException(name + " is up");
     }
-    lives++;
-    troublesAtStart = troubles();
-    Life now = new Life(simulator, name + "/" + lives, this::crashWhenOff);
+    incarnations++;
+    storageFailuresAtStart = storageFailures();
+    Incarnation now = new Incarnation(simulator, name + "/" + incarnations, this::crashWhenOff);
     SimulatedTasks nowTasks = new SimulatedTasks(now);
     SimulatedClock nowClock = new SimulatedClock(simulator, now.stream("clock"));
-    life = now;
+    incarnation = now;
     tasks = nowTasks;
     clock = nowClock;
     Environment environment =
@@ -213,12 +213,12 @@ public final class SimulatedNode<S> {
   private void open(Environment environment) {
     try {
       service = program.open(environment, store);
-      simulator.trace(name, "opened", lives);
+      simulator.trace(name, "opened", incarnations);
       whenOpened.run();
     } catch (IOException e) {
-      refusal = e;
-      simulator.trace(name, "refused", lives);
-      simulator.after(0, "refused", () -> whenRefused.accept(e));
+      startError = e;
+      simulator.trace(name, "refused", incarnations);
+      simulator.after(0, "refused", () -> whenStartFails.accept(e));
     }
   }
 
@@ -233,7 +233,7 @@ public final class SimulatedNode<S> {
     network.off(number);
     disk.crash(loss);
     store.crash();
-    simulator.trace(name, "lost power", lives);
+    simulator.trace(name, "lost power", incarnations);
     whenDown.run();
   }
 
@@ -243,28 +243,28 @@ public final class SimulatedNode<S> {
     network.died(number);
     disk.kill();
     store.crash();
-    simulator.trace(name, "killed", lives);
+    simulator.trace(name, "killed", incarnations);
     whenDown.run();
   }
 
   /// Replaces the disk with an empty one. The node must be down.
   void wipe() {
-    if (life != null) {
+    if (incarnation != null) {
       throw new IllegalStateException(name + " is up");
     }
     disk.wipe();
     store.wipe();
-    simulator.trace(name, "lost its disk", lives);
+    simulator.trace(name, "lost its disk", incarnations);
   }
 
   private void end() {
-    if (life != null) {
-      life.end();
+    if (incarnation != null) {
+      incarnation.end();
     }
-    life = null;
+    incarnation = null;
     tasks = null;
     service = null;
-    refusal = null;
+    startError = null;
   }
 
   private void crashWhenOff() {
@@ -274,7 +274,7 @@ public final class SimulatedNode<S> {
   }
 
   private void complete(Runnable end) {
-    Life now = present();
+    Incarnation now = current();
     SimulatedTasks waiting = tasks;
     long nanos = SYNC_NANOS / 10 + random.nextLong(slow ? SLOW_SYNC_NANOS : SYNC_NANOS);
     if (waiting != null && Thread.currentThread().isVirtual()) {

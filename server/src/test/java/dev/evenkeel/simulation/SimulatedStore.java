@@ -1,12 +1,12 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.storage.Batch;
-import dev.evenkeel.storage.Cursor;
-import dev.evenkeel.storage.ItemStore;
-import dev.evenkeel.storage.Lookup;
-import dev.evenkeel.storage.MemoryItemStore;
-import dev.evenkeel.storage.NoCursor;
-import dev.evenkeel.storage.StoreGauges;
+import dev.evenkeel.engine.storage.Batch;
+import dev.evenkeel.engine.storage.CacheMissCursor;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.storage.Lookup;
+import dev.evenkeel.engine.storage.MemoryItemStore;
+import dev.evenkeel.engine.storage.StoreGauges;
 import java.io.IOException;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedStore implements ItemStore {
   private MemoryItemStore store = MemoryItemStore.forSimulation();
   private final RandomGenerator random;
-  private double coldChance;
-  private double readFailureChance;
-  private double refusalChance;
+  private double coldProbability;
+  private double readFailureProbability;
+  private double writeFailureProbability;
   private int failures;
 
   SimulatedStore(RandomGenerator random) {
@@ -26,23 +26,23 @@ public final class SimulatedStore implements ItemStore {
   }
 
   /// Sets the probability that a lookup must go to disk.
-  public void cold(double chance) {
-    coldChance = chance;
+  public void cold(double probability) {
+    coldProbability = probability;
   }
 
   /// Sets the probability that a disk read fails.
-  public void readFailures(double chance) {
-    readFailureChance = chance;
+  public void readFailures(double probability) {
+    readFailureProbability = probability;
   }
 
   /// Sets whether all writes and flushes fail because the disk is full.
   public void full(boolean now) {
-    refuses(now ? 1 : 0);
+    writeFailures(now ? 1 : 0);
   }
 
   /// Sets the probability that a write or flush fails because the disk is full.
-  public void refuses(double chance) {
-    refusalChance = chance;
+  public void writeFailures(double probability) {
+    writeFailureProbability = probability;
   }
 
   /// Sets how writes are handled. [MemoryItemStore.Writes#STOPPED] lasts until the next restart.
@@ -55,9 +55,9 @@ public final class SimulatedStore implements ItemStore {
 
   void heal() {
     writes(MemoryItemStore.Writes.TAKEN);
-    coldChance = 0;
-    readFailureChance = 0;
-    refusalChance = 0;
+    coldProbability = 0;
+    readFailureProbability = 0;
+    writeFailureProbability = 0;
   }
 
   /// Returns the number of failed calls so far.
@@ -84,7 +84,7 @@ public final class SimulatedStore implements ItemStore {
 
   @Override
   public Lookup lookup(byte[] key) {
-    return random.nextDouble() < coldChance ? Lookup.ON_DISK : store.lookup(key);
+    return random.nextDouble() < coldProbability ? Lookup.ON_DISK : store.lookup(key);
   }
 
   @Override
@@ -94,14 +94,14 @@ public final class SimulatedStore implements ItemStore {
 
   @Override
   public void write(Batch batch) throws IOException {
-    refuseWhenFull();
+    failWhenFull();
     store.write(batch);
   }
 
   @Override
-  public void writeInTime(Batch batch) throws IOException {
-    refuseWhenFull();
-    store.writeInTime(batch);
+  public void writeBlocking(Batch batch) throws IOException {
+    failWhenFull();
+    store.writeBlocking(batch);
   }
 
   @Override
@@ -112,14 +112,14 @@ public final class SimulatedStore implements ItemStore {
 
   @Override
   public Cursor scanMemory(byte[] from, byte[] to, boolean descending) {
-    return random.nextDouble() < coldChance
-        ? new NoCursor()
+    return random.nextDouble() < coldProbability
+        ? new CacheMissCursor()
         : store.scanMemory(from, to, descending);
   }
 
   @Override
   public void flush() throws IOException {
-    refuseWhenFull();
+    failWhenFull();
     store.flush();
   }
 
@@ -144,14 +144,14 @@ public final class SimulatedStore implements ItemStore {
   }
 
   private void failSometimes() throws IOException {
-    if (readFailureChance > 0 && random.nextDouble() < readFailureChance) {
+    if (readFailureProbability > 0 && random.nextDouble() < readFailureProbability) {
       failures++;
       throw new IOException("the store cannot be read: Input/output error");
     }
   }
 
-  private void refuseWhenFull() throws IOException {
-    if (refusalChance > 0 && random.nextDouble() < refusalChance) {
+  private void failWhenFull() throws IOException {
+    if (writeFailureProbability > 0 && random.nextDouble() < writeFailureProbability) {
       failures++;
       throw new IOException("the store takes no writes: No space left on device");
     }

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.environment.Tasks;
+import dev.evenkeel.platform.environment.Tasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ final class SimulatedTasks implements Tasks {
   private static final long READ_NANOS_MAX = 300_000;
   private static final long TIMER_LATE_NANOS_MAX = 2_000_000;
 
-  private final Life life;
+  private final Incarnation incarnation;
   private final RandomGenerator random;
 
   private long timers;
@@ -22,19 +22,19 @@ final class SimulatedTasks implements Tasks {
   /// The reads blocked by a hung disk, or null if the disk is not hung.
   private @Nullable List<Runnable> hanging;
 
-  SimulatedTasks(Life life) {
-    this.life = life;
-    this.random = life.stream("tasks");
+  SimulatedTasks(Incarnation incarnation) {
+    this.incarnation = incarnation;
+    this.random = incarnation.stream("tasks");
   }
 
   @Override
   public Executor serial(String name) {
-    return new SimulatedExecutor(life, name, random, true);
+    return new SimulatedExecutor(incarnation, name, random, true);
   }
 
   @Override
   public Executor dedicated(String name) {
-    return new SimulatedExecutor(life, name, random, false);
+    return new SimulatedExecutor(incarnation, name, random, false);
   }
 
   @Override
@@ -44,7 +44,7 @@ final class SimulatedTasks implements Tasks {
 
   private void read(Runnable task) {
     if (hanging == null) {
-      life.after(random.nextLong(READ_NANOS_MAX), "read", task);
+      incarnation.after(random.nextLong(READ_NANOS_MAX), "read", task);
     } else {
       hanging.add(task);
     }
@@ -67,7 +67,7 @@ final class SimulatedTasks implements Tasks {
   @Override
   public void fork(String name, Runnable body) {
     Executor carrier =
-        stretch -> life.after(SimulatedExecutor.delay(random), "thread " + name, stretch);
+        stretch -> incarnation.after(SimulatedExecutor.delay(random), "thread " + name, stretch);
     VirtualThreads.unstarted(carrier, name, () -> run(body)).start();
   }
 
@@ -77,7 +77,7 @@ final class SimulatedTasks implements Tasks {
     } catch (PowerLoss _) {
       // The machine lost power, so the incarnation ends with this event.
     } catch (Throwable bug) {
-      life.simulator().fail(bug);
+      incarnation.simulator().fail(bug);
     }
   }
 
@@ -93,7 +93,7 @@ final class SimulatedTasks implements Tasks {
       throw new IllegalStateException("only a virtual thread may wait");
     }
     boolean[] due = new boolean[1];
-    life.after(
+    incarnation.after(
         nanos,
         "wake " + thread.getName(),
         () -> {
@@ -112,7 +112,8 @@ final class SimulatedTasks implements Tasks {
           timers++;
           task.run();
         };
-    return life.after(delay.toNanos() + random.nextLong(TIMER_LATE_NANOS_MAX), "timer", counted)
+    return incarnation.after(
+            delay.toNanos() + random.nextLong(TIMER_LATE_NANOS_MAX), "timer", counted)
         ::cancel;
   }
 }

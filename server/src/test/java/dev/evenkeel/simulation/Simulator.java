@@ -33,14 +33,15 @@ public final class Simulator {
   public static final class Event {
     private long at;
     private long sequence;
-    private final @Nullable Life life;
+    private final @Nullable Incarnation incarnation;
     private final String kind;
     private @Nullable Runnable task;
 
-    private Event(long at, long sequence, @Nullable Life life, String kind, Runnable task) {
+    private Event(
+        long at, long sequence, @Nullable Incarnation incarnation, String kind, Runnable task) {
       this.at = at;
       this.sequence = sequence;
-      this.life = life;
+      this.incarnation = incarnation;
       this.kind = kind;
       this.task = task;
     }
@@ -51,10 +52,10 @@ public final class Simulator {
   }
 
   /// A trace entry, printed if the run fails.
-  private record Traced(long nanos, String who, String what, long detail) {
+  private record Traced(long nanos, String actor, String what, long detail) {
     @Override
     public String toString() {
-      return nanos / 1_000 + " µs " + who + " " + what + " " + detail;
+      return nanos / 1_000 + " µs " + actor + " " + what + " " + detail;
     }
   }
 
@@ -88,9 +89,9 @@ public final class Simulator {
 
   /// Schedules a task after a delay. It is dropped if its incarnation ends first.
   ///
-  /// @param life the incarnation that owns the task, or null for a task outside any node
-  Event after(long delayNanos, @Nullable Life life, String kind, Runnable task) {
-    Event event = new Event(nowNanos + delayNanos, sequence++, life, kind, task);
+  /// @param incarnation the incarnation that owns the task, or null for a task outside any node
+  Event after(long delayNanos, @Nullable Incarnation incarnation, String kind, Runnable task) {
+    Event event = new Event(nowNanos + delayNanos, sequence++, incarnation, kind, task);
     events.add(event);
     return event;
   }
@@ -106,12 +107,12 @@ public final class Simulator {
   }
 
   /// Adds an entry to the trace.
-  public void trace(String who, String what, long detail) {
-    hash = mix(mix(mix(mix(hash, nowNanos), text(who)), text(what)), detail);
+  public void trace(String actor, String what, long detail) {
+    hash = mix(mix(mix(mix(hash, nowNanos), text(actor)), text(what)), detail);
     if (tail.size() == TAIL_EVENTS) {
       tail.removeFirst();
     }
-    tail.add(new Traced(nowNanos, who, what, detail));
+    tail.add(new Traced(nowNanos, actor, what, detail));
   }
 
   /// Returns the most recent trace entries.
@@ -146,21 +147,22 @@ public final class Simulator {
     }
     nowNanos = event.at;
     Runnable task = event.task;
-    if (task == null || (event.life != null && event.life.isOver())) {
+    if (task == null || (event.incarnation != null && event.incarnation.isOver())) {
       return true;
     }
-    if (event.life != null && event.life.pausedUntilNanos() > nowNanos) {
+    if (event.incarnation != null && event.incarnation.pausedUntilNanos() > nowNanos) {
       // Defer the event until the pause ends, after the incarnation's earlier events.
-      event.at = event.life.pausedUntilNanos();
+      event.at = event.incarnation.pausedUntilNanos();
       event.sequence = sequence++;
       events.add(event);
       return true;
     }
     steps++;
-    trace(event.life == null ? "world" : event.life.name(), event.kind, event.sequence);
+    trace(
+        event.incarnation == null ? "world" : event.incarnation.name(), event.kind, event.sequence);
     run(task);
-    if (event.life != null) {
-      event.life.afterEvent();
+    if (event.incarnation != null) {
+      event.incarnation.afterEvent();
     }
     afterEachStep.forEach(this::run);
     if (failure != null) {

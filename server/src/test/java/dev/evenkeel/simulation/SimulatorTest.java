@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.environment.Disk;
-import dev.evenkeel.environment.Environment;
+import dev.evenkeel.platform.environment.Disk;
+import dev.evenkeel.platform.environment.Environment;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ class SimulatorTest {
   }
 
   @Test
-  void straightLineCodeParksOnFuturesLocksAndPauses() {
+  void virtualThreadsParkOnFuturesLocksAndPauses() {
     Simulator simulator = run(1, this::useEverything, 10 * SECOND);
     assertThat(seen).containsSubsequence("waits for future", "completes", "has the future");
     assertThat(seen).contains("signalled", "paused", "unparked");
@@ -40,7 +40,7 @@ class SimulatorTest {
   }
 
   @Test
-  void theSameSeedGivesTheSameTraceAndAnotherSeedAnother() {
+  void traceIsDeterminedByTheSeed() {
     long hash = run(5, this::useEverything, 10 * SECOND).traceHash();
     List<String> first = List.copyOf(seen);
     for (int i = 0; i < 20; i++) {
@@ -99,7 +99,7 @@ class SimulatorTest {
   }
 
   @Test
-  void anyNumberOfCrashesLeavesNothingBehind() {
+  void crashesDoNotLeakMemory() {
     Simulator simulator = new Simulator(1);
     SimulatedNode<String> node =
         new SimulatedNode<>(
@@ -115,7 +115,7 @@ class SimulatorTest {
       simulator.step();
       node.crash();
     }
-    assertThat(node.lives()).isEqualTo(50_000);
+    assertThat(node.incarnations()).isEqualTo(50_000);
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.environment.Network.PacketCounts;
+import dev.evenkeel.platform.environment.Network.PacketCounts;
 import java.util.random.RandomGenerator;
 
 /// A one-way link between two nodes, with configurable latency and faults. Settings can be changed
@@ -22,14 +22,14 @@ public final class Wire {
   private long hiccupMax = HICCUP_NANOS_MAX;
   private long bytesPerSecond = Long.MAX_VALUE;
   private boolean cut;
-  private double packetLossChance;
+  private double packetLossProbability;
   private long frames;
   private long retransmissions;
-  private double lossChance;
-  private double duplicateChance;
-  private double reorderChance;
-  private double corruptChance;
-  private double breakChance;
+  private double lossProbability;
+  private double duplicateProbability;
+  private double reorderProbability;
+  private double corruptProbability;
+  private double breakProbability;
 
   /// The time until which earlier frames occupy the link's bandwidth.
   private long freeAtNanos;
@@ -65,26 +65,26 @@ public final class Wire {
   /// connections do none of this, so it is for testing protocols that do not rely on them. A
   /// connection's first frame is exempt, so that it can be established.
   public void unreliable(double loss, double duplicates, double reordered) {
-    lossChance = loss;
-    duplicateChance = duplicates;
-    reorderChance = reordered;
+    lossProbability = loss;
+    duplicateProbability = duplicates;
+    reorderProbability = reordered;
   }
 
   /// Sets the packet loss probability, which must be below 1. As in TCP, the frame is retransmitted
   /// after a timeout that doubles each time, and later frames wait behind it.
-  public void packetLoss(double chance) {
-    packetLossChance = chance;
+  public void packetLoss(double probability) {
+    packetLossProbability = probability;
   }
 
   /// Sets the probability that a bit in a frame is flipped.
-  public void corruption(double chance) {
-    corruptChance = chance;
+  public void corruption(double probability) {
+    corruptProbability = probability;
   }
 
   /// Sets the probability that sending a frame breaks the connection. Some earlier frames are then
   /// lost too.
-  public void breaks(double chance) {
-    breakChance = chance;
+  public void breaks(double probability) {
+    breakProbability = probability;
   }
 
   /// Restores the default settings.
@@ -93,10 +93,10 @@ public final class Wire {
     hiccups(HICCUP_ONE_IN, HICCUP_NANOS_MAX);
     bandwidth(Long.MAX_VALUE);
     cut = false;
-    packetLossChance = 0;
+    packetLossProbability = 0;
     unreliable(0, 0, 0);
-    corruptChance = 0;
-    breakChance = 0;
+    corruptProbability = 0;
+    breakProbability = 0;
   }
 
   PacketCounts packets() {
@@ -114,7 +114,7 @@ public final class Wire {
       delay += random.nextLong(hiccupMax + 1);
     }
     frames++;
-    for (long timeout = RETRANSMIT_NANOS; occurs(packetLossChance); timeout *= 2) {
+    for (long timeout = RETRANSMIT_NANOS; occurs(packetLossProbability); timeout *= 2) {
       delay += timeout;
       retransmissions++;
     }
@@ -127,34 +127,34 @@ public final class Wire {
   }
 
   boolean loses() {
-    return occurs(lossChance);
+    return occurs(lossProbability);
   }
 
   boolean duplicates() {
-    return occurs(duplicateChance);
+    return occurs(duplicateProbability);
   }
 
   boolean reorders() {
-    return occurs(reorderChance);
+    return occurs(reorderProbability);
   }
 
   boolean corrupts() {
-    return occurs(corruptChance);
+    return occurs(corruptProbability);
   }
 
   boolean breaks() {
-    return occurs(breakChance);
+    return occurs(breakProbability);
   }
 
   long reorderNanos() {
     return random.nextLong(REORDER_NANOS_MAX);
   }
 
-  int place(int bound) {
+  int nextInt(int bound) {
     return random.nextInt(bound);
   }
 
-  private boolean occurs(double chance) {
-    return chance > 0 && random.nextDouble() < chance;
+  private boolean occurs(double probability) {
+    return probability > 0 && random.nextDouble() < probability;
   }
 }

@@ -2,21 +2,21 @@ package dev.evenkeel.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.api.Response;
-import dev.evenkeel.api.table.TableOperations;
-import dev.evenkeel.archive.Scratch;
-import dev.evenkeel.environment.Environment;
-import dev.evenkeel.message.HealthVerdict;
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.model.ApiException;
+import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.engine.rpc.Hello;
+import dev.evenkeel.engine.rpc.NetworkMessenger;
+import dev.evenkeel.engine.rpc.RpcLimits;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.node.Database;
-import dev.evenkeel.routing.Zones;
-import dev.evenkeel.rpc.Hello;
-import dev.evenkeel.rpc.NetworkMessenger;
-import dev.evenkeel.rpc.RpcLimits;
-import dev.evenkeel.storage.ItemStore;
-import dev.evenkeel.storagenode.NodeFile;
-import dev.evenkeel.storagenode.StorageNode;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.replication.storagenode.NodeFile;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.archive.ScratchStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -54,9 +54,9 @@ public final class ZonedNode {
   /// A request that is waiting for its response.
   private final class Request {
     private final String operation;
-    private final Consumer<Answer> reply;
+    private final Consumer<ClientResponse> reply;
 
-    Request(String operation, Consumer<Answer> reply) {
+    Request(String operation, Consumer<ClientResponse> reply) {
       this.operation = operation;
       this.reply = reply;
     }
@@ -66,17 +66,18 @@ public final class ZonedNode {
         throw new AssertionError(operation + " was answered twice");
       }
       String body = new String(response.body(), 0, response.length(), UTF_8);
-      Answer.Kind kind = response.status() == 200 ? Answer.Kind.OK : Answer.Kind.ERROR;
-      deliver(new Answer(kind, response.error(), body));
+      ClientResponse.Kind kind =
+          response.status() == 200 ? ClientResponse.Kind.OK : ClientResponse.Kind.ERROR;
+      deliver(new ClientResponse(kind, response.error(), body));
     }
 
-    void deliver(Answer answer) {
+    void deliver(ClientResponse response) {
       region
           .simulator()
           .after(
               region.random().nextLong(ROUND_TRIP_NANOS_MAX),
-              operation + " " + answer.kind(),
-              () -> reply.accept(answer));
+              operation + " " + response.kind(),
+              () -> reply.accept(response));
     }
   }
 
@@ -86,7 +87,7 @@ public final class ZonedNode {
     this.machine =
         new SimulatedNode<>(region.simulator(), network, number, "node-" + number, this::open);
     machine.disk().observe(bytes -> region.markers().synced(number, bytes));
-    machine.whenRefused(this::refused);
+    machine.whenStartFails(this::startFailed);
     machine.whenDown(this::down);
   }
 
@@ -99,9 +100,9 @@ public final class ZonedNode {
     return membership == null ? region.zones().zones().getOrDefault(number, "") : membership.zone();
   }
 
-  /// @param told the zone of each node that this process is configured with, by node number
-  void learnsNodes(Map<Integer, String> told, String zone) {
-    membership = new Membership(number, zone, told);
+  /// @param configured the zone of each node that this process is configured with, by node number
+  void enableDiscovery(Map<Integer, String> configured, String zone) {
+    membership = new Membership(number, zone, configured);
   }
 
   /// Returns the machine, which provides the disk, store, clock and power.
@@ -125,7 +126,7 @@ public final class ZonedNode {
         Hello.of(
             ZonedRegion.NAME,
             file.identity(),
-            file.life(),
+            file.startCount(),
             environment.entropy().stream("process").nextLong());
     NetworkMessenger<NodeMessage> messenger =
         new NetworkMessenger<>(
@@ -145,13 +146,13 @@ public final class ZonedNode {
                 file,
                 zones,
                 region.log(),
-                region.storage().serving(keepsMap(), keepsMap())));
+                region.storage().withRoles(hostsPartitionMap(), hostsPartitionMap())));
     storage = opened;
     if (membership == null) {
       zones.zones().keySet().stream().filter(other -> other != number).forEach(messenger::connect);
     } else {
       if (!region.zones().zones().containsKey(number)) {
-        opened.foundsNothing();
+        opened.disableBootstrap();
       }
       membership.connect(zones, messenger, region.nodes());
     }
@@ -170,7 +171,7 @@ public final class ZonedNode {
                   region.partitions(),
                   region.partitionBytesMax())
               .withCapacity(region.capacity())
-              .withArchive(region.archive(), region.archived(), Scratch::inMemory));
+              .withArchive(region.archive(), region.archived(), ScratchStore::inMemory));
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -183,15 +184,17 @@ public final class ZonedNode {
   }
 
   /// Whether this node hosts the partition map. A router queries the other nodes instead.
-  private boolean keepsMap() {
+  private boolean hostsPartitionMap() {
     return !zone().isEmpty();
   }
 
-  void call(String operation, String body, Consumer<Answer> reply) {
+  void call(String operation, String body, Consumer<ClientResponse> reply) {
     Request request = new Request(operation, reply);
     Database database = closing ? null : machine.service();
     if (database == null) {
-      region.simulator().after(MILLI, "nobody listens", () -> reply.accept(Answer.NEVER_SENT));
+      region
+          .simulator()
+          .after(MILLI, "nobody listens", () -> reply.accept(ClientResponse.NEVER_SENT));
       return;
     }
     inFlight.add(request);
@@ -215,19 +218,19 @@ public final class ZonedNode {
 
   /// Restarts the node gracefully: transfers leadership, stops accepting requests, waits for those
   /// in flight and closes the database.
-  public void restartInOrder() {
+  public void restartGracefully() {
     Database database = machine.service();
     if (database == null || stopping) {
       return;
     }
     stopping = true;
-    int life = machine.lives();
-    machine.fork("hand over", () -> handOver(database, life));
+    int incarnation = machine.incarnations();
+    machine.fork("hand over", () -> handOver(database, incarnation));
   }
 
-  private void handOver(Database database, int life) {
+  private void handOver(Database database, int incarnation) {
     try {
-      database.handOver();
+      database.drainLeadership();
     } catch (InterruptedException _) {
       // The incarnation has ended.
       return;
@@ -238,19 +241,21 @@ public final class ZonedNode {
             0,
             "handed over",
             () -> {
-              closing = life == machine.lives();
-              closeWhenIdle(database, life);
+              closing = incarnation == machine.incarnations();
+              closeWhenIdle(database, incarnation);
             });
   }
 
-  private void closeWhenIdle(Database database, int life) {
-    if (life != machine.lives() || !machine.isUp()) {
+  private void closeWhenIdle(Database database, int incarnation) {
+    if (incarnation != machine.incarnations() || !machine.isUp()) {
       return;
     }
     if (inFlight.isEmpty()) {
       machine.fork("close", () -> close(database));
     } else {
-      region.simulator().after(MILLI, "wait for requests", () -> closeWhenIdle(database, life));
+      region
+          .simulator()
+          .after(MILLI, "wait for requests", () -> closeWhenIdle(database, incarnation));
     }
   }
 
@@ -299,8 +304,8 @@ public final class ZonedNode {
     region.restart(this);
   }
 
-  private void refused(IOException reason) {
-    if (!machine.hadTrouble()) {
+  private void startFailed(IOException reason) {
+    if (!machine.hadStorageFailure()) {
       throw new AssertionError(
           "node %d refuses to start: %s".formatted(number, reason.getMessage()), reason);
     }
@@ -314,7 +319,7 @@ public final class ZonedNode {
     stopping = false;
     List<Request> lost = List.copyOf(inFlight);
     inFlight.clear();
-    lost.forEach(request -> request.deliver(Answer.LOST));
+    lost.forEach(request -> request.deliver(ClientResponse.LOST));
     if (!stopped) {
       region.restart(this);
     }

@@ -1,21 +1,21 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.archive.ArchiveOptions;
-import dev.evenkeel.codec.PartitionKeys;
-import dev.evenkeel.environment.ObjectStore;
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.engine.paxos.Options;
+import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.Database;
-import dev.evenkeel.paxos.Options;
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.routing.Zones;
-import dev.evenkeel.runtime.MemoryObjects;
-import dev.evenkeel.storagenode.ArchiveBacklog;
-import dev.evenkeel.storagenode.StorageNode;
-import dev.evenkeel.storagenode.StorageOptions;
-import dev.evenkeel.telemetry.Probes;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.LogOptions;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.platform.telemetry.Probes;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.ArchiveBacklog;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.service.archive.ArchiveOptions;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Protocol timeouts are a tenth of their production values, so that elections, lease expiry and
 /// healing happen often.
-public final class ZonedRegion implements Site {
+public final class ZonedRegion implements FaultTarget {
   /// Log options with small segments, so that they fill up and are reused within a short run.
   public static final LogOptions LOG =
       new LogOptions(
@@ -70,13 +70,13 @@ public final class ZonedRegion implements Site {
                   3,
                   16 << 10,
                   1 << 20))
-          .archived(new ArchiveBacklog(1_000, false));
+          .withArchiveBacklog(new ArchiveBacklog(1_000, false));
 
   /// Archive options that take frequent snapshots.
   private static final ArchiveOptions ARCHIVED =
       new ArchiveOptions(
           false,
-          new ArchiveOptions.Pace(
+          new ArchiveOptions.Timing(
               Duration.ofMillis(200),
               Duration.ofSeconds(1),
               Duration.ofSeconds(20),
@@ -96,7 +96,7 @@ public final class ZonedRegion implements Site {
   private final Probes probes;
   private final Markers markers = new Markers(COPIES);
   private final OpenCalls calls = new OpenCalls();
-  private ObjectStore archive = new MemoryObjects();
+  private ObjectStore archive = new MemoryObjectStore();
   private ArchiveOptions archived = ARCHIVED;
   private final SimulatedNetwork network;
   private final Zones zones;
@@ -109,7 +109,7 @@ public final class ZonedRegion implements Site {
   private CapacityMode capacity = CapacityMode.COUNT;
   private UnaryOperator<NodeMessage> received = UnaryOperator.identity();
   private boolean healing;
-  private long strikesUntilNanos = Long.MAX_VALUE;
+  private long faultDeadlineNanos = Long.MAX_VALUE;
 
   /// Creates a standalone cluster with a small log.
   ///
@@ -140,9 +140,9 @@ public final class ZonedRegion implements Site {
 
   /// Creates a cluster that nodes can join and leave. As in production, each process learns the
   /// node list from its peers, so [#zones] contains only the initial nodes.
-  public static ZonedRegion growing(Simulator simulator, int founders, LogOptions log) {
-    ZonedRegion region = new ZonedRegion(simulator, founders, log, new Telemetry());
-    region.nodes.values().forEach(node -> node.learnsNodes(region.zones.zones(), node.zone()));
+  public static ZonedRegion growing(Simulator simulator, int initialNodes, LogOptions log) {
+    ZonedRegion region = new ZonedRegion(simulator, initialNodes, log, new Telemetry());
+    region.nodes.values().forEach(node -> node.enableDiscovery(region.zones.zones(), node.zone()));
     return region;
   }
 
@@ -153,7 +153,7 @@ public final class ZonedRegion implements Site {
     int number = zones.zones().size() + ++joined;
     network.place(number, zone.isEmpty() ? "a" : zone);
     ZonedNode node = new ZonedNode(this, network, number);
-    node.learnsNodes(zone.isEmpty() ? Map.of() : Map.of(number, zone), zone);
+    node.enableDiscovery(zone.isEmpty() ? Map.of() : Map.of(number, zone), zone);
     nodes.put(number, node);
     node.start();
     return node;
@@ -220,9 +220,9 @@ public final class ZonedRegion implements Site {
 
   /// Returns the node's replica that holds the item with the given stored key, or null if there is
   /// none.
-  public static @Nullable StorageReplica keeper(StorageNode node, byte[] key) {
+  public static @Nullable StorageReplica replicaFor(StorageNode node, byte[] key) {
     for (StorageReplica replica : node.replicas()) {
-      if (replica.state().keepsItems()
+      if (replica.state().hasItems()
           && replica.partition().table() == ByteBuffer.wrap(key).getLong()
           && PartitionKeys.isIn(replica.partition(), key)) {
         return replica;
@@ -246,9 +246,9 @@ public final class ZonedRegion implements Site {
   }
 
   /// Archives all tables to the given store. Takes effect when a node next starts.
-  public void archiveAll(ObjectStore there) {
-    archive = there;
-    archived = ARCHIVED.ofAll();
+  public void archiveAll(ObjectStore store) {
+    archive = store;
+    archived = ARCHIVED.allTables();
   }
 
   CapacityMode capacity() {
@@ -300,8 +300,8 @@ public final class ZonedRegion implements Site {
   }
 
   /// Returns a random node.
-  public ZonedNode any(RandomGenerator chance) {
-    return List.copyOf(nodes.values()).get(chance.nextInt(nodes.size()));
+  public ZonedNode any(RandomGenerator generator) {
+    return List.copyOf(nodes.values()).get(generator.nextInt(nodes.size()));
   }
 
   /// Starts all nodes for the first time.
@@ -315,13 +315,13 @@ public final class ZonedRegion implements Site {
 
   /// Calls an operation on a random node, preferring one that accepts requests.
   @Override
-  public void call(String operation, String body, Consumer<Answer> reply) {
+  public void call(String operation, String body, Consumer<ClientResponse> reply) {
     ZonedNode node = any(random);
     call(node.serves() ? node : any(random), operation, body, reply);
   }
 
   /// Calls an operation on the given node.
-  public void call(ZonedNode node, String operation, String body, Consumer<Answer> reply) {
+  public void call(ZonedNode node, String operation, String body, Consumer<ClientResponse> reply) {
     node.call(operation, body, calls.begin(reply));
   }
 
@@ -341,13 +341,13 @@ public final class ZonedRegion implements Site {
   }
 
   /// Returns the total number of node starts.
-  public int lives() {
-    return nodes.values().stream().mapToInt(node -> node.machine().lives()).sum();
+  public int incarnations() {
+    return nodes.values().stream().mapToInt(node -> node.machine().incarnations()).sum();
   }
 
   @Override
-  public SimulatedNode<Database> victim(RandomGenerator chance) {
-    return any(chance).machine();
+  public SimulatedNode<Database> victim(RandomGenerator generator) {
+    return any(generator).machine();
   }
 
   @Override
@@ -356,10 +356,10 @@ public final class ZonedRegion implements Site {
   }
 
   @Override
-  public void restartInOrder(SimulatedNode<Database> victim) {
+  public void restartGracefully(SimulatedNode<Database> victim) {
     nodes.values().stream()
         .filter(node -> node.machine() == victim)
-        .forEach(ZonedNode::restartInOrder);
+        .forEach(ZonedNode::restartGracefully);
   }
 
   @Override
@@ -368,31 +368,31 @@ public final class ZonedRegion implements Site {
   }
 
   void starting(SimulatedNode<Database> node) {
-    if (mayStrike()) {
+    if (mayInjectFault()) {
       beforeStart.forEach(action -> action.accept(node));
     }
   }
 
   @Override
-  public void strike(String name, long meanNanos, Runnable action) {
+  public void injectRepeatedly(String name, long meanNanos, Runnable action) {
     simulator.after(
         random.nextLong(2 * meanNanos),
         name,
         () -> {
-          if (mayStrike()) {
+          if (mayInjectFault()) {
             action.run();
-            strike(name, meanNanos, action);
+            injectRepeatedly(name, meanNanos, action);
           }
         });
   }
 
   /// Stops injecting new faults at the given virtual time. Faults in progress run their course.
-  public void strikesUntil(long nanos) {
-    strikesUntilNanos = nanos;
+  public void injectFaultsUntil(long nanos) {
+    faultDeadlineNanos = nanos;
   }
 
-  private boolean mayStrike() {
-    return !healing && simulator.nowNanos() < strikesUntilNanos;
+  private boolean mayInjectFault() {
+    return !healing && simulator.nowNanos() < faultDeadlineNanos;
   }
 
   /// Ends all faults. Nodes that are down restart.

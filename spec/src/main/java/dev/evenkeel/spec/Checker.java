@@ -46,7 +46,7 @@ final class Checker {
               "NoLostLock",
               "NoDeadEnd"));
 
-  private static final int LOOK_MILLIS = 50;
+  private static final int POLL_MILLIS = 50;
 
   private final Path home;
   private final Path target;
@@ -58,40 +58,41 @@ final class Checker {
   }
 
   Outcome check(Run run) throws IOException, InterruptedException {
-    Path place = target.resolve("runs").resolve(run.scenario() + "-" + run.name());
-    Files.createDirectories(place);
+    Path workDirectory = target.resolve("runs").resolve(run.scenario() + "-" + run.name());
+    Files.createDirectories(workDirectory);
     String file = run.specification() + ".tla";
-    Files.copy(home.resolve(file), place.resolve(file), StandardCopyOption.REPLACE_EXISTING);
-    Files.writeString(place.resolve("MC.tla"), module(run));
-    Files.writeString(place.resolve("MC.cfg"), configuration(run));
-    Path output = place.resolve("output.txt");
+    Files.copy(
+        home.resolve(file), workDirectory.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+    Files.writeString(workDirectory.resolve("MC.tla"), module(run));
+    Files.writeString(workDirectory.resolve("MC.cfg"), configuration(run));
+    Path output = workDirectory.resolve("output.txt");
     Process process =
-        new ProcessBuilder(command(run, place))
-            .directory(place.toFile())
+        new ProcessBuilder(command(run, workDirectory))
+            .directory(workDirectory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
-    Duration processor = waitFor(process);
-    return Outcome.read(run, Files.readString(output), processor);
+    Duration cpuTime = waitFor(process);
+    return Outcome.read(run, Files.readString(output), cpuTime);
   }
 
   /// Polls the process's CPU time, which is available only while it is alive.
   private static Duration waitFor(Process process) throws InterruptedException {
-    Duration processor = Duration.ZERO;
+    Duration cpuTime = Duration.ZERO;
     try {
       do {
-        processor = process.info().totalCpuDuration().orElse(processor);
-      } while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS));
+        cpuTime = process.info().totalCpuDuration().orElse(cpuTime);
+      } while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS));
     } finally {
       process.destroyForcibly();
     }
-    return processor;
+    return cpuTime;
   }
 
-  private List<String> command(Run run, Path place) {
+  private List<String> command(Run run, Path workDirectory) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:+UseSerialGC", "-Xmx2g", "-Djava.io.tmpdir=" + place));
+    command.addAll(List.of("-XX:+UseSerialGC", "-Xmx2g", "-Djava.io.tmpdir=" + workDirectory));
     if (run.search().isRandom() || run.isMutant()) {
       command.add("-XX:TieredStopAtLevel=1"); // too short to benefit from the C2 compiler
     }

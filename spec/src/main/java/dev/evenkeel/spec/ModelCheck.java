@@ -103,7 +103,7 @@ final class ModelCheck {
         second,
         number(outcome.depth()),
         String.format(
-            Locale.ROOT, "%s (%.1f CPU-s)", verdict, outcome.processor().toMillis() / 1000.0));
+            Locale.ROOT, "%s (%.1f CPU-s)", verdict, outcome.cpuTime().toMillis() / 1000.0));
   }
 
   private static String number(long value) {

@@ -19,7 +19,7 @@ record Outcome(
     long depth,
     String violated,
     String error,
-    Duration processor) {
+    Duration cpuTime) {
   private static final Pattern EXPLORED =
       Pattern.compile("(?m)^([\\d,]+) states generated, ([\\d,]+) distinct states found, 0 states");
   private static final Pattern STOPPED =
@@ -33,7 +33,7 @@ record Outcome(
   private static final Pattern ERROR = Pattern.compile("(?m)^(Error: .*|\\*\\*\\*.*)$");
 
   /// Parses the model checker's output.
-  static Outcome read(Run run, String output, Duration processor) {
+  static Outcome read(Run run, String output, Duration cpuTime) {
     Matcher violation = VIOLATED.matcher(output);
     String violated = violation.find() ? violation.group(1) : "";
     boolean walks = run.search().isRandom();
@@ -55,7 +55,7 @@ record Outcome(
         last(violated.isEmpty() ? DEPTH : STEP, 1, output).orElse(run.search().depth()),
         violated,
         error,
-        processor);
+        cpuTime);
   }
 
   private static OptionalLong last(Pattern pattern, int group, String output) {

@@ -24,12 +24,12 @@ record Runs(List<Run> checks, List<Run> mutants) {
         case "", "#" -> {}
         case "scenario" -> scenarios.put(words.get(1), scenario(words));
         case "check" -> {
-          if (isOf(profile, words)) {
+          if (isInProfile(profile, words)) {
             checks.add(run(scenarios, words.subList(2, words.size()), ""));
           }
         }
         case "mutant" -> {
-          if (isOf(profile, words)) {
+          if (isInProfile(profile, words)) {
             mutants.add(run(scenarios, words.subList(3, words.size()), words.get(2)));
           }
         }
@@ -39,7 +39,7 @@ record Runs(List<Run> checks, List<Run> mutants) {
     return new Runs(List.copyOf(checks), List.copyOf(mutants));
   }
 
-  private static boolean isOf(String profile, List<String> words) {
+  private static boolean isInProfile(String profile, List<String> words) {
     return words.get(1).equals("ci") || words.get(1).equals(profile);
   }
 

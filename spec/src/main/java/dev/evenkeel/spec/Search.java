@@ -9,7 +9,7 @@ import java.util.List;
 /// @param seed the seed for random walks, which makes a run reproducible
 record Search(long traces, int depth, long seed) {
   private static final Search EXHAUSTIVE = new Search(0, 0, 0);
-  private static final long USUAL_SEED = 7;
+  private static final long DEFAULT_SEED = 7;
 
   /// Parses `exhaustive`, `through DEPTH` or `random TRACES DEPTH [SEED]`.
   static Search parse(List<String> words) {
@@ -20,9 +20,10 @@ record Search(long traces, int depth, long seed) {
           new Search(
               Long.parseLong(words.get(1)),
               Integer.parseInt(words.get(2)),
-              words.size() > 3 ? Long.parseLong(words.get(3)) : USUAL_SEED);
+              words.size() > 3 ? Long.parseLong(words.get(3)) : DEFAULT_SEED);
       default ->
-          throw new IllegalArgumentException("search must be exhaustive, through or random: " + words);
+          throw new IllegalArgumentException(
+              "search must be exhaustive, through or random: " + words);
     };
   }
 

@@ -55,7 +55,7 @@ public final class EvenkeelExtension
   /// Returns the server's endpoint. With fresh tables, it can differ from test to test.
   ///
   /// @throws IllegalStateException if the executable is not found or fails to start, or if fresh
-  ///     tables are used and no test is running
+  ///   tables are used and no test is running
   public URI endpoint() {
     return evenkeel(isFresh ? OWN.get() : Servers.shared()).endpoint();
   }
@@ -63,7 +63,8 @@ public final class EvenkeelExtension
   private static Evenkeel evenkeel(@Nullable Server server) {
     if (server == null) {
       throw new IllegalStateException(
-          "With fresh tables, the server is available only while a test runs: use it in test," + " @BeforeEach or @AfterEach methods");
+          "With fresh tables, the server is available only while a test runs: use it in test,"
+              + " @BeforeEach or @AfterEach methods");
     }
     return server.evenkeel();
   }
@@ -78,7 +79,7 @@ public final class EvenkeelExtension
   @Override
   public void beforeEach(ExtensionContext context) throws Exception {
     if (isFresh) {
-      Server server = Servers.take();
+      Server server = Servers.acquire();
       context.getStore(NAMESPACE).put(this, server);
       OWN.set(server);
     }
@@ -89,7 +90,7 @@ public final class EvenkeelExtension
     @Nullable Server server = context.getStore(NAMESPACE).remove(this, Server.class);
     if (server != null) {
       OWN.remove();
-      Servers.giveBack(server);
+      Servers.release(server);
     }
   }
 

@@ -27,23 +27,26 @@ final class Program {
     if (!variable.isBlank()) {
       return named("environment variable " + VARIABLE, Path.of(variable));
     }
-    for (String folder : variables.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
-      Path program = Path.of(folder, NAME);
-      if (!folder.isEmpty() && isProgram(program)) {
+    for (String directory : variables.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+      Path program = Path.of(directory, NAME);
+      if (!directory.isEmpty() && isProgram(program)) {
         return program.toAbsolutePath();
       }
     }
     throw new IllegalStateException(
-        "The evenkeel executable was not found on PATH. Add it to PATH, or specify it or its" + " directory with the system property " + PROPERTY + " or the environment variable "
+        "The evenkeel executable was not found on PATH. Add it to PATH, or specify it or its"
+            + " directory with the system property "
+            + PROPERTY
+            + " or the environment variable "
             + VARIABLE);
   }
 
-  private static Path named(String place, Path path) {
+  private static Path named(String source, Path path) {
     Path program = Files.isDirectory(path) ? path.resolve(NAME) : path;
     if (!isProgram(program)) {
       throw new IllegalStateException(
           "The "
-              + place
+              + source
               + " points to "
               + path.toAbsolutePath()
               + ", but the evenkeel executable was not found there");

@@ -15,26 +15,27 @@ import java.util.stream.Stream;
 /// An in-memory server running in a child process.
 final class Server {
   /// Generous, because a source checkout builds itself on first start.
-  private static final Duration START_WITHIN = Duration.ofMinutes(10);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
 
-  private static final Duration PERIOD = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final int LINES_SHOWN = 20;
 
   /// The JVM-related variables to pass on. Any other `EVENKEEL_` variable is meant for a different
   /// server.
-  private static final Set<String> KEPT = Set.of("EVENKEEL_HEAP", "EVENKEEL_JAVA_OPTIONS");
+  private static final Set<String> INHERITED_VARIABLES =
+      Set.of("EVENKEEL_HEAP", "EVENKEEL_JAVA_OPTIONS");
 
   private final Process process;
 
   /// A temporary working directory, so that the server does not pick up the configuration or access
   /// keys of the project under test.
-  private final Path folder;
+  private final Path directory;
 
   private final Evenkeel evenkeel;
 
-  private Server(Process process, Path folder, Evenkeel evenkeel) {
+  private Server(Process process, Path directory, Evenkeel evenkeel) {
     this.process = process;
-    this.folder = folder;
+    this.directory = directory;
     this.evenkeel = evenkeel;
   }
 
@@ -42,9 +43,9 @@ final class Server {
   ///
   /// @throws IllegalStateException with the end of the server's log, if it fails to start
   static Server start(Path program) throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("evenkeel-testing");
-    Path log = folder.resolve("log");
-    Path ready = folder.resolve("ready");
+    Path directory = Files.createTempDirectory("evenkeel-testing");
+    Path log = directory.resolve("log");
+    Path ready = directory.resolve("ready");
     ProcessBuilder builder =
         new ProcessBuilder(
                 program.toString(),
@@ -55,31 +56,31 @@ final class Server {
                 "--exit-with-parent",
                 "--ready-file",
                 ready.toString())
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(log.toFile());
     builder
         .environment()
         .keySet()
-        .removeIf(name -> name.startsWith("EVENKEEL_") && !KEPT.contains(name));
+        .removeIf(name -> name.startsWith("EVENKEEL_") && !INHERITED_VARIABLES.contains(name));
     // Pass our PID, because this JVM may be killed before the server can look up its parent.
     builder.environment().put("EVENKEEL_STARTED_BY", Long.toString(ProcessHandle.current().pid()));
     Process process = builder.start();
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> end(process, folder)));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, directory)));
     long start = System.nanoTime();
     while (!Files.exists(ready)) {
-      boolean isLate = System.nanoTime() - start > START_WITHIN.toNanos();
-      if (isLate || !process.isAlive()) {
+      boolean isTimedOut = System.nanoTime() - start > START_TIMEOUT.toNanos();
+      if (isTimedOut || !process.isAlive()) {
         throw new IllegalStateException(
             program
-                + (isLate ? " did not become ready in time" : " exited during startup")
+                + (isTimedOut ? " did not become ready in time" : " exited during startup")
                 + ":\n"
                 + lastLines(log));
       }
-      Thread.sleep(PERIOD.toMillis());
+      Thread.sleep(POLL_INTERVAL.toMillis());
     }
     URI endpoint = URI.create(Files.readString(ready).strip());
-    return new Server(process, folder, new Evenkeel(endpoint));
+    return new Server(process, directory, new Evenkeel(endpoint));
   }
 
   private static String lastLines(Path log) throws IOException {
@@ -95,17 +96,17 @@ final class Server {
     return process.isAlive();
   }
 
-  void end() {
-    end(process, folder);
+  void stop() {
+    stop(process, directory);
   }
 
   /// Kills the process. It has no data to save, so a graceful shutdown is unnecessary.
-  private static void end(Process process, Path folder) {
+  private static void stop(Process process, Path directory) {
     process.destroyForcibly().onExit().join();
-    if (!Files.exists(folder)) {
+    if (!Files.exists(directory)) {
       return;
     }
-    try (Stream<Path> files = Files.walk(folder)) {
+    try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }

@@ -24,8 +24,8 @@ final class Servers {
     try {
       return SHARED.get();
     } catch (ExecutionException e) {
-      Throwable why = Objects.requireNonNullElse(e.getCause(), e);
-      throw new IllegalStateException(why.getMessage(), why);
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      throw new IllegalStateException(cause.getMessage(), cause);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while waiting for Evenkeel to start", e);
@@ -33,19 +33,19 @@ final class Servers {
   }
 
   /// Returns a server with no tables, for the caller's exclusive use until it is released.
-  static Server take() throws IOException, InterruptedException {
+  static Server acquire() throws IOException, InterruptedException {
     @Nullable Server idle = IDLE.pollFirst();
     while (idle != null) {
       if (idle.isAlive() && new Tables(idle.evenkeel()).deleteAll()) {
         return idle;
       }
-      idle.end();
+      idle.stop();
       idle = IDLE.pollFirst();
     }
     return start();
   }
 
-  static void giveBack(Server server) {
+  static void release(Server server) {
     IDLE.addFirst(server);
   }
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /// A minimal client that deletes all tables on a server.
 final class Tables {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int OK = 200;
 
   private static final Pattern LIST = Pattern.compile("\"TableNames\"\\s*:\\s*\\[([^]]*)]");
@@ -31,7 +31,7 @@ final class Tables {
     try {
       long start = System.nanoTime();
       List<String> names = names();
-      while (!names.isEmpty() && System.nanoTime() - start < PATIENCE.toNanos()) {
+      while (!names.isEmpty() && System.nanoTime() - start < TIMEOUT.toNanos()) {
         for (String name : names) {
           delete(name);
         }
@@ -64,7 +64,7 @@ final class Tables {
       throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(endpoint)
-            .timeout(PATIENCE)
+            .timeout(TIMEOUT)
             .header("Content-Type", "application/x-amz-json-1.0")
             .header("X-Amz-Target", "DynamoDB_20120810." + operation)
             .header("X-Amz-Date", "20260101T000000Z")

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProgramTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
-  private Path program(String place) throws IOException {
-    Path program = Files.createDirectories(folder.resolve(place)).resolve("evenkeel");
+  private Path program(String subdirectory) throws IOException {
+    Path program = Files.createDirectories(directory.resolve(subdirectory)).resolve("evenkeel");
     Files.createFile(program);
     assertThat(program.toFile().setExecutable(true)).isTrue();
     return program;
@@ -27,7 +27,7 @@ class ProgramTest {
     Path second = program("b");
     Path third = program("c");
     Map<String, String> path =
-        Map.of("PATH", folder.resolve("none") + File.pathSeparator + third.getParent());
+        Map.of("PATH", directory.resolve("none") + File.pathSeparator + third.getParent());
     Map<String, String> both =
         Map.of("PATH", path.get("PATH"), "EVENKEEL_PROGRAM", second.toString());
     assertThat(Program.find(first.toString(), both)).isEqualTo(first);
@@ -36,23 +36,24 @@ class ProgramTest {
   }
 
   @Test
-  void folderThatItWasUnpackedToDoes() throws Exception {
+  void acceptsInstallationDirectory() throws Exception {
     Path program = program("evenkeel-1.0");
-    assertThat(Program.find(folder.resolve("evenkeel-1.0").toString(), Map.of()))
+    assertThat(Program.find(directory.resolve("evenkeel-1.0").toString(), Map.of()))
         .isEqualTo(program);
   }
 
   @Test
-  void missingProgramIsNamedWithWhatToDo() {
+  void missingExecutableErrorExplainsFix() {
     assertThatIllegalStateException()
-        .isThrownBy(() -> Program.find(null, Map.of("PATH", folder.toString())))
+        .isThrownBy(() -> Program.find(null, Map.of("PATH", directory.toString())))
         .withMessageContaining("evenkeel executable was not found on PATH")
         .withMessageContaining("evenkeel.program")
         .withMessageContaining("EVENKEEL_PROGRAM");
     assertThatIllegalStateException()
-        .isThrownBy(() -> Program.find(null, Map.of("EVENKEEL_PROGRAM", folder.toString())))
+        .isThrownBy(() -> Program.find(null, Map.of("EVENKEEL_PROGRAM", directory.toString())))
         .withMessage(
-            "The environment variable EVENKEEL_PROGRAM points to %s, but the evenkeel executable" + " was not found there",
-            folder);
+            "The environment variable EVENKEEL_PROGRAM points to %s, but the evenkeel executable"
+                + " was not found there",
+            directory);
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the lifecycle of the server process, using a shell script in place of the executable.
 class ServerTest {
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @BeforeEach
   void requireShell() {
@@ -22,14 +22,14 @@ class ServerTest {
   }
 
   private Path program(String script) throws IOException {
-    Path program = Files.writeString(folder.resolve("evenkeel"), "#!/bin/sh\n" + script);
+    Path program = Files.writeString(directory.resolve("evenkeel"), "#!/bin/sh\n" + script);
     assertThat(program.toFile().setExecutable(true)).isTrue();
     return program;
   }
 
   @Test
-  void serverRunsInAFolderOfItsOwnUntilItIsEnded() throws Exception {
-    Path seen = folder.resolve("seen");
+  void runsInTemporaryDirectoryUntilStopped() throws Exception {
+    Path seen = directory.resolve("seen");
     Server server =
         Server.start(
             program(
@@ -48,15 +48,15 @@ class ServerTest {
     assertThat(Files.readString(seen))
         .contains("for " + ProcessHandle.current().pid() + "\n")
         .contains("start --port 0 --in-memory --exit-with-parent --ready-file ");
-    Path place = Path.of(Files.readAllLines(seen).get(0));
-    assertThat(place).isDirectory();
-    server.end();
+    Path workDirectory = Path.of(Files.readAllLines(seen).get(0));
+    assertThat(workDirectory).isDirectory();
+    server.stop();
     assertThat(server.isAlive()).isFalse();
-    assertThat(place).doesNotExist();
+    assertThat(workDirectory).doesNotExist();
   }
 
   @Test
-  void serverThatDoesNotStartSaysWhy() throws IOException {
+  void startupFailureIncludesLog() throws IOException {
     Path program = program("echo 'evenkeel: there is no JDK' >&2; exit 1\n");
     assertThatIllegalStateException()
         .isThrownBy(() -> Server.start(program))

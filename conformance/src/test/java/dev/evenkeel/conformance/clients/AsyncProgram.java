@@ -78,7 +78,7 @@ final class AsyncProgram {
     report.feature(Feature.STREAM, this::stream);
     report.feature(Feature.PARTIQL, this::partiql);
     report.feature(Feature.DELETE, this::delete);
-    report.feature(Feature.ITS_OWN, this::manyAtOnce);
+    report.feature(Feature.CLIENT_SPECIFIC, this::manyAtOnce);
     report.feature(Feature.DELETE_TABLE, this::deleteTable);
   }
 
@@ -133,12 +133,12 @@ final class AsyncProgram {
   }
 
   private void condition() {
-    CompletableFuture<?> refused =
+    CompletableFuture<?> rejected =
         ddb.putItem(r ->
             r.tableName(orders)
                 .item(order("ann", 1, Map.of()))
                 .conditionExpression("attribute_not_exists(customer)"));
-    assertThatThrownBy(refused::join).hasCauseInstanceOf(ConditionalCheckFailedException.class);
+    assertThatThrownBy(rejected::join).hasCauseInstanceOf(ConditionalCheckFailedException.class);
   }
 
   private void batchWrite() {
@@ -147,7 +147,7 @@ final class AsyncProgram {
             .mapToObj(batch ->
                 ddb.batchWriteItem(r -> r.requestItems(Map.of(orders, puts(batch * BATCH + 1)))))
             .map(future ->
-                future.thenAccept(answer -> assertThat(answer.unprocessedItems()).isEmpty()))
+                future.thenAccept(response -> assertThat(response.unprocessedItems()).isEmpty()))
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(batches).join();
   }
@@ -289,7 +289,7 @@ final class AsyncProgram {
                         i -> i.get(g -> g.tableName(orders).key(key("cid", 0)))))
                 .join()
                 .responses())
-        .extracting(answer -> answer.item().size())
+        .extracting(response -> response.item().size())
         .containsExactly(3, 3);
   }
 
@@ -302,7 +302,7 @@ final class AsyncProgram {
     put(orders, order("dan", 1, Map.of("expires", AttributeValue.fromN(past)))).join();
     Eventually.is(
         () -> ddb.getItem(r -> r.tableName(orders).key(key("dan", 1))).join().hasItem(),
-        there -> !there);
+        exists -> !exists);
   }
 
   private void stream() throws Exception {
@@ -337,8 +337,8 @@ final class AsyncProgram {
                         r.streamArn(arn)
                             .shardId(shard.shardId())
                             .shardIteratorType(ShardIteratorType.TRIM_HORIZON))
-                    .thenCompose(
-                        answer -> streams.getRecords(r -> r.shardIterator(answer.shardIterator()))))
+                    .thenCompose(response ->
+                        streams.getRecords(r -> r.shardIterator(response.shardIterator()))))
             .toList();
     return reads.stream().flatMap(read -> read.join().records().stream()).toList();
   }

@@ -74,7 +74,7 @@ final class EncryptionProgram {
       report.feature(Feature.TRANSACT_WRITE, () -> transactWrite(ddb));
       report.feature(Feature.TRANSACT_GET, () -> transactGet(ddb));
       report.feature(Feature.DELETE, () -> delete(ddb));
-      report.feature(Feature.ITS_OWN, () -> seesThatItWasTamperedWith(ddb));
+      report.feature(Feature.CLIENT_SPECIFIC, () -> detectsTampering(ddb));
     }
     plain.deleteTable(r -> r.tableName(table));
   }
@@ -234,7 +234,7 @@ final class EncryptionProgram {
   }
 
   /// Simulates an attacker with write access who copies one patient's finding to another patient.
-  private void seesThatItWasTamperedWith(DynamoDbClient ddb) {
+  private void detectsTampering(DynamoDbClient ddb) {
     Map<String, AttributeValue> forged = new TreeMap<>(stored(3));
     forged.putAll(key("ann", 4));
     plain.putItem(r -> r.tableName(table).item(forged));

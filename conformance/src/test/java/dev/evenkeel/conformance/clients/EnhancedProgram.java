@@ -58,7 +58,7 @@ final class EnhancedProgram {
     report.feature(Feature.GLOBAL_INDEX, this::globalIndex);
     report.feature(Feature.TRANSACT_WRITE, this::transactWrite);
     report.feature(Feature.TRANSACT_GET, this::transactGet);
-    report.feature(Feature.ITS_OWN, this::versionsKeepWritersApart);
+    report.feature(Feature.CLIENT_SPECIFIC, this::optimisticLockingRejectsStaleWrite);
     report.feature(Feature.DELETE, this::delete);
     report.feature(Feature.DELETE_TABLE, this::deleteTable);
   }
@@ -215,7 +215,7 @@ final class EnhancedProgram {
         .containsExactly(true, false);
   }
 
-  private void versionsKeepWritersApart() {
+  private void optimisticLockingRejectsStaleWrite() {
     EnhancedOrder mine = orders.getItem(key("ann", 2));
     EnhancedOrder yours = orders.getItem(key("ann", 2));
     orders.updateItem(mine);

@@ -8,21 +8,21 @@ import java.util.function.Predicate;
 /// Polls until a result satisfies a predicate. Needed because indexes, streams and TTL lag slightly
 /// behind writes.
 final class Eventually {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private Eventually() {}
 
-  static <T> T is(Callable<T> ask, Predicate<T> wanted) throws Exception {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    T answer = ask.call();
-    while (!wanted.test(answer)) {
-      if (System.nanoTime() - end > 0) {
-        throw new AssertionError("still " + answer);
+  static <T> T is(Callable<T> poll, Predicate<T> condition) throws Exception {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    T result = poll.call();
+    while (!condition.test(result)) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new AssertionError("still " + result);
       }
-      TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
-      answer = ask.call();
+      TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
+      result = poll.call();
     }
-    return answer;
+    return result;
   }
 }

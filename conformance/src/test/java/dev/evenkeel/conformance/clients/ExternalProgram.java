@@ -23,65 +23,67 @@ final class ExternalProgram {
   private static final Path BUILT = Path.of("target", "clients").toAbsolutePath();
 
   // These timeouts only catch hangs. They must be long enough for a busy machine.
-  private static final Duration LOOK = Duration.ofMinutes(5);
-  private static final Duration FETCH = Duration.ofMinutes(10);
-  private static final Duration RUN = Duration.ofMinutes(20);
+  private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration RUN_TIMEOUT = Duration.ofMinutes(20);
 
   /// Where Debian installs the sources of Go packages.
   private static final String GO_PATH = "/usr/share/gocode";
 
-  private static final String REGION_OF_AWS = "us-east-1";
+  private static final String REAL_AWS_REGION = "us-east-1";
 
   private final String client;
   private final Tool tool;
-  private final Path folder;
+  private final Path directory;
 
   /// @param scratch the directory for the programs' output
   ExternalProgram(String client, Path scratch) throws IOException {
     this.client = client;
-    this.folder = BUILT.resolve(client);
+    this.directory = BUILT.resolve(client);
     this.tool = Tool.in(scratch).withCredentials();
-    Files.createDirectories(folder);
+    Files.createDirectories(directory);
     copy(SOURCES, BUILT);
-    copy(SOURCES.resolve(client), folder);
+    copy(SOURCES.resolve(client), directory);
   }
 
   /// @param prefix the name prefix for the tables that the program creates
   Report node(String prefix) throws IOException, InterruptedException {
     tool.require(
         "there is no Node.js 20 or later",
-        LOOK,
+        CHECK_TIMEOUT,
         List.of("node", "-e", "if (parseInt(process.versions.node) < 20) throw process.version"));
-    List<String> npm = List.of("npm", "--prefix", folder.toString());
-    if (!Files.exists(folder.resolve("node_modules"))
-        || tool.run(LOOK, with(npm, "ls", "--all")).exitCode() != 0) {
-      tool.require("npm cannot fetch it", FETCH, with(npm, "ci", "--no-audit", "--no-fund"));
+    List<String> npm = List.of("npm", "--prefix", directory.toString());
+    if (!Files.exists(directory.resolve("node_modules"))
+        || tool.run(CHECK_TIMEOUT, with(npm, "ls", "--all")).exitCode() != 0) {
+      tool.require(
+          "npm cannot fetch it", FETCH_TIMEOUT, with(npm, "ci", "--no-audit", "--no-fund"));
     }
     return run(prefix, "node", "program.mjs");
   }
 
   Report python(String prefix) throws IOException, InterruptedException {
-    tool.require("there is no boto3", LOOK, List.of("python3", "-c", "import boto3"));
+    tool.require("there is no boto3", CHECK_TIMEOUT, List.of("python3", "-c", "import boto3"));
     tool.with("PYTHONPATH", BUILT.toString());
     return run(prefix, "python3", "program.py");
   }
 
   Report cli(String prefix) throws IOException, InterruptedException {
-    tool.require("there is no AWS CLI", LOOK, List.of("aws", "--version"));
+    tool.require("there is no AWS CLI", CHECK_TIMEOUT, List.of("aws", "--version"));
     return run(prefix, "bash", "program.sh");
   }
 
   Report go(String prefix) throws IOException, InterruptedException {
-    tool.require("there is no Go", LOOK, List.of("go", "version"));
+    tool.require("there is no Go", CHECK_TIMEOUT, List.of("go", "version"));
     tool.with("GO111MODULE", "off").with("GOPATH", GO_PATH);
     tool.require(
         "there is no AWS SDK for Go in " + GO_PATH,
-        LOOK,
+        CHECK_TIMEOUT,
         List.of("go", "list", "github.com/aws/aws-sdk-go-v2/service/dynamodb"));
-    Path built = folder.resolve("program");
+    Path built = directory.resolve("program");
     tool.run(
-            FETCH,
-            List.of("go", "build", "-o", built.toString(), folder.resolve("program.go").toString()))
+            FETCH_TIMEOUT,
+            List.of(
+                "go", "build", "-o", built.toString(), directory.resolve("program.go").toString()))
         .orFail();
     return report(prefix, List.of(built.toString()));
   }
@@ -89,20 +91,20 @@ final class ExternalProgram {
   /// Runs a Java program whose dependencies are separate from this project's. It is configured with
   /// a real AWS region, because its client accepts no other.
   Report java(String prefix) throws IOException, InterruptedException {
-    Optional<URI> endpoint = Endpoint.of(REGION_OF_AWS);
+    Optional<URI> endpoint = Endpoint.of(REAL_AWS_REGION);
     assumeTrue(
         endpoint.isPresent(),
         "skipped, because the client wants a region of AWS's: -Dconformance.region="
-            + REGION_OF_AWS);
-    tool.with("AWS_REGION", REGION_OF_AWS).with("BUILT", folder.toString());
-    List<String> run = List.of("bash", folder.resolve("run.sh").toString());
-    tool.require("Maven cannot fetch it", FETCH, run);
+            + REAL_AWS_REGION);
+    tool.with("AWS_REGION", REAL_AWS_REGION).with("BUILT", directory.toString());
+    List<String> run = List.of("bash", directory.resolve("run.sh").toString());
+    tool.require("Maven cannot fetch it", FETCH_TIMEOUT, run);
     return report(endpoint.orElseThrow(), prefix, with(run, "Program"));
   }
 
   private Report run(String prefix, String interpreter, String program)
       throws IOException, InterruptedException {
-    return report(prefix, List.of(interpreter, folder.resolve(program).toString()));
+    return report(prefix, List.of(interpreter, directory.resolve(program).toString()));
   }
 
   private Report report(String prefix, List<String> command)
@@ -112,7 +114,7 @@ final class ExternalProgram {
 
   private Report report(URI endpoint, String prefix, List<String> command)
       throws IOException, InterruptedException {
-    Tool.Outcome outcome = tool.run(RUN, with(command, endpoint.toString(), prefix));
+    Tool.Outcome outcome = tool.run(RUN_TIMEOUT, with(command, endpoint.toString(), prefix));
     Report report = new Report(client);
     report.read(outcome.output().lines().toList());
     report.complete("exit code " + outcome.exitCode() + " " + outcome.errors().strip());

@@ -25,7 +25,7 @@ enum Feature {
   PARTIQL("PartiQL"),
   DELETE_TABLE("delete table"),
   /// A feature specific to the client, described in the table's notes.
-  ITS_OWN("its own");
+  CLIENT_SPECIFIC("its own");
 
   private final String label;
 

@@ -26,7 +26,7 @@ final class LockProgram {
   private static final long HEARTBEAT_MILLIS = 100;
 
   /// The lease of the owner that dies, which is how long the others must wait.
-  private static final long LAST_LEASE_MILLIS = 500;
+  private static final long DEAD_OWNER_LEASE_MILLIS = 500;
 
   private final String table;
 
@@ -54,11 +54,11 @@ final class LockProgram {
     report.feature(Feature.CREATE_TABLE, this::createTable);
     try (AmazonDynamoDBLockClient ann = owner("ann", LEASE_MILLIS);
         AmazonDynamoDBLockClient bob = owner("bob", LEASE_MILLIS)) {
-      report.feature(Feature.PUT_AND_GET, () -> takesAndSees(ann, bob));
+      report.feature(Feature.PUT_AND_GET, () -> acquiresAndReadsLock(ann, bob));
       report.feature(Feature.CONDITION, () -> onlyOneOwner(ann, bob));
-      report.feature(Feature.SCAN, () -> seesAllLocks(ann));
+      report.feature(Feature.SCAN, () -> listsAllLocks(ann));
       report.feature(Feature.DELETE, () -> releases(ann, bob));
-      report.feature(Feature.ITS_OWN, () -> takesOverFromADeadOwner(bob));
+      report.feature(Feature.CLIENT_SPECIFIC, () -> takesOverFromADeadOwner(bob));
     }
     Clients.SYNC.deleteTable(r -> r.tableName(table));
   }
@@ -87,8 +87,8 @@ final class LockProgram {
             .build());
   }
 
-  private static void takesAndSees(AmazonDynamoDBLockClient ann, AmazonDynamoDBLockClient bob)
-      throws InterruptedException {
+  private static void acquiresAndReadsLock(
+      AmazonDynamoDBLockClient ann, AmazonDynamoDBLockClient bob) throws InterruptedException {
     ByteBuffer note = ByteBuffer.wrap("until noon".getBytes(StandardCharsets.UTF_8));
     ann.acquireLock(AcquireLockOptions.builder("printer").withData(note).build());
     LockItem seen = bob.getLock("printer", Optional.empty()).orElseThrow();
@@ -112,7 +112,7 @@ final class LockProgram {
     return owner.getLock("printer", Optional.empty()).orElseThrow().getRecordVersionNumber();
   }
 
-  private static void seesAllLocks(AmazonDynamoDBLockClient ann) throws InterruptedException {
+  private static void listsAllLocks(AmazonDynamoDBLockClient ann) throws InterruptedException {
     ann.acquireLock(AcquireLockOptions.builder("scanner").build());
     assertThat(ann.getAllLocksFromDynamoDB(false))
         .extracting(LockItem::getPartitionKey)
@@ -129,7 +129,7 @@ final class LockProgram {
   }
 
   private void takesOverFromADeadOwner(AmazonDynamoDBLockClient bob) throws Exception {
-    try (AmazonDynamoDBLockClient dead = owner("dead", LAST_LEASE_MILLIS)) {
+    try (AmazonDynamoDBLockClient dead = owner("dead", DEAD_OWNER_LEASE_MILLIS)) {
       LockItem lost = dead.acquireLock(AcquireLockOptions.builder("plotter").build());
       LockItem taken =
           bob.acquireLock(

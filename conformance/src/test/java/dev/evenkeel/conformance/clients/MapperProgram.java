@@ -112,7 +112,7 @@ final class MapperProgram {
     report.feature(Feature.TIME_TO_LIVE, this::timeToLive);
     report.feature(Feature.STREAM, this::stream);
     report.feature(Feature.PARTIQL, this::partiql);
-    report.feature(Feature.ITS_OWN, this::versionsKeepWritersApart);
+    report.feature(Feature.CLIENT_SPECIFIC, this::optimisticLockingRejectsStaleWrite);
     report.feature(Feature.DELETE, this::delete);
     report.feature(Feature.DELETE_TABLE, this::deleteTables);
     ddb.shutdown();
@@ -346,7 +346,7 @@ final class MapperProgram {
         .hasSize(ORDERS);
   }
 
-  private void versionsKeepWritersApart() {
+  private void optimisticLockingRejectsStaleWrite() {
     MappedOrder mine = loaded("ann", 2);
     MappedOrder yours = loaded("ann", 2);
     orders.save(mine);

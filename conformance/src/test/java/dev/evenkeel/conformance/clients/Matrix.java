@@ -19,7 +19,7 @@ final class Matrix {
   private final Map<String, String> skipped = new TreeMap<>();
   private final Map<String, String> descriptions = new TreeMap<>();
 
-  /// @param own a description of the client's [Feature#ITS_OWN] feature
+  /// @param own a description of the client's [Feature#CLIENT_SPECIFIC] feature
   void describe(String client, String description, String own) {
     descriptions.put(client, description + "; its own: " + own);
   }
@@ -28,8 +28,8 @@ final class Matrix {
     reports.put(report.client(), report);
   }
 
-  void skip(String client, String why) {
-    skipped.put(client, why.lines().findFirst().orElse(""));
+  void skip(String client, String reason) {
+    skipped.put(client, reason.lines().findFirst().orElse(""));
   }
 
   List<String> lines() {
@@ -40,8 +40,8 @@ final class Matrix {
           row(feature.label(), reports.values().stream().map(r -> cell(r, feature)).toList()));
     }
     descriptions.forEach((client, text) -> lines.add(note(lines, "clients", client, text)));
-    skipped.forEach((client, why) -> lines.add(note(lines, "not run", client, why)));
-    for (Kind kind : List.of(Kind.NOT_OFFERED, Kind.SERVER_LACKS, Kind.FAILED)) {
+    skipped.forEach((client, reason) -> lines.add(note(lines, "not run", client, reason)));
+    for (Kind kind : List.of(Kind.NOT_OFFERED, Kind.SERVER_UNSUPPORTED, Kind.FAILED)) {
       addReasons(lines, kind);
     }
     return lines;
@@ -79,7 +79,7 @@ final class Matrix {
     return switch (kind) {
       case WORKS -> "works";
       case NOT_OFFERED -> "-, not offered by the client";
-      case SERVER_LACKS -> "later: the server says that it lacks it";
+      case SERVER_UNSUPPORTED -> "later: the server says that it lacks it";
       case FAILED -> "FAILED";
     };
   }

@@ -15,7 +15,7 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 /// One client's results, which form one column of the feature table.
 final class Report {
   /// Matches the server's errors for an unsupported operation or parameter.
-  private static final Pattern LACKS =
+  private static final Pattern UNSUPPORTED =
       Pattern.compile(
           "UnknownOperationException|[\\w ]+ is not supported by this version of Evenkeel");
 
@@ -34,7 +34,7 @@ final class Report {
   enum Kind {
     WORKS("ok"),
     NOT_OFFERED("-"),
-    SERVER_LACKS("later"),
+    SERVER_UNSUPPORTED("later"),
     FAILED("FAILED");
 
     private final String cell;
@@ -119,9 +119,9 @@ final class Report {
   }
 
   private void failed(Feature feature, String reason) {
-    Matcher lacks = LACKS.matcher(reason);
-    if (lacks.find()) {
-      put(feature, Kind.SERVER_LACKS, lacks.group().strip());
+    Matcher unsupported = UNSUPPORTED.matcher(reason);
+    if (unsupported.find()) {
+      put(feature, Kind.SERVER_UNSUPPORTED, unsupported.group().strip());
     } else {
       put(feature, Kind.FAILED, APPENDED.matcher(reason).replaceAll("").strip());
     }

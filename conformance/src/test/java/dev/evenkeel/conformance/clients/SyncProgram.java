@@ -92,7 +92,7 @@ final class SyncProgram {
     report.feature(Feature.STREAM, this::stream);
     report.feature(Feature.PARTIQL, this::partiql);
     report.feature(Feature.DELETE, this::delete);
-    report.feature(Feature.ITS_OWN, this::valuesOfAllTypes);
+    report.feature(Feature.CLIENT_SPECIFIC, this::valuesOfAllTypes);
     report.feature(Feature.DELETE_TABLE, this::deleteTable);
   }
 
@@ -153,8 +153,8 @@ final class SyncProgram {
                     .conditionExpression("attribute_not_exists(customer)")
                     .returnValuesOnConditionCheckFailure(
                         ReturnValuesOnConditionCheckFailure.ALL_OLD)))
-        .satisfies(refusal ->
-            assertThat(refusal.item()).containsEntry("amount", AttributeValue.fromN("7")));
+        .satisfies(rejection ->
+            assertThat(rejection.item()).containsEntry("amount", AttributeValue.fromN("7")));
   }
 
   private void batchWrite() {
@@ -341,7 +341,8 @@ final class SyncProgram {
     String past = Long.toString(Instant.now().minusSeconds(60).getEpochSecond());
     put(orders, order("dan", 1, Map.of("expires", AttributeValue.fromN(past))));
     Eventually.is(
-        () -> ddb.getItem(r -> r.tableName(orders).key(key("dan", 1))).hasItem(), there -> !there);
+        () -> ddb.getItem(r -> r.tableName(orders).key(key("dan", 1))).hasItem(),
+        exists -> !exists);
   }
 
   private void stream() throws Exception {

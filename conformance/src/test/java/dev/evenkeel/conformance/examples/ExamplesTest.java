@@ -23,12 +23,12 @@ class ExamplesTest {
   private static final Path EXAMPLES = Path.of("src", "test", "applications", "examples");
   private static final Path PROGRAM = Path.of("src", "test", "applications", "bin");
   private static final Path BUILT = Path.of("target", "examples");
-  private static final Path PAGE = Path.of("..", "docs", "testing-with-evenkeel.md");
+  private static final Path PAGE = Path.of("..", "docs", "get-started", "testing-with-evenkeel.md");
 
   // These timeouts only catch hangs. They must be long enough for a busy machine.
-  private static final Duration LOOK = Duration.ofMinutes(5);
-  private static final Duration FETCH = Duration.ofMinutes(10);
-  private static final Duration RUN = Duration.ofMinutes(20);
+  private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration RUN_TIMEOUT = Duration.ofMinutes(20);
 
   @TempDir private Path scratch;
 
@@ -40,24 +40,27 @@ class ExamplesTest {
 
   /// Copies an example to the build directory, where its dependencies are kept between runs.
   private static String copy(String name) throws IOException {
-    Path folder = Files.createDirectories(BUILT.resolve(name));
+    Path directory = Files.createDirectories(BUILT.resolve(name));
     try (Stream<Path> files = Files.list(EXAMPLES.resolve(name))) {
       for (Path file : files.toList()) {
-        Files.copy(file, folder.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(
+            file, directory.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
     }
-    return folder.toAbsolutePath().toString();
+    return directory.toAbsolutePath().toString();
   }
 
   @Test
   void pytest() throws Exception {
     Tool tool = tool();
     tool.require(
-        "there is no pytest with boto3", LOOK, List.of("python3", "-c", "import boto3, pytest"));
+        "there is no pytest with boto3",
+        CHECK_TIMEOUT,
+        List.of("python3", "-c", "import boto3, pytest"));
     tool.with("PYTHONDONTWRITEBYTECODE", "1");
     assertThat(
             tool.run(
-                    RUN,
+                    RUN_TIMEOUT,
                     List.of("python3", "-m", "pytest", "-p", "no:cacheprovider", copy("pytest")))
                 .orFail()
                 .output())
@@ -69,16 +72,18 @@ class ExamplesTest {
     Tool tool = tool();
     tool.require(
         "there is no Node.js 20 or later",
-        LOOK,
+        CHECK_TIMEOUT,
         List.of("node", "-e", "if (parseInt(process.versions.node) < 20) throw process.version"));
-    String folder = copy("jest");
-    if (tool.run(LOOK, List.of("npm", "--prefix", folder, "ls", "--all")).exitCode() != 0) {
+    String directory = copy("jest");
+    if (tool.run(CHECK_TIMEOUT, List.of("npm", "--prefix", directory, "ls", "--all")).exitCode()
+        != 0) {
       tool.require(
           "npm cannot fetch Jest",
-          FETCH,
-          List.of("npm", "--prefix", folder, "ci", "--no-audit", "--no-fund"));
+          FETCH_TIMEOUT,
+          List.of("npm", "--prefix", directory, "ci", "--no-audit", "--no-fund"));
     }
-    assertThat(tool.run(RUN, List.of("npm", "--prefix", folder, "test")).orFail().errors())
+    assertThat(
+            tool.run(RUN_TIMEOUT, List.of("npm", "--prefix", directory, "test")).orFail().errors())
         .contains("1 passed");
   }
 
@@ -86,7 +91,9 @@ class ExamplesTest {
   void shell() throws Exception {
     assertThat(
             tool()
-                .run(RUN, List.of("bash", EXAMPLES.resolve("shell.sh").toAbsolutePath().toString()))
+                .run(
+                    RUN_TIMEOUT,
+                    List.of("bash", EXAMPLES.resolve("shell.sh").toAbsolutePath().toString()))
                 .orFail()
                 .output())
         .contains("\"status\":\"ready\"");
@@ -102,7 +109,7 @@ class ExamplesTest {
         "applications/examples/jest/places.test.js",
         "applications/examples/shell.sh",
       })
-  void pageShowsWhatIsRun(String file) throws IOException {
+  void documentationQuotesExample(String file) throws IOException {
     assertThat(Files.readString(PAGE))
         .contains(Files.readString(Path.of("src", "test").resolve(file)).strip());
   }

@@ -46,7 +46,7 @@ class ExtensionTest {
   }
 
   /// Creates a table with deletion protection and returns the total number of tables.
-  private static int tablesWithOneMore(URI endpoint) {
+  private static int createTableAndCount(URI endpoint) {
     try (DynamoDbClient client = client(endpoint)) {
       client.createTable(table ->
           table
@@ -73,7 +73,7 @@ class ExtensionTest {
   }
 
   @Test
-  void freshTablesAreThereOnlyWhileATestRuns() {
+  void freshEndpointIsUnavailableOutsideTest() {
     assertThatIllegalStateException()
         .isThrownBy(EvenkeelExtension.withFreshTables()::endpoint)
         .withMessageContaining("only while a test runs");
@@ -87,11 +87,11 @@ class ExtensionTest {
     private static final CyclicBarrier BOTH = new CyclicBarrier(2);
 
     @RepeatedTest(2)
-    void testHasAServerForItself(Evenkeel evenkeel) throws Exception {
+    void hasExclusiveServer(Evenkeel evenkeel) throws Exception {
       BOTH.await(5, TimeUnit.MINUTES);
       assertThat(evenkeel.endpoint()).isEqualTo(FRESH.endpoint());
       SERVERS.add(evenkeel.endpoint());
-      assertThat(tablesWithOneMore(evenkeel.endpoint())).isEqualTo(1);
+      assertThat(createTableAndCount(evenkeel.endpoint())).isEqualTo(1);
     }
   }
 

@@ -31,13 +31,14 @@ final class Container implements AutoCloseable {
   ///
   /// @param root the root file system
   /// @param data the writable data directory
-  /// @param at the data directory's mount point in the container
+  /// @param mountPoint the data directory's mount point in the container
   /// @param user the user and group as `UID:GID`
-  record Place(Path root, Path data, String at, String user) {
+  record Sandbox(Path root, Path data, String mountPoint, String user) {
     /// Builds a command that runs in this container with only the given environment variables.
     ProcessBuilder command(Map<String, String> variables, List<String> command) {
       List<String> all = new ArrayList<>();
-      all.addAll(List.of(Dist.script("container"), root.toString(), data.toString(), at, user));
+      all.addAll(
+          List.of(Dist.script("container"), root.toString(), data.toString(), mountPoint, user));
       all.addAll(command);
       ProcessBuilder builder = new ProcessBuilder(all);
       builder.environment().clear();
@@ -70,7 +71,7 @@ final class Container implements AutoCloseable {
   @Override
   public void close() {
     process.children().forEach(ProcessHandle::destroy);
-    process.onExit().orTimeout(Dist.PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    process.onExit().orTimeout(Dist.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     assertThat(process.exitValue()).isZero();
   }
 }

@@ -3,7 +3,7 @@ package dev.evenkeel.conformance.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.conformance.Tool;
-import dev.evenkeel.conformance.packages.Container.Place;
+import dev.evenkeel.conformance.packages.Container.Sandbox;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,24 +25,24 @@ class ContainersTest {
   private static final Map<String, String> STRICT =
       Map.of("EVENKEEL_JAVA_OPTIONS", "-XX:AOTMode=on", "EVENKEEL_PORT", "0");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private Image image;
   private Path data;
 
   @BeforeEach
   void unpackTheImage() throws Exception {
     Dist.requireNamespaces(tool());
-    image = Image.unpack(Dist.packageEndingWith("-image.tar"), folder.resolve("image"), tool());
-    data = Files.createDirectory(folder.resolve("data"));
+    image = Image.unpack(Dist.packageEndingWith("-image.tar"), directory.resolve("image"), tool());
+    data = Files.createDirectory(directory.resolve("data"));
   }
 
   private Tool tool() {
-    return Tool.in(folder);
+    return Tool.in(directory);
   }
 
   @Test
-  void theTarballNeedsNothingButACLibraryAndAShell() throws Exception {
-    Path root = image.root(folder.resolve("root"), 1, tool());
+  void tarballNeedsOnlyCLibraryAndShell() throws Exception {
+    Path root = image.root(directory.resolve("root"), 1, tool());
     Path home = Files.createDirectory(root.resolve("a place"));
     Image.untar(Dist.packageEndingWith("-linux-x64.tar.gz"), home, tool());
     Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -50,40 +50,40 @@ class ContainersTest {
     try (var unpacked = Files.list(home)) {
       command = "/a place/" + unpacked.toList().getFirst().getFileName() + "/evenkeel";
     }
-    Place place = new Place(root, data, "/data", "1000:1000");
+    Sandbox sandbox = new Sandbox(root, data, "/data", "1000:1000");
     List<String> start = List.of(command, "start", "--data-dir", "/data");
-    putStopAndGet(place.command(STRICT, start), place.command(STRICT, start));
+    putStopAndGet(sandbox.command(STRICT, start), sandbox.command(STRICT, start));
   }
 
   @Test
-  void theImageStartsAsItsConfigurationSays() throws Exception {
-    Place place = placeOfImage();
+  void imageStartsWithConfiguredCommand() throws Exception {
+    Sandbox sandbox = imageSandbox();
     Map<String, String> variables = image.variables();
     variables.putAll(STRICT);
     variables.put("EVENKEEL_BIND", "127.0.0.1");
-    putStopAndGet(place.command(variables, start()), place.command(variables, start()));
+    putStopAndGet(sandbox.command(variables, start()), sandbox.command(variables, start()));
   }
 
   @Test
-  void theImageSaysWhetherItsServerIsHealthy() throws Exception {
-    Place place = placeOfImage();
+  void imageHealthCheckReflectsServerState() throws Exception {
+    Sandbox sandbox = imageSandbox();
     Map<String, String> variables = image.variables();
     variables.put("EVENKEEL_BIND", "127.0.0.1");
-    List<String> check = image.texts("Test").stream().skip(1).toList();
+    List<String> check = image.strings("Test").stream().skip(1).toList();
     try (Container server =
-        Container.start(place.command(with(variables, "EVENKEEL_PORT", "0"), start()))) {
+        Container.start(sandbox.command(with(variables, "EVENKEEL_PORT", "0"), start()))) {
       String port = Integer.toString(server.endpoint().getPort());
       variables.put("EVENKEEL_PORT", port);
-      assertThat(place.command(variables, check).start().waitFor()).isZero();
+      assertThat(sandbox.command(variables, check).start().waitFor()).isZero();
     }
-    assertThat(place.command(variables, check).start().waitFor()).isEqualTo(1);
+    assertThat(sandbox.command(variables, check).start().waitFor()).isEqualTo(1);
   }
 
   @Test
-  void theImageAsksForAnAccessKeyBeforeOthersCanReachIt() throws Exception {
-    Process refused = placeOfImage().command(image.variables(), start()).start();
-    String errors = new String(refused.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(refused.waitFor()).isEqualTo(1);
+  void imageRequiresAccessKeyBeforeListeningPublicly() throws Exception {
+    Process rejected = imageSandbox().command(image.variables(), start()).start();
+    String errors = new String(rejected.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(rejected.waitFor()).isEqualTo(1);
     assertThat(errors).startsWith("evenkeel: ").contains("keys add").containsOnlyOnce("\n");
   }
 
@@ -94,28 +94,28 @@ class ContainersTest {
   }
 
   private List<String> start() {
-    List<String> command = new ArrayList<>(image.texts("Entrypoint"));
-    command.addAll(image.texts("Cmd"));
+    List<String> command = new ArrayList<>(image.strings("Entrypoint"));
+    command.addAll(image.strings("Cmd"));
     return command;
   }
 
   /// Sets up the volume as a container engine would, with the owner and permissions of the image's
   /// directory.
-  private Place placeOfImage() throws IOException, InterruptedException {
-    Path root = image.root(folder.resolve("root"), image.layers().size(), tool());
+  private Sandbox imageSandbox() throws IOException, InterruptedException {
+    Path root = image.root(directory.resolve("root"), image.layers().size(), tool());
     Files.setPosixFilePermissions(data, Files.getPosixFilePermissions(root.resolve("data")));
-    return new Place(root, data, "/data", image.texts("User").getFirst());
+    return new Sandbox(root, data, "/data", image.strings("User").getFirst());
   }
 
   private static void putStopAndGet(ProcessBuilder first, ProcessBuilder second) throws Exception {
     try (Container server = Container.start(first);
         Places places = new Places(server.endpoint())) {
       places.createAndPut();
-      places.assertThere();
+      places.assertItemExists();
     }
     try (Container server = Container.start(second);
         Places places = new Places(server.endpoint())) {
-      places.assertThere();
+      places.assertItemExists();
     }
   }
 }

@@ -17,16 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 class DebianPackageTest {
   private static final String SETTINGS = "/etc/evenkeel/evenkeel.properties";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private Machine machine;
 
   @BeforeEach
   void boot() throws Exception {
-    Tool tool = Tool.in(folder);
+    Tool tool = Tool.in(directory);
     Dist.requireNamespaces(tool);
-    Path changes = Files.createDirectory(folder.resolve("changes"));
+    Path changes = Files.createDirectory(directory.resolve("changes"));
     Files.copy(Dist.packageEndingWith("_amd64.deb"), changes.resolve("evenkeel.deb"));
-    machine = Machine.boot(folder, tool);
+    machine = Machine.boot(directory, tool);
   }
 
   @AfterEach
@@ -53,13 +53,13 @@ class DebianPackageTest {
     assertThat(machine.run("cat", SETTINGS).output()).endsWith("# mine\n");
 
     String purged = machine.run("dpkg", "--purge", "evenkeel").orFail().output();
-    assertThat(purged).contains("the data in /var/lib/evenkeel stays");
+    assertThat(purged).contains("kept the data in /var/lib/evenkeel");
     install();
     places("get", "any", "any");
   }
 
   @Test
-  void theServiceIsConfinedAndMayHaveAllItsConnections() throws Exception {
+  void serviceIsConfinedAndHasHighFileLimit() throws Exception {
     install();
     machine.run("systemd-analyze", "verify", "evenkeel.service").orFail();
     String limits = machine.run("cat", "/proc/" + serverProcess() + "/limits").orFail().output();
@@ -69,7 +69,7 @@ class DebianPackageTest {
   }
 
   @Test
-  void keysThatRootAddsAreTheServices() throws Exception {
+  void serviceAcceptsKeysAddedByRoot() throws Exception {
     install();
     String key =
         machine.run("evenkeel", "keys", "add", "--config", SETTINGS).orFail().output().strip();
@@ -92,7 +92,7 @@ class DebianPackageTest {
 
   private void places(String what, String id, String secret)
       throws IOException, InterruptedException {
-    machine.runBeside(Places.class, what, "http://127.0.0.1:8000", id, secret).orFail();
+    machine.runInNetwork(Places.class, what, "http://127.0.0.1:8000", id, secret).orFail();
   }
 
   private String serverProcess() throws IOException, InterruptedException {

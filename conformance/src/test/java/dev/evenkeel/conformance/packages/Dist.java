@@ -13,19 +13,19 @@ import java.util.stream.Stream;
 /// Locates the packages built by `make dist` and the scripts that create an isolated environment
 /// for each.
 final class Dist {
-  static final Duration PATIENCE = Duration.ofMinutes(3);
+  static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  private static final Path FOLDER = Path.of("../dist").toAbsolutePath().normalize();
+  private static final Path DIRECTORY = Path.of("../dist").toAbsolutePath().normalize();
   private static final Path SCRIPTS = Path.of("src/test/packages").toAbsolutePath();
 
   private Dist() {}
 
   /// Returns the package whose file name has the given suffix. Skips the test if there is none.
-  static Path packageEndingWith(String end) throws IOException {
-    assumeTrue(Files.isDirectory(FOLDER), "skipped, because 'make dist' has not been run");
-    try (Stream<Path> files = Files.list(FOLDER)) {
-      List<Path> found = files.filter(file -> file.toString().endsWith(end)).toList();
-      assumeTrue(found.size() == 1, "skipped, because dist/ has not one *" + end + ": " + found);
+  static Path packageEndingWith(String suffix) throws IOException {
+    assumeTrue(Files.isDirectory(DIRECTORY), "skipped, because 'make dist' has not been run");
+    try (Stream<Path> files = Files.list(DIRECTORY)) {
+      List<Path> found = files.filter(file -> file.toString().endsWith(suffix)).toList();
+      assumeTrue(found.size() == 1, "skipped, because dist/ has not one *" + suffix + ": " + found);
       return found.getFirst();
     }
   }
@@ -38,7 +38,7 @@ final class Dist {
   static void requireNamespaces(Tool tool) throws IOException, InterruptedException {
     tool.require(
         "it needs Linux and root",
-        PATIENCE,
+        TIMEOUT,
         List.of("unshare", "--mount", "--pid", "--fork", "true"));
   }
 }

@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 
 /// An unpacked container image archive.
 ///
-/// @param folder the directory that the archive was unpacked into
+/// @param directory the directory that the archive was unpacked into
 /// @param layers the layers, lowest first
 /// @param configuration the image configuration as JSON
-record Image(Path folder, List<String> layers, String configuration) {
+record Image(Path directory, List<String> layers, String configuration) {
   private static final Pattern BLOB = Pattern.compile("\"(blobs/sha256/[0-9a-f]{64})\"");
   private static final Pattern TEXT = Pattern.compile("\"([^\"]*)\"");
 
@@ -36,20 +36,20 @@ record Image(Path folder, List<String> layers, String configuration) {
   Path root(Path into, int count, Tool tool) throws IOException, InterruptedException {
     Files.createDirectories(into);
     for (String layer : layers.subList(0, count)) {
-      untar(folder.resolve(layer), into, tool);
+      untar(directory.resolve(layer), into, tool);
     }
     return into;
   }
 
   static void untar(Path archive, Path into, Tool tool) throws IOException, InterruptedException {
     tool.run(
-            Dist.PATIENCE,
+            Dist.TIMEOUT,
             List.of("tar", "-xpf", archive.toString(), "-C", into.toString(), "--same-owner"))
         .orFail();
   }
 
   /// Returns the value of a configuration member that is a string or an array of strings.
-  List<String> texts(String member) {
+  List<String> strings(String member) {
     Matcher found =
         Pattern.compile("\"" + member + "\":(\\[[^]]*]|\"[^\"]*\")").matcher(configuration);
     if (!found.find()) {
@@ -60,7 +60,7 @@ record Image(Path folder, List<String> layers, String configuration) {
 
   Map<String, String> variables() {
     Map<String, String> variables = new TreeMap<>();
-    for (String variable : texts("Env")) {
+    for (String variable : strings("Env")) {
       variables.put(
           variable.substring(0, variable.indexOf('=')),
           variable.substring(variable.indexOf('=') + 1));

@@ -26,16 +26,16 @@ final class Machine implements AutoCloseable {
 
   /// Boots a machine. Skips the test if the Debian base system is missing and cannot be built.
   ///
-  /// @param folder its `changes` subdirectory holds the machine's file changes, including any files
-  ///     placed there before boot
-  static Machine boot(Path folder, Tool tool) throws IOException, InterruptedException {
+  /// @param directory its `changes` subdirectory holds the machine's file changes, including any
+  ///   files placed there before boot
+  static Machine boot(Path directory, Tool tool) throws IOException, InterruptedException {
     tool.require(
         "it needs a Debian of its own",
         DOWNLOAD,
         List.of(Dist.script("debian"), DEBIAN.toString()));
-    Path log = Files.createTempFile(folder, "machine", ".txt");
+    Path log = Files.createTempFile(directory, "machine", ".txt");
     Process process =
-        new ProcessBuilder(Dist.script("machine"), DEBIAN.toString(), folder.toString())
+        new ProcessBuilder(Dist.script("machine"), DEBIAN.toString(), directory.toString())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
@@ -43,7 +43,7 @@ final class Machine implements AutoCloseable {
     // Retry in a loop, because `systemctl --wait` fails until systemd has started.
     String wait = "until \"$0\" \"$1\" systemctl is-system-running --wait; do sleep 0.2; done";
     String pid = Long.toString(process.pid());
-    tool.run(Dist.PATIENCE, List.of("sh", "-c", wait, Dist.script("enter"), pid)).orFail();
+    tool.run(Dist.TIMEOUT, List.of("sh", "-c", wait, Dist.script("enter"), pid)).orFail();
     return machine;
   }
 
@@ -52,11 +52,11 @@ final class Machine implements AutoCloseable {
     List<String> all = new ArrayList<>();
     all.addAll(List.of(Dist.script("enter"), Long.toString(process.pid())));
     all.addAll(List.of(command));
-    return tool.run(Dist.PATIENCE, all);
+    return tool.run(Dist.TIMEOUT, all);
   }
 
   /// Runs a test class as a program on the host, but inside the machine's network namespace.
-  Tool.Outcome runBeside(Class<?> program, String... arguments)
+  Tool.Outcome runInNetwork(Class<?> program, String... arguments)
       throws IOException, InterruptedException {
     String first = Long.toString(process.children().findFirst().orElseThrow().pid());
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -67,13 +67,13 @@ final class Machine implements AutoCloseable {
     all.addAll(List.of("nsenter", "--target", first, "--net"));
     all.addAll(List.of(java, "-XX:TieredStopAtLevel=1", "-cp", classPath, program.getName()));
     all.addAll(List.of(arguments));
-    return tool.run(Dist.PATIENCE, all);
+    return tool.run(Dist.TIMEOUT, all);
   }
 
   /// Simulates a power cut. Killing the init process kills all the others.
   @Override
   public void close() {
     process.children().forEach(ProcessHandle::destroyForcibly);
-    process.onExit().orTimeout(Dist.PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    process.onExit().orTimeout(Dist.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 }

@@ -46,7 +46,7 @@ final class Places implements AutoCloseable {
     try (Places places = new Places(URI.create(arguments[1]), arguments[2], arguments[3])) {
       switch (arguments[0]) {
         case "put" -> places.createAndPut();
-        case "get" -> places.assertThere();
+        case "get" -> places.assertItemExists();
         default -> throw new IllegalArgumentException(arguments[0]);
       }
     }
@@ -68,7 +68,7 @@ final class Places implements AutoCloseable {
     ddb.putItem(request -> request.tableName(TABLE).item(ITEM));
   }
 
-  void assertThere() {
+  void assertItemExists() {
     assertThat(ddb.getItem(r -> r.tableName(TABLE).key(KEY).consistentRead(true)).item())
         .isEqualTo(ITEM);
   }

@@ -25,8 +25,8 @@ record Archive(Path file) {
 
   /// Returns all archives in the test resources.
   static List<Archive> all() throws IOException {
-    URL folder = Objects.requireNonNull(Archive.class.getResource("/released"));
-    try (Stream<Path> files = Files.walk(Path.of(folder.toURI()))) {
+    URL directory = Objects.requireNonNull(Archive.class.getResource("/released"));
+    try (Stream<Path> files = Files.walk(Path.of(directory.toURI()))) {
       return files.filter(Files::isRegularFile).sorted().map(Archive::new).toList();
     } catch (URISyntaxException e) {
       throw new IllegalStateException(e);

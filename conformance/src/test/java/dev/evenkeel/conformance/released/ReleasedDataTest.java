@@ -63,20 +63,20 @@ final class ReleasedDataTest {
 
   @ParameterizedTest
   @MethodSource("regions")
-  void aRegionIsWholeAndGoesOn(Archive archive) throws Exception {
+  void clusterDataIsIntactAndUsable(Archive archive) throws Exception {
     Path directory = archive.unpack(home);
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory);
         DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret");
         DynamoDbStreamsClient streams = streams(region.endpoint())) {
-      itemsAreThere(ddb);
-      indexesAreThere(ddb);
-      settingsAreThere(ddb);
-      tokensAreKnown(ddb);
-      changesAreFollowed(ddb, streams);
+      assertItems(ddb);
+      assertIndexes(ddb);
+      assertSettings(ddb);
+      assertTokensRetained(ddb);
+      assertChangesPropagate(ddb, streams);
     }
   }
 
-  private static void itemsAreThere(DynamoDbClient ddb) {
+  private static void assertItems(DynamoDbClient ddb) {
     assertThat(ddb.listTables().tableNames()).containsExactly(KINDS, ORDERS);
     assertSame(scan(ddb, r -> r.tableName(KINDS).consistentRead(true)), WrittenData.kinds());
     assertSame(scan(ddb, r -> r.tableName(ORDERS).consistentRead(true)), orders());
@@ -91,7 +91,7 @@ final class ReleasedDataTest {
     assertThat(plain(queried)).isEqualTo(plain(orders(2, 10, 20)));
   }
 
-  private static void indexesAreThere(DynamoDbClient ddb) {
+  private static void assertIndexes(DynamoDbClient ddb) {
     List<Map<String, AttributeValue>> local =
         query(
             ddb,
@@ -110,7 +110,7 @@ final class ReleasedDataTest {
         projected(orders(), "customer", "order", "total", "note"));
   }
 
-  private static void settingsAreThere(DynamoDbClient ddb) {
+  private static void assertSettings(DynamoDbClient ddb) {
     TableDescription table = table(ddb);
     assertThat(table.deletionProtectionEnabled()).isTrue();
     assertThat(table.streamSpecification().streamEnabled()).isTrue();
@@ -128,7 +128,7 @@ final class ReleasedDataTest {
 
   /// A freshly started node has not expired any request tokens, so it still recognizes the released
   /// version's transaction.
-  private static void tokensAreKnown(DynamoDbClient ddb) {
+  private static void assertTokensRetained(DynamoDbClient ddb) {
     Map<String, AttributeValue> changed = item("id", "tx", "since", 1);
     ddb.putItem(r -> r.tableName(KINDS).item(changed));
     transact(ddb, item("id", "tx"));
@@ -150,7 +150,7 @@ final class ReleasedDataTest {
 
   /// Expires an existing item, and checks that the existing stream reports it and the indexes drop
   /// it.
-  private static void changesAreFollowed(DynamoDbClient ddb, DynamoDbStreamsClient streams) {
+  private static void assertChangesPropagate(DynamoDbClient ddb, DynamoDbStreamsClient streams) {
     String arn = String.valueOf(table(ddb).latestStreamArn());
     StreamDescription stream = streams.describeStream(r -> r.streamArn(arn)).streamDescription();
     assertThat(stream.streamStatus()).isEqualTo(StreamStatus.ENABLED);
@@ -186,7 +186,7 @@ final class ReleasedDataTest {
 
   @ParameterizedTest
   @MethodSource("keys")
-  void accessKeysAreKnown(Archive archive) throws Exception {
+  void accessKeysStillWork(Archive archive) throws Exception {
     Path directory = archive.unpack(home);
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory);
         DynamoDbClient known =

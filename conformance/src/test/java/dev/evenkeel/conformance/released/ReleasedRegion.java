@@ -1,13 +1,13 @@
 package dev.evenkeel.conformance.released;
 
-import dev.evenkeel.cli.ArchiveLimits;
-import dev.evenkeel.cli.ArchivePlace;
-import dev.evenkeel.cli.Launcher;
-import dev.evenkeel.cli.RegionMember;
-import dev.evenkeel.cli.Settings;
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.config.ArchiveLimits;
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.node.NodeLauncher;
-import dev.evenkeel.runtime.ReservedPort;
+import dev.evenkeel.platform.runtime.ReservedPort;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,11 +40,11 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
 
   /// Starts the nodes concurrently, because each blocks until the cluster is up.
   private static List<Launcher.Running> startNodes(Path directory) throws Exception {
-    SortedMap<Integer, RegionMember.Peer> nodes = nodes();
+    SortedMap<Integer, MemberSettings.Peer> nodes = nodes();
     List<Callable<Launcher.Running>> starts = new ArrayList<>();
     for (int number : nodes.keySet()) {
       Path home = directory.resolve("node-" + number);
-      RegionMember member = new RegionMember(number, nodes, List.of(), null);
+      MemberSettings member = new MemberSettings(number, nodes, List.of(), null);
       starts.add(() ->
           start(
               new Settings(
@@ -59,19 +59,19 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
                   0,
                   Settings.COPIED_PER_SECOND,
                   CapacityMode.AS_FOUNDED,
-                  new ArchivePlace.Nowhere(),
+                  new ArchiveLocation.None(),
                   ArchiveLimits.DEFAULT,
                   null,
                   member)));
     }
-    return atOnce(starts);
+    return runConcurrently(starts);
   }
 
-  private static SortedMap<Integer, RegionMember.Peer> nodes() {
-    SortedMap<Integer, RegionMember.Peer> nodes = new TreeMap<>();
+  private static SortedMap<Integer, MemberSettings.Peer> nodes() {
+    SortedMap<Integer, MemberSettings.Peer> nodes = new TreeMap<>();
     for (int number = 1; number <= NODES; number++) {
       String zone = Character.toString('a' + number - 1);
-      nodes.put(number, new RegionMember.Peer(zone, "127.0.0.1", ReservedPort.next()));
+      nodes.put(number, new MemberSettings.Peer(zone, "127.0.0.1", ReservedPort.next()));
     }
     return nodes;
   }
@@ -84,7 +84,7 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
     return new NodeLauncher().start(settings, _ -> {});
   }
 
-  private static <T> List<T> atOnce(List<Callable<T>> tasks) throws Exception {
+  private static <T> List<T> runConcurrently(List<Callable<T>> tasks) throws Exception {
     List<T> results = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<T> each : threads.invokeAll(tasks)) {

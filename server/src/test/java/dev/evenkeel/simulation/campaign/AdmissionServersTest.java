@@ -2,11 +2,11 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.message.About;
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.rpc.NodeIdentity;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.storagenode.Peers;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.Peers;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class AdmissionServersTest {
-  private final RegionCalls region = RegionCalls.begin(1, 3, 1, ZonedRegion::addRouter);
+  private final RegionCalls region = RegionCalls.start(1, 3, 1, ZonedRegion::addRouter);
 
   /// Returns the router's view of its peers once all of them advertise the given version and only
   /// the given zones have the admission role.
@@ -26,12 +26,12 @@ class AdmissionServersTest {
     region
         .region()
         .whenReceived(message ->
-            message instanceof NodeMessage.Beat(var beat, long time, var disks, var about)
-                ? new NodeMessage.Beat(
+            message instanceof NodeMessage.Heartbeat(var beat, long time, var disks, var about)
+                ? new NodeMessage.Heartbeat(
                     beat,
                     time,
                     disks,
-                    new About(
+                    new NodeReport(
                         about.zone(),
                         about.replicas(),
                         about.bytes(),
@@ -39,31 +39,31 @@ class AdmissionServersTest {
                         about.shed(),
                         about.map(),
                         about.admits() && zones.contains(about.zone()),
-                        about.archiving(),
+                        about.archiveReport(),
                         version))
                 : message);
-    region.rest(RegionCalls.SECOND);
+    region.sleep(RegionCalls.SECOND);
     return Objects.requireNonNull(List.copyOf(region.region().nodes()).getLast().storage()).peers();
   }
 
   @Test
-  void thoseWithTheRole() {
-    assertThat(peers(About.VERSION, "bc").admitting())
+  void usesNodesWithTheAdmissionRole() {
+    assertThat(peers(NodeReport.VERSION, "bc").admissionServers())
         .map(NodeIdentity::node)
         .containsExactlyInAnyOrder(2, 3);
   }
 
   @Test
-  void elseThoseWhoKeepTheMap() {
-    assertThat(peers(About.VERSION, "").admitting()).hasSize(3);
+  void fallsBackToMemDsNodes() {
+    assertThat(peers(NodeReport.VERSION, "").admissionServers()).hasSize(3);
   }
 
   @Test
-  void neverThoseWhoWouldNotUnderstandIt() {
+  void skipsNodesWithAnOlderVersion() {
     Peers peers = peers(0, "");
 
-    assertThat(peers.admitting()).isEmpty();
-    assertThat(peers.allSupport(About::supportsPreloads)).isFalse();
-    assertThat(peers.allKnownSupport(About::supportsPreloads)).isFalse();
+    assertThat(peers.admissionServers()).isEmpty();
+    assertThat(peers.allSupport(NodeReport::supportsPreloads)).isFalse();
+    assertThat(peers.allKnownSupport(NodeReport::supportsPreloads)).isFalse();
   }
 }

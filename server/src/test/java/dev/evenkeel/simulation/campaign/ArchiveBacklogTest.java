@@ -2,12 +2,12 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.environment.ObjectStore;
-import dev.evenkeel.runtime.MemoryObjects;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.platform.telemetry.Probes;
+import dev.evenkeel.replication.storagenode.ArchiveBacklog;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.storagenode.ArchiveBacklog;
-import dev.evenkeel.telemetry.Probes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -30,15 +30,15 @@ class ArchiveBacklogTest {
   private static final String VALUE = "x".repeat(20_000);
   private static final String GAP = "archive.fault-gap";
 
-  private final Switched archive = new Switched();
+  private final SwitchableStore archive = new SwitchableStore();
 
   /// An object store that can be made unreachable.
-  private static final class Switched implements ObjectStore {
-    private final MemoryObjects objects = new MemoryObjects();
-    private boolean isAway;
+  private static final class SwitchableStore implements ObjectStore {
+    private final MemoryObjectStore objects = new MemoryObjectStore();
+    private boolean isUnreachable;
 
-    private MemoryObjects there() throws IOException {
-      if (isAway) {
+    private MemoryObjectStore reachable() throws IOException {
+      if (isUnreachable) {
         throw new IOException("the object store does not answer");
       }
       return objects;
@@ -46,51 +46,52 @@ class ArchiveBacklogTest {
 
     @Override
     public void put(String name, byte[] content) throws IOException {
-      there().put(name, content);
+      reachable().put(name, content);
     }
 
     @Override
     public byte @Nullable [] get(String name) throws IOException {
-      return there().get(name);
+      return reachable().get(name);
     }
 
     @Override
-    public List<String> list(String folder, String after) throws IOException {
-      return there().list(folder, after);
+    public List<String> list(String directory, String after) throws IOException {
+      return reachable().list(directory, after);
     }
 
     @Override
     public void delete(List<String> names) throws IOException {
-      there().delete(names);
+      reachable().delete(names);
     }
 
     @Override
-    public void deleteAll(String folder) throws IOException {
-      there().deleteAll(folder);
+    public void deleteAll(String directory) throws IOException {
+      reachable().deleteAll(directory);
     }
   }
 
   /// Starts a region, then makes its archive unreachable.
-  private RegionCalls begin(boolean refusesWrites) {
+  private RegionCalls begin(boolean rejectsWrites) {
     RegionCalls region =
-        RegionCalls.begin(
+        RegionCalls.start(
             5,
             3,
             1,
             each -> {
               each.archiveAll(archive);
               each.storage(
-                  each.storage().archived(new ArchiveBacklog(SEGMENTS_MAX, refusesWrites)));
+                  each.storage()
+                      .withArchiveBacklog(new ArchiveBacklog(SEGMENTS_MAX, rejectsWrites)));
             });
     region.createTable("tab");
     region.recovery("tab", true);
     assertThat(put(region, 0).isOk()).isTrue();
-    region.rest(10 * RegionCalls.SECOND);
-    archive.isAway = true;
+    region.sleep(10 * RegionCalls.SECOND);
+    archive.isUnreachable = true;
     return region;
   }
 
-  private static Answer put(RegionCalls region, int key) {
+  private static ClientResponse put(RegionCalls region, int key) {
     return region.once(
         "PutItem",
         "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
@@ -98,36 +99,36 @@ class ArchiveBacklogTest {
   }
 
   @Test
-  void clientsWaitWhereNothingMayBeMissing() {
+  void rejectsWritesWhenGapsAreNotAllowed() {
     RegionCalls region = begin(true);
     int key = 0;
-    Answer answer = put(region, key);
-    while (answer.isOk() && key < WRITES) {
-      answer = put(region, ++key);
+    ClientResponse response = put(region, key);
+    while (response.isOk() && key < WRITES) {
+      response = put(region, ++key);
     }
-    assertThat(answer.body()).contains("the archive is too far behind");
+    assertThat(response.body()).contains("the archive is too far behind");
     assertThat(
             region.call("GetItem", "{\"TableName\":\"tab\",\"Key\":{\"p\":{\"S\":\"1\"}}}").body())
         .contains("xxx");
-    archive.isAway = false;
-    region.rest(10 * RegionCalls.SECOND);
+    archive.isUnreachable = false;
+    region.sleep(10 * RegionCalls.SECOND);
     assertThat(put(region, key).body()).isEqualTo("{}");
     assertThat(region.region().telemetry().probes().counts()).doesNotContainKey(GAP);
   }
 
   @Test
-  void elseTheArchiveGetsAGapThatIsTold() {
+  void reportsAGapWhenGapsAreAllowed() {
     RegionCalls region = begin(false);
     long before = region.seconds() - 6;
-    String had = region.scan("tab");
+    String expected = region.scan("tab");
     put(region, 1);
-    region.rest(4 * RegionCalls.SECOND);
+    region.sleep(4 * RegionCalls.SECOND);
     long missing = region.seconds() - 2;
     for (int key = 0; key < WRITES; key++) {
       assertThat(put(region, key).isOk()).isTrue();
     }
-    archive.isAway = false;
-    region.rest(30 * RegionCalls.SECOND);
+    archive.isUnreachable = false;
+    region.sleep(30 * RegionCalls.SECOND);
 
     assertThat(region.region().telemetry().probes().count(GAP)).isPositive();
     assertThat(
@@ -136,7 +137,7 @@ class ArchiveBacklogTest {
                 .error())
         .isEqualTo("InvalidRestoreTimeException");
     region.restore("tab", "before", before);
-    assertThat(region.scan("before")).isEqualTo(had);
+    assertThat(region.scan("before")).isEqualTo(expected);
     region.restore("tab", "after", region.seconds() - 2);
     assertThat(region.scan("after")).isEqualTo(region.scan("tab"));
     for (ZonedNode node : region.region().nodes()) {
@@ -147,18 +148,18 @@ class ArchiveBacklogTest {
   }
 
   @Test
-  void aRehearsalWaitsForTheArchiveAndRaisesNoAlarm() {
+  void verificationWaitsForTheArchiveWithoutAnAlarm() {
     RegionCalls region = begin(false);
-    region.rest(60 * RegionCalls.SECOND);
+    region.sleep(60 * RegionCalls.SECOND);
     put(region, 1);
-    region.rest(60 * RegionCalls.SECOND);
+    region.sleep(60 * RegionCalls.SECOND);
     Probes probes = region.region().telemetry().probes();
-    long rehearsed = probes.count("archive.rehearsed");
+    long verified = probes.count("archive.rehearsed");
 
-    archive.isAway = false;
-    region.rest(20 * RegionCalls.SECOND);
+    archive.isUnreachable = false;
+    region.sleep(20 * RegionCalls.SECOND);
 
-    assertThat(probes.count("archive.rehearsed")).isGreaterThan(rehearsed);
+    assertThat(probes.count("archive.rehearsed")).isGreaterThan(verified);
     assertThat(probes.counts()).doesNotContainKey("archive.fault-rehearsal");
   }
 
@@ -170,36 +171,36 @@ class ArchiveBacklogTest {
   }
 
   @Test
-  void aBackupSaysWhatItWaitsForAndGoesOn() {
+  void backupReportsWhyItIsWaitingAndResumes() {
     RegionCalls region = begin(false);
     String backup = backUp(region);
 
     assertThat(region.call("ListJobs", "{}").body())
         .contains("\"backup\"", "\"waiting\"", "the object store does not answer");
 
-    archive.isAway = false;
-    region.until("DescribeBackup", backup, said -> said.contains("AVAILABLE"));
+    archive.isUnreachable = false;
+    region.until("DescribeBackup", backup, body -> body.contains("AVAILABLE"));
     assertThat(region.call("ListJobs", "{}").body()).doesNotContain("\"backup\"");
   }
 
   @Test
-  void aBackupThatWaitsCanBeGivenUp() throws IOException {
+  void waitingBackupCanBeDeleted() throws IOException {
     RegionCalls region = begin(false);
     String backup = backUp(region);
 
     assertThat(region.once("DeleteBackup", backup).body()).contains("DELETED");
 
-    archive.isAway = false;
-    region.rest(5 * RegionCalls.SECOND);
+    archive.isUnreachable = false;
+    region.sleep(5 * RegionCalls.SECOND);
     assertThat(region.call("ListBackups", "{}").body()).doesNotContain("first");
     assertThat(archive.list("backups/", "")).isEmpty();
   }
 
   @Test
-  void noTimeIsPromisedThatTheArchiveLacks() {
+  void unarchivedTimesAreNotRestorable() {
     RegionCalls region = begin(false);
     long gone = region.seconds();
-    region.rest(60 * RegionCalls.SECOND);
+    region.sleep(60 * RegionCalls.SECOND);
 
     Matcher latest =
         Pattern.compile("LatestRestorableDateTime\":([0-9.E]+)")
@@ -215,23 +216,23 @@ class ArchiveBacklogTest {
   }
 
   @Test
-  void whatTheArchiveLacksOutlivesAStopOfAllNodes() {
+  void backlogSurvivesARestartOfAllNodes() {
     RegionCalls region = begin(true);
     put(region, 1);
-    String had = region.scan("tab");
-    region.rest(4 * RegionCalls.SECOND);
+    String expected = region.scan("tab");
+    region.sleep(4 * RegionCalls.SECOND);
     long time = region.seconds() - 2;
     put(region, 2);
-    region.rest(RegionCalls.SECOND);
-    region.region().nodes().forEach(node -> Objects.requireNonNull(node.storage()).writeOut());
-    region.rest(RegionCalls.SECOND);
+    region.sleep(RegionCalls.SECOND);
+    region.region().nodes().forEach(node -> Objects.requireNonNull(node.storage()).requestFlush());
+    region.sleep(RegionCalls.SECOND);
     region.region().nodes().forEach(node -> node.machine().kill());
     region.await(region.region()::serves);
-    archive.isAway = false;
+    archive.isUnreachable = false;
 
     region.restore("tab", "copy", time);
 
-    assertThat(region.scan("copy")).isEqualTo(had);
+    assertThat(region.scan("copy")).isEqualTo(expected);
     assertThat(region.region().telemetry().probes().counts()).doesNotContainKey(GAP);
   }
 }

@@ -12,61 +12,61 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ArchiveBugsTest {
   private static final int RUNS_MAX = 20;
 
-  static Stream<PlantedBug> bugs() {
+  static Stream<InjectedBug> bugs() {
     return Stream.of(
-        new PlantedBug(
+        new InjectedBug(
             "takes preloaded items for durable before they are",
-            "replica/Preload.java",
+            "replication/replica/Preload.java",
             "replica.progress().durableSlot() >= SLOT",
             "true"),
-        new PlantedBug(
+        new InjectedBug(
             "leaves the last bulk of a preload out",
-            "replica/Preload.java",
+            "replication/replica/Preload.java",
             "addToBulk(List.of(), 0);",
             ""),
-        new PlantedBug(
+        new InjectedBug(
             "goes on with a preload that has lost items",
-            "replica/Preload.java",
-            "isSpoilt = true;",
+            "replication/replica/Preload.java",
+            "hasLostItems = true;",
             ""),
-        new PlantedBug(
+        new InjectedBug(
             "skips an entry behind each batch",
-            "archive/GroupArchivist.java",
-            "reached(batch.last(), batch.micros());",
-            "reached(batch.last() + 1, batch.micros());"),
-        new PlantedBug(
+            "service/archive/GroupArchiver.java",
+            "advanceTo(batch.last(), batch.micros());",
+            "advanceTo(batch.last() + 1, batch.micros());"),
+        new InjectedBug(
             "leaves the last object out of a snapshot",
-            "archive/PartitionSnapshot.java",
+            "service/archive/PartitionSnapshot.java",
             "putInt(objects)",
             "putInt(objects - 1)"),
-        new PlantedBug(
+        new InjectedBug(
             "takes a snapshot for older than it is",
-            "archive/PartitionSnapshot.java",
+            "service/archive/PartitionSnapshot.java",
             "snapshot.state().newestCommit(), snapshot",
             "snapshot.state().newestCommit() / 2, snapshot"),
-        new PlantedBug(
+        new InjectedBug(
             "drops what a transaction has locked, whatever became of it",
-            "archive/Recovery.java",
-            "Leavings.settle(store, partition, outcomes::get);",
-            "Leavings.settle(store, partition, _ -> false);"),
-        new PlantedBug(
+            "service/backup/PointInTimeBackupBuilder.java",
+            "OrphanedLocks.resolve(store, partition, outcomes::get);",
+            "OrphanedLocks.resolve(store, partition, _ -> false);"),
+        new InjectedBug(
             "takes a transaction for done that was decided later",
-            "transaction/Happened.java",
+            "service/transaction/LedgerOutcome.java",
             "        && entry.commitMicros() <= micros;",
             "        && entry.commitMicros() > 0;"),
-        new PlantedBug(
+        new InjectedBug(
             "has two regions in one place",
-            "catalogue/RegionId.java",
-            "new S(drawn.get())",
+            "cluster/catalogue/RegionId.java",
+            "new S(generator.get())",
             "new S(\"same\")"),
-        new PlantedBug(
+        new InjectedBug(
             "commits by a clock that has jumped",
-            "replica/Writes.java",
+            "replication/replica/Writes.java",
             "replica.clocks().wallMicros()",
             "environment.clock().wallMicros()"),
-        new PlantedBug(
+        new InjectedBug(
             "lets the log go before it is archived",
-            "replica/StoreProgress.java",
+            "replication/replica/StoreProgress.java",
             "Math.min(needed, archived.released())",
             "Math.max(needed, 0 * archived.released())"));
   }
@@ -91,7 +91,7 @@ class ArchiveBugsTest {
   @MethodSource("bugs")
   @Tag("slow")
   @Tag("mutants")
-  void isCaughtWithinSomeRuns(PlantedBug bug) throws Exception {
+  void isCaughtWithinSomeRuns(InjectedBug bug) throws Exception {
     BugHunt.requireCaught(bug, ArchiveBugsTest.class, RUNS_MAX);
   }
 }

@@ -39,7 +39,7 @@ class ArchiveCampaignTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void whatIsRestoredIsWhatWasWritten(long seed) {
+  void restoredDataMatchesWrittenData(long seed) {
     assertThatCode(
             () -> {
               RecoveryScenario.run(seed);

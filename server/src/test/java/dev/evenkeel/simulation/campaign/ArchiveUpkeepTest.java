@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.runtime.MemoryObjects;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -31,9 +31,9 @@ class ArchiveUpkeepTest {
   }
 
   @Test
-  void itsSizeDoesNotGrowWithTimeAndItEqualsWhatIsStored() {
-    MemoryObjects archive = new MemoryObjects();
-    RegionCalls region = RegionCalls.begin(7, 3, 2, each -> each.archiveAll(archive));
+  void archiveStaysBoundedAndMatchesStoredData() {
+    MemoryObjectStore archive = new MemoryObjectStore();
+    RegionCalls region = RegionCalls.start(7, 3, 2, each -> each.archiveAll(archive));
     region.createTable("tab");
     List<Long> sizes = new ArrayList<>();
     for (int round = 0; round < ROUNDS; round++) {
@@ -41,7 +41,7 @@ class ArchiveUpkeepTest {
       if (round == 2) {
         region.call("SplitPartition", "{\"TableName\":\"tab\"}");
       }
-      region.rest(5 * RegionCalls.SECOND);
+      region.sleep(5 * RegionCalls.SECOND);
       sizes.add(archive.bytes());
     }
     assertThat(sizes.getLast()).as("sizes %s", sizes).isLessThan(2 * sizes.get(ROUNDS / 2));
@@ -51,7 +51,7 @@ class ArchiveUpkeepTest {
             "archive.fault-rehearsal", "archive.fault-mismatch", "archive.fault-gap");
     region.call("DeleteTable", "{\"TableName\":\"tab\"}");
     long before = archive.bytes();
-    region.rest(60 * RegionCalls.SECOND);
+    region.sleep(60 * RegionCalls.SECOND);
     assertThat(archive.bytes()).isLessThan(before / 2);
   }
 }

@@ -1,13 +1,13 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.paxos.Message;
-import dev.evenkeel.paxos.Value;
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.engine.paxos.Message;
+import dev.evenkeel.engine.paxos.Value;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,14 +39,14 @@ class AwayFromSplitTest {
 
   private static boolean hasSplit(ZonedNode node) {
     StorageReplica replica = replica(node);
-    return replica != null && replica.state().hasEnded();
+    return replica != null && replica.state().isSplit();
   }
 
   @Test
-  void whoIsLeftWithThePartitionsOpensThemOnIt() {
+  void remainingLeaderOpensTheChildrenOnTheAbsentNode() {
     group.start(1);
     ZonedNode leader = Objects.requireNonNull(group.leader());
-    List<ZonedNode> followers = splitBesideOne(leader);
+    List<ZonedNode> followers = splitWithoutOneFollower(leader);
     ZonedNode lost = followers.getFirst();
     ZonedNode absent = followers.getLast();
     group.await(() -> hasSplit(leader) && hasSplit(lost));
@@ -56,16 +56,16 @@ class AwayFromSplitTest {
     group.region.network().heal();
     lost.loseDisk();
     group.await(() -> replica(absent) == null && absent.serves());
-    group.await(group.agreement::isAtRest);
+    group.await(group.agreement::isQuiescent);
     group.agreement.check();
-    OneGroup.isOk(group.put(absent, 2));
+    OneGroup.assertOk(group.put(absent, 2));
   }
 
   /// Starts a split and isolates one follower at the moment when only the other has received the
   /// split entry.
   ///
   /// @return the follower that received the entry, then the isolated one
-  private List<ZonedNode> splitBesideOne(ZonedNode leader) {
+  private List<ZonedNode> splitWithoutOneFollower(ZonedNode leader) {
     boolean[] sent = new boolean[1];
     group.region.whenReceived(message -> {
       sent[0] |=
@@ -94,8 +94,8 @@ class AwayFromSplitTest {
         node,
         "PutItem",
         item,
-        answer -> {
-          written += answer.kind() == Answer.Kind.OK ? 1 : 0;
+        response -> {
+          written += response.kind() == ClientResponse.Kind.OK ? 1 : 0;
           if (written < ITEMS) {
             write(node);
           }

@@ -34,8 +34,8 @@ class BackupUnderLoadTest {
           .call(
               "PutItem",
               "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"" + number + "\"}}}",
-              answer -> {
-                if (answer.isOk()) {
+              response -> {
+                if (response.isOk()) {
                   acknowledged.add(number);
                 }
                 write(run);
@@ -48,7 +48,7 @@ class BackupUnderLoadTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void aBackupHasEverythingThatWasAcknowledgedBeforeIt(long seed) {
-    RegionCalls now = RegionCalls.begin(seed, 3, 3);
+    RegionCalls now = RegionCalls.start(seed, 3, 3);
     Simulator simulator = now.simulator();
     now.createTable("tab");
     for (int i = 0; i < CLIENTS; i++) {

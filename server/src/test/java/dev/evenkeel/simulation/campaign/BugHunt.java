@@ -20,14 +20,14 @@ public final class BugHunt {
   private BugHunt() {}
 
   /// Fails unless one of the first `seedsMax` seeds catches the bug.
-  static void requireCaught(PlantedBug bug, Class<?> test, int seedsMax) throws Exception {
+  static void requireCaught(InjectedBug bug, Class<?> test, int seedsMax) throws Exception {
     requireCaught(bug, test, 1, seedsMax);
   }
 
   /// Fails unless a seed in `[first, last]` catches the bug.
   ///
   /// @param more the arguments of `verdict` after the seed
-  static void requireCaught(PlantedBug bug, Class<?> test, int first, int last, String... more)
+  static void requireCaught(InjectedBug bug, Class<?> test, int first, int last, String... more)
       throws Exception {
     requireCaught(List.of(bug), test, first, last, more);
   }
@@ -37,17 +37,17 @@ public final class BugHunt {
   ///
   /// @return the failure message
   static String requireCaught(
-      List<PlantedBug> bugs, Class<?> test, int first, int last, String... more) throws Exception {
-    PlantedBug bug = bugs.getFirst();
+      List<InjectedBug> bugs, Class<?> test, int first, int last, String... more) throws Exception {
+    InjectedBug bug = bugs.getFirst();
     Class<?>[] types = new Class<?>[1 + more.length];
     Arrays.fill(types, String.class);
     types[0] = long.class;
     Method verdict =
-        MutantLoader.plant(bugs).loadClass(test.getName()).getDeclaredMethod("verdict", types);
+        MutantLoader.inject(bugs).loadClass(test.getName()).getDeclaredMethod("verdict", types);
     verdict.setAccessible(true);
     Object[] arguments = new Object[types.length];
     System.arraycopy(more, 0, arguments, 1, more.length);
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     String found = "";
     int seed = first - 1;
     while (found.isEmpty() && seed < last) {
@@ -55,18 +55,18 @@ public final class BugHunt {
       found = String.valueOf(verdict.invoke(null, arguments));
     }
     String by = found.isEmpty() ? "-" : String.valueOf(seed);
-    report(bug, String.join(" ", more), by, begun, found);
+    report(bug, String.join(" ", more), by, startNanos, found);
     assertThat(found).as("%s: found by seeds from %d to %d", bug, first, last).isNotEmpty();
     return found;
   }
 
   /// Fails if every test in the class passes with the bug injected. The class must do all its setup
   /// in its constructor.
-  static void requireCaughtByTests(PlantedBug bug, Class<?> tests) throws Exception {
-    Class<?> mutant = MutantLoader.plant(bug).loadClass(tests.getName());
+  static void requireCaughtByTests(InjectedBug bug, Class<?> tests) throws Exception {
+    Class<?> mutant = MutantLoader.inject(bug).loadClass(tests.getName());
     Constructor<?> constructor = mutant.getDeclaredConstructor();
     constructor.setAccessible(true);
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     List<String> failed = new ArrayList<>();
     for (Method test : mutant.getDeclaredMethods()) {
       if (test.isAnnotationPresent(Test.class) && fails(test, constructor.newInstance())) {
@@ -75,7 +75,7 @@ public final class BugHunt {
     }
     Collections.sort(failed);
     String by = failed.isEmpty() ? "-" : "";
-    report(bug, tests.getSimpleName(), by, begun, String.join(" ", failed));
+    report(bug, tests.getSimpleName(), by, startNanos, String.join(" ", failed));
     assertThat(failed).as("%s: tests of %s that fail", bug, tests.getSimpleName()).isNotEmpty();
   }
 
@@ -90,10 +90,11 @@ public final class BugHunt {
     }
   }
 
-  private static void report(PlantedBug bug, String with, String by, long begun, String found) {
+  private static void report(
+      InjectedBug bug, String with, String by, long startNanos, String found) {
     System.out.printf(
         "%-64s %-28s %4s %4d s  %s%n",
-        bug, with, by, (System.nanoTime() - begun) / 1_000_000_000, finding(found));
+        bug, with, by, (System.nanoTime() - startNanos) / 1_000_000_000, finding(found));
   }
 
   /// Returns the first non-blank line of a failure message, without the prefix that describes the

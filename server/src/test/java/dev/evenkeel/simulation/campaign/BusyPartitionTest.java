@@ -2,8 +2,8 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.codec.StoredKeys;
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.simulation.workload.Session;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,32 +16,32 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class BusyPartitionTest {
-  private static final int WRITES_A_SECOND = 1_500;
+  private static final int WRITES_PER_SECOND = 1_500;
   private static final int CUSTOMERS = 997;
 
   private final OneGroup group = new OneGroup(60 * OneGroup.SECOND);
   private int written;
-  private int taken;
+  private int accepted;
   private int throttled;
 
   /// Writes for the given time and returns the fraction of writes that were throttled.
   private double write(int seconds) {
-    taken = 0;
+    accepted = 0;
     throttled = 0;
-    for (int i = 0; i < seconds * WRITES_A_SECOND; i++) {
+    for (int i = 0; i < seconds * WRITES_PER_SECOND; i++) {
       String item =
           "{\"TableName\":\"%s\",\"Item\":{\"pk\":{\"S\":\"%d\"},\"sk\":{\"S\":\"s\"}}}"
               .formatted(Session.TABLE, written++ % CUSTOMERS);
       group.region.call(
           "PutItem",
           item,
-          answer -> {
-            taken += answer.isOk() ? 1 : 0;
-            throttled += answer.error().equals("ThrottlingException") ? 1 : 0;
+          response -> {
+            accepted += response.isOk() ? 1 : 0;
+            throttled += response.error().equals("ThrottlingException") ? 1 : 0;
           });
-      group.pass(OneGroup.SECOND / WRITES_A_SECOND);
+      group.advance(OneGroup.SECOND / WRITES_PER_SECOND);
     }
-    return (double) throttled / (taken + throttled);
+    return (double) throttled / (accepted + throttled);
   }
 
   /// Returns the partitions' lower bounds, as hexadecimal stored keys.
@@ -66,7 +66,7 @@ class BusyPartitionTest {
 
     assertThat(first).as("throttled at first").isBetween(0.05, 0.35);
     assertThat(then).as("throttled in the end").isZero();
-    assertThat(taken).as("the others").isGreaterThan(WRITES_A_SECOND);
+    assertThat(accepted).as("the others").isGreaterThan(WRITES_PER_SECOND);
     assertThat(bounds())
         .as("a table with local indexes is divided by hash")
         .isNotEmpty()

@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.simulation.ZonedNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class BusyThroughRouterTest {
-  private static final int A_SECOND = 250;
+  private static final int REQUESTS_PER_SECOND = 250;
   private static final int KEYS = 61;
   private static final long GROUP = 2;
   private static final String GET =
@@ -24,7 +24,7 @@ class BusyThroughRouterTest {
   private static final String ITEM = "'Item':{'p':{'S':'#'},'v':{'S':'…'}}";
 
   private final RegionCalls calls =
-      RegionCalls.begin(
+      RegionCalls.start(
           1,
           3,
           1,
@@ -36,7 +36,7 @@ class BusyThroughRouterTest {
   private int sent;
 
   /// The operations under test, with items sized so that a request consumes 8 WCU or 24 RCU.
-  enum Way {
+  enum RequestKind {
     PUT("PutItem", 8, "{'TableName':'tab'," + ITEM + "}"),
     BATCH("BatchWriteItem", 8, "{'RequestItems':{'tab':[{'PutRequest':{" + ITEM + "}}]}}"),
     TRANSACTION(
@@ -54,7 +54,7 @@ class BusyThroughRouterTest {
     private final String value;
     private final String request;
 
-    Way(String operation, int kilobytes, String request) {
+    RequestKind(String operation, int kilobytes, String request) {
       this.operation = operation;
       this.value = "x".repeat(kilobytes * 1_024 - 100);
       this.request = request.replace('\'', '"');
@@ -66,41 +66,41 @@ class BusyThroughRouterTest {
   }
 
   /// Sends requests for the given time and returns the fraction that were throttled.
-  private double ask(ZonedNode router, Way way, int seconds) {
+  private double send(ZonedNode router, RequestKind kind, int seconds) {
 
     int[] throttled = new int[1];
-    for (int i = 0; i < seconds * A_SECOND; i++) {
+    for (int i = 0; i < seconds * REQUESTS_PER_SECOND; i++) {
       calls
           .region()
           .call(
               router,
-              way.operation,
-              way.body(sent++ % KEYS, way.value),
-              answer ->
-                  throttled[0] += answer.body().contains("check if you have a hot key") ? 1 : 0);
-      calls.rest(RegionCalls.SECOND / A_SECOND);
+              kind.operation,
+              kind.body(sent++ % KEYS, kind.value),
+              response ->
+                  throttled[0] += response.body().contains("check if you have a hot key") ? 1 : 0);
+      calls.sleep(RegionCalls.SECOND / REQUESTS_PER_SECOND);
     }
-    return (double) throttled[0] / (seconds * A_SECOND);
+    return (double) throttled[0] / (seconds * REQUESTS_PER_SECOND);
   }
 
   @ParameterizedTest
   @EnumSource
-  void isThrottledAtFirstAndNotAfterHalfAMinute(Way way) {
+  void isThrottledAtFirstAndNotAfterHalfAMinute(RequestKind kind) {
     calls.createTable("tab");
     for (int key = 0; key < KEYS; key++) {
-      calls.call("PutItem", Way.PUT.body(key, way.value));
-      calls.rest(RegionCalls.SECOND / 3);
+      calls.call("PutItem", RequestKind.PUT.body(key, kind.value));
+      calls.sleep(RegionCalls.SECOND / 3);
     }
 
     List<ZonedNode> others =
         calls.region().nodes().stream()
             .filter(node -> node != calls.region().leader(GROUP))
             .toList();
-    ZonedNode router = way == Way.READ_AT_FOLLOWER ? others.getFirst() : others.getLast();
+    ZonedNode router = kind == RequestKind.READ_AT_FOLLOWER ? others.getFirst() : others.getLast();
 
-    ask(router, way, 2);
-    assertThat(ask(router, way, 3)).as("at first").isBetween(0.4, 0.6);
-    ask(router, way, 23);
-    assertThat(ask(router, way, 2)).as("in the end").isLessThan(0.05);
+    send(router, kind, 2);
+    assertThat(send(router, kind, 3)).as("at first").isBetween(0.4, 0.6);
+    send(router, kind, 23);
+    assertThat(send(router, kind, 2)).as("in the end").isLessThan(0.05);
   }
 }

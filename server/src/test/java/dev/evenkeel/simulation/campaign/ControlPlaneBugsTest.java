@@ -22,25 +22,25 @@ class ControlPlaneBugsTest {
   private static final String WRONG_TABLE = "no order of the requests";
   private static final String NOT_HEALTHY = "the region was reported healthy";
 
-  private static final PlantedBug FATAL_MESSAGE =
-      new PlantedBug(
+  private static final InjectedBug FATAL_MESSAGE =
+      new InjectedBug(
           "throws on an oversized message",
-          "rpc/Link.java",
+          "engine/rpc/Link.java",
           "return body.size() > Network.FRAME_BYTES_MAX - RelayFrame.OVERHEAD_BYTES_MAX;",
           "if (body.size() > Network.FRAME_BYTES_MAX) { throw new IllegalArgumentException(\"a message does not fit into a frame\"); } return false;");
 
-  private static final PlantedBug STALE_VIEW =
-      new PlantedBug(
+  private static final InjectedBug STALE_VIEW =
+      new InjectedBug(
           "changes tables by a stale view",
-          "api/SecondLook.java",
+          "frontend/api/StaleCatalogueRetry.java",
           "catalogue, !isReadOnly)",
           "catalogue, false)");
 
   /// @param symptom text that the failure message must contain, so that unrelated failures do not
-  ///     count
+  ///   count
   /// @param bugs the bugs to inject together; the first one names the fault
-  record Fault(long firstSeed, String symptom, List<PlantedBug> bugs) {
-    Fault(long firstSeed, String symptom, PlantedBug... bugs) {
+  record Fault(long firstSeed, String symptom, List<InjectedBug> bugs) {
+    Fault(long firstSeed, String symptom, InjectedBug... bugs) {
       this(firstSeed, symptom, List.of(bugs));
     }
 
@@ -55,45 +55,45 @@ class ControlPlaneBugsTest {
         new Fault(
             ControlPlaneScenario.LARGE_TRANSACTIONS_SEED,
             PROCESS_ENDS,
-            new PlantedBug(
+            new InjectedBug(
                 "returns all items of a read transaction",
-                "replica/GroupReads.java",
+                "replication/replica/MultiReads.java",
                 "bytes += BinaryItem.sizeOf(items.getLast());\n      if (bytes > Limits",
                 "if (bytes > Limits"),
             FATAL_MESSAGE),
         new Fault(
             ControlPlaneScenario.LARGE_TRANSACTIONS_SEED,
             PROCESS_ENDS,
-            new PlantedBug(
+            new InjectedBug(
                 "returns all items of a cancelled transaction",
-                "partition/Transactions.java",
+                "replication/partition/Transactions.java",
                 "bytes = new WriteOutcome.Canceled(reasons).itemBytes();",
                 ""),
             FATAL_MESSAGE),
         new Fault(
             ControlPlaneScenario.LARGE_CATALOGUE_SEED,
             PROCESS_ENDS,
-            new PlantedBug(
+            new InjectedBug(
                 "reads the catalogue in one message",
-                "catalogue/SystemPartition.java",
+                "cluster/catalogue/SystemPartition.java",
                 "Limits.PAGE_BYTES_MAX",
                 "Long.MAX_VALUE"),
             FATAL_MESSAGE),
         new Fault(
             ControlPlaneScenario.LARGE_CATALOGUE_SEED,
             PROCESS_ENDS,
-            new PlantedBug(
+            new InjectedBug(
                 "reads the catalogue's changes in one message",
-                "replica/GroupReads.java",
-                "bytes >= TogetherOutcome.News.PAGE_BYTES",
+                "replication/replica/MultiReads.java",
+                "bytes >= MultiReadOutcome.Updates.PAGE_BYTES",
                 "bytes < 0"),
             FATAL_MESSAGE),
         new Fault(
             1,
             WRONG_TABLE,
-            new PlantedBug(
+            new InjectedBug(
                 "compares only the version of a system record",
-                "catalogue/SystemPartition.java",
+                "cluster/catalogue/SystemPartition.java",
                 "expected.toMap().forEach((name, value) -> terms.add(isEqual(name, value)));",
                 "List.of(KEY, VERSION).forEach(name -> terms.add(isEqual(name, expected.get(name))));"),
             STALE_VIEW),
@@ -101,35 +101,35 @@ class ControlPlaneBugsTest {
         new Fault(
             2,
             NOT_HEALTHY,
-            new PlantedBug(
+            new InjectedBug(
                 "overlooks the parents of splits",
-                "autoadmin/Surveyor.java",
-                "partitioning.kept()",
+                "control/membership/Surveyor.java",
+                "partitioning.retained()",
                 "List.<Partition>of()"),
-            new PlantedBug(
+            new InjectedBug(
                 "copies a split parent only for members that have failed",
-                "storagenode/Healing.java",
+                "replication/storagenode/Healer.java",
                 ".filter(to -> to != node.self())",
-                ".limit(configuration.members().stream().filter(each -> presence.hasFailed(each.node(), now)).count())")),
+                ".limit(configuration.members().stream().filter(each -> failureDetector.hasFailed(each.node(), now)).count())")),
         new Fault(
             1,
             NOT_HEALTHY,
-            new PlantedBug(
+            new InjectedBug(
                 "a router reports healthy whenever it reaches a node",
-                "node/VerdictService.java",
+                "control/health/VerdictService.java",
                 "long node = likelyLeader.get();",
                 "long node = likelyLeader.get(); if (region.zones().of(self.self()).isEmpty()) { return new HealthVerdict(HealthVerdict.State.HEALTHY, HealthVerdict.FailureDomain.ZONE, List.of(), new java.util.TreeMap<>()); }")),
         new Fault(
             1,
             NOT_HEALTHY,
-            new PlantedBug(
+            new InjectedBug(
                 "counts replicas on a full disk",
-                "message/Inventory.java",
+                "cluster/message/Inventory.java",
                 "return acceptsEntries() && !disks.stalled();",
                 "return true;"),
-            new PlantedBug(
+            new InjectedBug(
                 "counts replicas that lag",
-                "node/HealthAssessment.java",
+                "control/health/HealthAssessment.java",
                 "return !lags;",
                 "return true;")));
   }

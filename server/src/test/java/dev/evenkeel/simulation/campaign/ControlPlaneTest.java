@@ -3,10 +3,10 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.evenkeel.api.Dispatcher;
-import dev.evenkeel.api.Operation;
-import dev.evenkeel.api.admin.AdminOperations;
-import dev.evenkeel.api.wire.ServiceModel;
+import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.admin.AdminOperations;
+import dev.evenkeel.frontend.api.wire.ServiceModel;
 import dev.evenkeel.simulation.control.ControlPlaneScenario;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +39,7 @@ class ControlPlaneTest {
     }
     Dispatcher dispatcher =
         Objects.requireNonNull(
-                RegionCalls.begin(1, 1, 1).region().nodes().iterator().next().machine().service())
+                RegionCalls.start(1, 1, 1).region().nodes().iterator().next().machine().service())
             .dispatcher();
     List<String> registered =
         Stream.concat(

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /// The events that must occur at least once in a campaign for a passing result to be meaningful.
 final class Coverage {
   /// Injected faults and their effects on clients.
-  private static final List<String> OF_THE_SIMULATION =
+  private static final List<String> SIMULATION_EVENTS =
       List.of(
           "simulation.clock-jumped",
           "simulation.closed-in-order",
@@ -29,7 +29,7 @@ final class Coverage {
           "simulation.walk-completed");
 
   /// Probes in the database's own code.
-  private static final List<String> OF_THE_DATABASE =
+  private static final List<String> DATABASE_EVENTS =
       List.of(
           "wal.batch-of-several-groups",
           "wal.disk-full",
@@ -41,7 +41,7 @@ final class Coverage {
           "wal.torn-tail-truncated");
 
   /// The events that a multi-node campaign must cover.
-  private static final List<String> OF_THE_REGION =
+  private static final List<String> REGION_EVENTS =
       List.of(
           "expiry.item-deleted",
           "expiry.item-renewed",
@@ -102,11 +102,11 @@ final class Coverage {
 
   private Coverage() {}
 
-  static List<String> ofTheRegion() {
-    return OF_THE_REGION;
+  static List<String> regionEvents() {
+    return REGION_EVENTS;
   }
 
   static List<String> events() {
-    return Stream.concat(OF_THE_SIMULATION.stream(), OF_THE_DATABASE.stream()).toList();
+    return Stream.concat(SIMULATION_EVENTS.stream(), DATABASE_EVENTS.stream()).toList();
   }
 }

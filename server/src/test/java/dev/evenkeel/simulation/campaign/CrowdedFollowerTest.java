@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.simulation.ZonedNode;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,24 +16,24 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class CrowdedFollowerTest {
-  private static final int STEPS_A_SECOND = 10;
+  private static final int STEPS_PER_SECOND = 10;
 
   /// Writes per step: the rate of each table, and the follower's capacity.
   private static final int NOISY = 60;
 
   private static final int QUIET = 6;
-  private static final int ROOM = 33;
+  private static final int CAPACITY = 33;
 
   /// The queueing delay at which a node is overloaded.
   private static final long DELAY_AT_LIMIT = RegionCalls.SECOND / 5;
 
   private RegionCalls calls;
   private ZonedNode follower;
-  private final Map<String, Integer> taken = new HashMap<>();
+  private final Map<String, Integer> accepted = new HashMap<>();
 
   @BeforeEach
-  void begin() {
-    calls = RegionCalls.begin(1, 3, 1, each -> each.capacity(CapacityMode.ENFORCE));
+  void setUp() {
+    calls = RegionCalls.start(1, 3, 1, each -> each.capacity(CapacityMode.ENFORCE));
     calls.createTable("noisy");
     calls.createTable("quiet");
     follower =
@@ -45,15 +45,15 @@ class CrowdedFollowerTest {
 
   private static boolean onlyFollows(ZonedNode node) {
     return Objects.requireNonNull(node.storage()).replicas().stream()
-        .noneMatch(each -> each.serves() && each.use().isOfClients());
+        .noneMatch(each -> each.serves() && each.limiter().isClientTable());
   }
 
   private void write(int seconds) {
-    taken.clear();
+    accepted.clear();
     ZonedNode router =
         calls.region().nodes().stream().filter(each -> each != follower).findFirst().orElseThrow();
-    for (int step = 0; step < seconds * STEPS_A_SECOND; step++) {
-      int before = taken("noisy") + taken("quiet");
+    for (int step = 0; step < seconds * STEPS_PER_SECOND; step++) {
+      int before = accepted("noisy") + accepted("quiet");
       for (int i = 0; i < NOISY + QUIET; i++) {
         String table = i % (1 + NOISY / QUIET) == 0 ? "quiet" : "noisy";
         calls
@@ -62,31 +62,32 @@ class CrowdedFollowerTest {
                 router,
                 "PutItem",
                 "{\"TableName\":\"%s\",\"Item\":{\"p\":{\"S\":\"%d\"}}}".formatted(table, i),
-                answer -> taken.merge(table, answer.isOk() ? 1 : 0, Integer::sum));
-        calls.rest(RegionCalls.SECOND / STEPS_A_SECOND / (NOISY + QUIET));
+                response -> accepted.merge(table, response.isOk() ? 1 : 0, Integer::sum));
+        calls.sleep(RegionCalls.SECOND / STEPS_PER_SECOND / (NOISY + QUIET));
       }
-      int writes = taken("noisy") + taken("quiet") - before;
-      follower.machine().queueDelayNanos(writes * DELAY_AT_LIMIT / ROOM);
+      int writes = accepted("noisy") + accepted("quiet") - before;
+      follower.machine().queueDelayNanos(writes * DELAY_AT_LIMIT / CAPACITY);
     }
   }
 
-  private int taken(String table) {
-    return taken.getOrDefault(table, 0);
+  private int accepted(String table) {
+    return accepted.getOrDefault(table, 0);
   }
 
   @Test
-  void theLeaderRefusesTheHeavierOneForItUntilItFallsSilent() {
+  void leaderThrottlesTheNoisyTableUntilTheFollowerStopsResponding() {
     write(2);
     write(4);
 
     assertThat(onlyFollows(follower)).isTrue();
-    assertThat(taken("quiet") / (4.0 * STEPS_A_SECOND * QUIET)).isGreaterThan(0.95);
-    assertThat(taken("noisy") / (4.0 * STEPS_A_SECOND * (ROOM - QUIET))).isBetween(0.6, 1.0);
+    assertThat(accepted("quiet") / (4.0 * STEPS_PER_SECOND * QUIET)).isGreaterThan(0.95);
+    assertThat(accepted("noisy") / (4.0 * STEPS_PER_SECOND * (CAPACITY - QUIET)))
+        .isBetween(0.6, 1.0);
 
     follower.machine().pause(10 * RegionCalls.SECOND);
-    calls.rest(2 * RegionCalls.SECOND);
+    calls.sleep(2 * RegionCalls.SECOND);
     write(1);
 
-    assertThat((double) taken("noisy") / (STEPS_A_SECOND * NOISY)).isGreaterThan(0.95);
+    assertThat((double) accepted("noisy") / (STEPS_PER_SECOND * NOISY)).isGreaterThan(0.95);
   }
 }

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Injects bugs into streams and TTL one at a time, and checks that the multi-node simulation
-/// catches each within a few seeds. See [PlantedBugsTest].
+/// catches each within a few seeds. See [InjectedBugsTest].
 @ExtendWith(Silence.class)
 @Tag("extended")
 class DerivedDataBugsTest {
@@ -17,37 +17,37 @@ class DerivedDataBugsTest {
   private static final Set<String> QUICK = Set.of("a record is read twice");
 
   /// Returns the bugs that are caught within the first few seeds.
-  static Stream<PlantedBug> quickBugs() {
+  static Stream<InjectedBug> quickBugs() {
     return bugs().filter(bug -> QUICK.contains(bug.name()));
   }
 
-  static Stream<PlantedBug> bugs() {
+  static Stream<InjectedBug> bugs() {
     return Stream.of(
-        new PlantedBug(
+        new InjectedBug(
             "a new leader does not know what its partition records",
-            "partition/Judge.java",
+            "replication/partition/WriteEvaluator.java",
             "    schema = appliedSchema;\n",
             "    schema = PartitionSchema.NONE;\n"),
-        new PlantedBug(
+        new InjectedBug(
             "a record is read twice",
-            "partition/ChangeRecords.java",
+            "replication/partition/ChangeRecords.java",
             "byte[] from = StoredKeys.successor(key(group, position));\n    long bytes",
             "byte[] from = key(group, position);\n    long bytes"),
-        new PlantedBug(
+        new InjectedBug(
             "a reader goes on behind what its page left out",
-            "stream/StreamReader.java",
+            "service/stream/StreamReader.java",
             "page.records().isEmpty() ? iterator.after() : page.records().getLast().position();",
             "page.records().isEmpty() ? iterator.after() : ChangePosition.endOf(page.applied());"),
-        new PlantedBug(
+        new InjectedBug(
             "a deletion of what has expired has no record",
-            "partition/Draft.java",
+            "replication/partition/CommandBuilder.java",
             "boolean byService = write.change() instanceof ItemWrite.Change.Expire;\n      add(",
             "boolean byService = write.change() instanceof ItemWrite.Change.Expire;\n"
                 + "      if (!byService) add("),
-        new PlantedBug(
+        new InjectedBug(
             "expiry deletes a renewed item",
-            "partition/Draft.java",
-            "&& !ItemExpiry.isDue(before, newest.schema.expiryAttribute(), now);",
+            "replication/partition/CommandBuilder.java",
+            "&& !ItemExpiry.isDue(before, state.schema.expiryAttribute(), now);",
             "&& before == null && now > 0;"));
   }
 
@@ -66,7 +66,7 @@ class DerivedDataBugsTest {
 
   @ParameterizedTest
   @MethodSource("quickBugs")
-  void isCaughtAtOnce(PlantedBug bug) throws Exception {
+  void isCaughtAtOnce(InjectedBug bug) throws Exception {
     isCaught(bug);
   }
 
@@ -74,11 +74,11 @@ class DerivedDataBugsTest {
   @MethodSource("bugs")
   @Tag("slow")
   @Tag("mutants")
-  void isCaughtWithinSomeSeeds(PlantedBug bug) throws Exception {
+  void isCaughtWithinSomeSeeds(InjectedBug bug) throws Exception {
     isCaught(bug);
   }
 
-  private static void isCaught(PlantedBug bug) throws Exception {
+  private static void isCaught(InjectedBug bug) throws Exception {
     BugHunt.requireCaught(bug, DerivedDataBugsTest.class, SEEDS_MAX);
   }
 }

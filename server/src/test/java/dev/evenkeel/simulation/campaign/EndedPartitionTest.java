@@ -2,14 +2,14 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.paxos.Ballot;
-import dev.evenkeel.paxos.Message;
-import dev.evenkeel.paxos.Value;
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.rpc.NodeIdentity;
+import dev.evenkeel.engine.paxos.Ballot;
+import dev.evenkeel.engine.paxos.Message;
+import dev.evenkeel.engine.paxos.Value;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -39,19 +39,19 @@ class EndedPartitionTest {
   }
 
   /// Returns the nodes that have a replica of the split parent.
-  private List<ZonedNode> keepers() {
-    return group.region.nodes().stream().filter(EndedPartitionTest::keepsEnded).toList();
+  private List<ZonedNode> parentHosts() {
+    return group.region.nodes().stream().filter(EndedPartitionTest::hostsSplitParent).toList();
   }
 
-  private static boolean keepsEnded(ZonedNode node) {
+  private static boolean hostsSplitParent(ZonedNode node) {
     StorageNode storage = node.storage();
     return storage != null
-        && storage.replicas().stream().anyMatch(replica -> replica.state().hasEnded());
+        && storage.replicas().stream().anyMatch(replica -> replica.state().isSplit());
   }
 
   private static StorageReplica ended(ZonedNode node) {
     return Objects.requireNonNull(node.storage()).replicas().stream()
-        .filter(replica -> replica.state().hasEnded())
+        .filter(replica -> replica.state().isSplit())
         .findFirst()
         .orElseThrow();
   }
@@ -60,23 +60,23 @@ class EndedPartitionTest {
   private void split() {
     group.region.start();
     group.await(group.region::serves);
-    group.call("CreateTable", Session.followedCreation(Session.TABLE));
+    group.call("CreateTable", Session.streamedCreation(Session.TABLE));
     for (int i = 0; i < ITEMS; i++) {
       String item = ",\"Item\":{\"pk\":{\"S\":\"%d\"},\"sk\":{\"S\":\"s\"}}}".formatted(i);
       group.await(() -> group.call("PutItem", TABLE + item).isOk());
     }
     assertThat(group.call("SplitPartition", TABLE + "}").isOk()).isTrue();
-    group.await(group.agreement::isWhole);
+    group.await(group.agreement::isFullyReplicated);
   }
 
   @Test
-  void itsChangesOutliveEveryDisk() {
+  void streamRecordsSurviveTheLossOfEveryDisk() {
     split();
-    List<ZonedNode> first = keepers();
+    List<ZonedNode> first = parentHosts();
     assertThat(first).hasSize(3);
     for (ZonedNode node : first) {
       node.loseDisk();
-      group.await(() -> group.agreement.isWhole() && keepers().size() >= 3);
+      group.await(() -> group.agreement.isFullyReplicated() && parentHosts().size() >= 3);
     }
     String arn = found(ARN, group.call("DescribeTable", TABLE + "}").body());
     String stream = "{\"StreamArn\":\"" + arn + "\"";
@@ -89,11 +89,11 @@ class EndedPartitionTest {
 
   /// A split parent's group still elects leaders, and each new leader appends an entry.
   @Test
-  void replicaThatBeginsAnewMissesNothingWhileItsStoreIsFull() {
+  void rebuildingReplicaMissesNothingWhileItsStoreIsFull() {
     split();
-    group.pass(OneGroup.SECOND);
+    group.advance(OneGroup.SECOND);
     ZonedNode node =
-        keepers().stream()
+        parentHosts().stream()
             .filter(each -> NodeIdentity.node(ended(each).leader()) != each.number())
             .findFirst()
             .orElseThrow();
@@ -107,9 +107,9 @@ class EndedPartitionTest {
     replica.receive(
         ballot.node(),
         new Message.Accept(ballot, base + 1, List.of(new Value.Noop()), base + 1, 0, 0, false));
-    group.pass(OneGroup.SECOND / 2);
+    group.advance(OneGroup.SECOND / 2);
     node.machine().store().full(false);
-    group.pass(OneGroup.SECOND);
+    group.advance(OneGroup.SECOND);
 
     assertThat(replica.state().appliedSlot()).isEqualTo(base + 1);
   }

@@ -2,14 +2,14 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.LogOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -68,18 +68,18 @@ class FailOverTimeTest {
       await(region::serves);
       ReplicasAgree agreement = new ReplicasAgree(region);
       region.call("CreateTable", Session.creation(Session.TABLE), _ -> {});
-      await(() -> region.leader(GROUP) != null && agreement.isAtRest());
+      await(() -> region.leader(GROUP) != null && agreement.isQuiescent());
       ZonedNode leader = Objects.requireNonNull(region.leader(GROUP));
       region.nodes().stream().filter(node -> node != leader).forEach(this::write);
       await(() -> written > 20);
       fault.accept(leader);
-      long begun = simulator.nowNanos();
+      long startNanos = simulator.nowNanos();
       // Responses from the old leader may still be in transit.
-      await(() -> simulator.nowNanos() > begun + SECOND / 100);
+      await(() -> simulator.nowNanos() > startNanos + SECOND / 100);
       long before = written;
       await(() -> written > before);
       ended = true;
-      return simulator.nowNanos() - begun;
+      return simulator.nowNanos() - startNanos;
     }
 
     /// Writes continuously through the given node.
@@ -94,8 +94,8 @@ class FailOverTimeTest {
           node,
           "PutItem",
           item,
-          answer -> {
-            written += answer.kind() == Answer.Kind.OK ? 1 : 0;
+          response -> {
+            written += response.kind() == ClientResponse.Kind.OK ? 1 : 0;
             write(node);
           });
     }

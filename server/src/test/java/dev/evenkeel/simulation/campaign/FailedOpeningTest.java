@@ -22,7 +22,7 @@ class FailedOpeningTest {
 
     group.region.heal();
 
-    group.await(group.agreement::isAtRest);
+    group.await(group.agreement::isQuiescent);
     group.agreement.check();
   }
 }

@@ -4,15 +4,15 @@ package dev.evenkeel.simulation.campaign;
 final class FailedRun extends AssertionError {
   private static final long serialVersionUID = 1;
 
-  private final transient Shrinking.Strikes strikes;
+  private final transient Shrinking.FaultSchedule faults;
 
-  /// @param strikes the faults that were injected in the run
-  FailedRun(String message, Shrinking.Strikes strikes, Throwable cause) {
+  /// @param faults the faults that were injected in the run
+  FailedRun(String message, Shrinking.FaultSchedule faults, Throwable cause) {
     super(message, cause);
-    this.strikes = strikes;
+    this.faults = faults;
   }
 
-  Shrinking.Strikes strikes() {
-    return strikes;
+  Shrinking.FaultSchedule faults() {
+    return faults;
   }
 }

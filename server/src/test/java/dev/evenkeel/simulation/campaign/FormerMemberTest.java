@@ -2,18 +2,18 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.message.Route;
-import dev.evenkeel.node.RegionReplicas;
-import dev.evenkeel.paxos.Configuration;
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.rpc.NodeIdentity;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.control.membership.RegionReplicas;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -40,7 +40,7 @@ class FormerMemberTest {
     test.simulator = new Simulator(seed);
     test.region = new ZonedRegion(test.simulator, 4);
     try {
-      test.takeTheBallotOfOneThatIsRemoved();
+      test.adoptBallotOfRemovedReplica();
       return "";
     } catch (AssertionError e) {
       return String.valueOf(e.getMessage());
@@ -83,7 +83,7 @@ class FormerMemberTest {
   }
 
   @Test
-  void nobodyReadsFromAReplicaThatIsKnownToBeNoMemberAnyMore() {
+  void readsAvoidAReplicaKnownToBeRemoved() {
     ZonedNode former = followers().getFirst();
     StorageNode storage = storage(former);
     RegionReplicas seen = new RegionReplicas(List.of(storage));
@@ -103,21 +103,22 @@ class FormerMemberTest {
   /// The replica still considers itself a member and its leader's node is healthy, so nothing
   /// prompts it to check.
   @Test
-  void aReplicaThatHasMissedItsRemovalGoesAllTheSame() {
+  void replicaThatMissedItsRemovalIsStillDeleted() {
     ZonedNode former = followers().getFirst();
     long identity = storage(former).self();
     ZonedNode spare =
         region.nodes().stream().filter(node -> replica(node) == null).findFirst().orElseThrow();
     StorageNode leader = storage(Objects.requireNonNull(leader()));
-    await(() -> leader.peers().steady().size() == 4);
+    await(() -> leader.peers().stable().size() == 4);
     former.whenReceived(message ->
         message instanceof NodeMessage.Protocol(long group, _) && group == GROUP
-            ? new NodeMessage.WriteOut()
+            ? new NodeMessage.Flush()
             : message);
 
     leader
         .peers()
-        .ask(leader.self(), new NodeMessage.Move(GROUP, 0, identity, storage(spare).self()));
+        .requestMove(
+            leader.self(), new NodeMessage.Move(GROUP, 0, identity, storage(spare).self()));
     await(() -> !isMember(identity));
     assertThat(Objects.requireNonNull(replica(former)).configuration().contains(identity)).isTrue();
 
@@ -127,18 +128,18 @@ class FormerMemberTest {
   /// A member that has lost its leader adopts the ballot of a removed replica, which is then
   /// deleted without releasing it. That ballot has no owner any more, although its node is healthy.
   @Test
-  void theBallotOfAReplicaThatIsRemovedBindsNobody() {
-    takeTheBallotOfOneThatIsRemoved();
+  void ballotOfARemovedReplicaDoesNotBlockTheGroup() {
+    adoptBallotOfRemovedReplica();
   }
 
-  private void takeTheBallotOfOneThatIsRemoved() {
+  private void adoptBallotOfRemovedReplica() {
     ReplicasAgree agreement = new ReplicasAgree(region);
     List<ZonedNode> followers = followers();
     ZonedNode former = followers.getFirst();
     ZonedNode other = followers.getLast();
     long identity = storage(former).self();
     region.network().isolate(former.number());
-    await(() -> !isMember(identity) && agreement.isAtRest());
+    await(() -> !isMember(identity) && agreement.isQuiescent());
     Configuration configuration =
         Objects.requireNonNull(replica(Objects.requireNonNull(leader()))).configuration();
 
@@ -151,6 +152,6 @@ class FormerMemberTest {
     await(() -> replica(former) == null);
     assertThat(replica(other)).asString().contains(bound);
     region.network().heal();
-    await(agreement::isAtRest);
+    await(agreement::isQuiescent);
   }
 }

@@ -2,10 +2,10 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -17,11 +17,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class FullDisksTest {
-  private static final long LOOK_NANOS = OneGroup.SECOND / 100;
+  private static final long POLL_NANOS = OneGroup.SECOND / 100;
 
   /// The time for a leader with a full disk to resign and for another to be elected.
 
-  private static final long GIVES_WAY_NANOS = 3 * ZonedRegion.leaseNanos();
+  private static final long RESIGN_NANOS = 3 * ZonedRegion.leaseNanos();
 
   private final OneGroup group = new OneGroup(30 * OneGroup.SECOND);
 
@@ -41,74 +41,74 @@ class FullDisksTest {
 
   /// The group has been idle, and a write arrives before the leader has resigned.
   @Test
-  void aLeaderWhoseDiskIsFullGivesWay() {
+  void leaderWithAFullDiskResigns() {
     ZonedNode leader = start();
-    group.pass(3 * OneGroup.SECOND);
+    group.advance(3 * OneGroup.SECOND);
     fill(leader);
     StorageNode node = Objects.requireNonNull(leader.storage());
-    group.await(() -> node.peers().standing(node.self()).disks().full());
+    group.await(() -> node.peers().status(node.self()).disks().full());
     assertThat(group.put(leader, 1).isOk()).isFalse();
-    group.pass(GIVES_WAY_NANOS);
+    group.advance(RESIGN_NANOS);
     assertThat(group.leader()).isNotNull().isNotSameAs(leader);
-    OneGroup.isOk(group.put(leader, 1));
-    OneGroup.isOk(group.get(leader, 0));
+    OneGroup.assertOk(group.put(leader, 1));
+    OneGroup.assertOk(group.get(leader, 0));
     empty(leader);
-    group.await(group.agreement::isAtRest);
+    group.await(group.agreement::isQuiescent);
     group.agreement.check();
   }
 
   @Test
   void anIdleLeaderWhoseDiskIsFullResignsWithoutAWrite() {
     ZonedNode leader = start();
-    group.pass(3 * OneGroup.SECOND);
+    group.advance(3 * OneGroup.SECOND);
     fill(leader);
-    group.pass(OneGroup.SECOND + ZonedRegion.leaseNanos() + GIVES_WAY_NANOS);
+    group.advance(OneGroup.SECOND + ZonedRegion.leaseNanos() + RESIGN_NANOS);
     assertThat(group.leader()).isNotNull().isNotSameAs(leader);
-    OneGroup.isOk(group.put(leader, 1));
+    OneGroup.assertOk(group.put(leader, 1));
   }
 
   @Test
-  void whereAllDisksAreFullTheLeaderStaysServesReadsAndSaysWhyItRefuses() {
+  void leaderServesReadsAndExplainsRejectionsWhenAllDisksAreFull() {
     ZonedNode leader = start();
     group.region.nodes().forEach(FullDisksTest::fill);
-    refuses(leader, "disk is full");
+    assertRejectsWrites(leader, "disk is full");
     group.region.nodes().forEach(FullDisksTest::empty);
-    isAllRightAgain();
+    assertRecovered();
   }
 
   @Test
-  void aLeaderWithRoomStaysWhileTheDisksOfTheOthersAreFull() {
+  void leaderWithFreeSpaceStaysWhileFollowerDisksAreFull() {
     ZonedNode leader = start();
     List<ZonedNode> others = group.region.nodes().stream().filter(node -> node != leader).toList();
     others.forEach(FullDisksTest::fill);
-    refuses(leader, "disks of too many members are full");
+    assertRejectsWrites(leader, "disks of too many members are full");
     others.forEach(FullDisksTest::empty);
-    isAllRightAgain();
+    assertRecovered();
   }
 
-  private void refuses(ZonedNode leader, String reason) {
+  private void assertRejectsWrites(ZonedNode leader, String reason) {
     // Writes in flight when the disks fill up stay pending and do not make the leader resign.
     group.region.nodes().forEach(node -> group.put(node, 1));
-    long until = group.simulator.nowNanos() + GIVES_WAY_NANOS;
-    while (group.simulator.nowNanos() < until) {
+    long deadline = group.simulator.nowNanos() + RESIGN_NANOS;
+    while (group.simulator.nowNanos() < deadline) {
       // Only writes make the leader check its deadlines.
       group.put(leader, 1);
-      group.pass(LOOK_NANOS);
+      group.advance(POLL_NANOS);
       assertThat(group.leader()).as("it may not be elected again").isSameAs(leader);
     }
     for (ZonedNode node : group.region.nodes()) {
-      Answer refused = group.put(node, 2);
-      assertThat(refused.isOk()).isFalse();
-      assertThat(refused.toString()).contains(reason);
-      OneGroup.isOk(group.get(node, 0));
+      ClientResponse rejected = group.put(node, 2);
+      assertThat(rejected.isOk()).isFalse();
+      assertThat(rejected.toString()).contains(reason);
+      OneGroup.assertOk(group.get(node, 0));
     }
     assertThat(group.leader()).isSameAs(leader);
   }
 
-  private void isAllRightAgain() {
-    group.pass(ZonedRegion.leaseNanos());
-    group.region.nodes().forEach(node -> OneGroup.isOk(group.put(node, 3)));
-    group.await(group.agreement::isAtRest);
+  private void assertRecovered() {
+    group.advance(ZonedRegion.leaseNanos());
+    group.region.nodes().forEach(node -> OneGroup.assertOk(group.put(node, 3)));
+    group.await(group.agreement::isQuiescent);
     group.agreement.check();
   }
 }

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.simulation.Axis;
 import dev.evenkeel.simulation.Chart;
 import java.io.IOException;
@@ -16,7 +16,7 @@ final class GrowingTraffic {
   private static final int LAST = 8_000;
   private static final int GROWS_SECONDS = 30 * 60;
   private static final int SECONDS = 40 * 60;
-  private static final int STEPS_A_SECOND = 100;
+  private static final int STEPS_PER_SECOND = 100;
   private static final int CUSTOMERS = 5_000;
 
   /// The seconds between two data points.
@@ -25,10 +25,10 @@ final class GrowingTraffic {
   private static final int PARTITIONS = 4;
 
   private final RegionCalls region =
-      RegionCalls.begin(1, 3, PARTITIONS, each -> each.capacity(CapacityMode.ENFORCE));
+      RegionCalls.start(1, 3, PARTITIONS, each -> each.capacity(CapacityMode.ENFORCE));
   private final Random random = new Random(2);
 
-  private final double[] asked = new double[SECONDS / BIN];
+  private final double[] requested = new double[SECONDS / BIN];
   private final double[] served = new double[SECONDS / BIN];
   private final double[] throttled = new double[SECONDS / BIN];
   private final double[] partitions = new double[SECONDS / BIN];
@@ -45,24 +45,24 @@ final class GrowingTraffic {
     for (int second = 0; second < SECONDS; second++) {
       int bin = second / BIN;
       double rate = FIRST + (LAST - FIRST) * Math.min(1, (double) second / GROWS_SECONDS);
-      for (int step = 0; step < STEPS_A_SECOND; step++) {
-        for (due += rate / STEPS_A_SECOND; due >= 1; due--) {
+      for (int step = 0; step < STEPS_PER_SECOND; step++) {
+        for (due += rate / STEPS_PER_SECOND; due >= 1; due--) {
           write(bin);
         }
-        region.rest(RegionCalls.SECOND / STEPS_A_SECOND);
+        region.sleep(RegionCalls.SECOND / STEPS_PER_SECOND);
       }
       region
           .region()
           .call(
               "ListPartitions",
               "{\"TableName\":\"tab\"}",
-              answer -> partitions[bin] = answer.body().split("\"from\"", -1).length - 1);
+              response -> partitions[bin] = response.body().split("\"from\"", -1).length - 1);
       if (second % 60 == 59) {
         System.out.printf(
             Locale.ROOT,
             "minute %d: %.0f asked, %.0f served, %.0f partitions%n",
             second / 60 + 1,
-            asked[bin],
+            requested[bin],
             served[bin],
             partitions[bin]);
       }
@@ -70,7 +70,7 @@ final class GrowingTraffic {
   }
 
   private void write(int bin) {
-    asked[bin] += 1.0 / BIN;
+    requested[bin] += 1.0 / BIN;
     region
         .region()
         .call(
@@ -78,36 +78,36 @@ final class GrowingTraffic {
             "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\""
                 + random.nextInt(CUSTOMERS)
                 + "\"}}}",
-            answer -> {
-              served[bin] += answer.isOk() ? 1.0 / BIN : 0;
-              throttled[bin] += answer.error().equals("ThrottlingException") ? 1.0 / BIN : 0;
+            response -> {
+              served[bin] += response.isOk() ? 1.0 / BIN : 0;
+              throttled[bin] += response.error().equals("ThrottlingException") ? 1.0 / BIN : 0;
             });
   }
 
-  private void draw(Path folder) throws IOException {
+  private void draw(Path directory) throws IOException {
     double all = 0;
-    double refused = 0;
-    for (int bin = 0; bin < asked.length; bin++) {
-      all += asked[bin];
-      refused += throttled[bin];
+    double totalThrottled = 0;
+    for (int bin = 0; bin < requested.length; bin++) {
+      all += requested[bin];
+      totalThrottled += throttled[bin];
     }
     System.out.println(
         String.format(
             Locale.ROOT,
             "%,.0f writes, of them %.3f %% throttled; %d partitions at first, %d at the end",
             all * BIN,
-            100 * refused / all,
+            100 * totalThrottled / all,
             PARTITIONS,
             (int) partitions[partitions.length - 1]));
-    Axis time = Axis.time(BIN / 60.0, asked.length, 10, "min");
+    Axis time = Axis.time(BIN / 60.0, requested.length, 10, "min");
     new Chart("An on-demand table grows from 500 to 8,000 writes a second")
         .panel("writes a second", time)
-        .line("asked", asked)
+        .line("asked", requested)
         .line("served", served)
         .panel("throttled writes a second", time)
         .line("throttled", throttled)
         .panel("partitions", time)
         .line("partitions", partitions)
-        .write(folder.resolve("growing-table.svg"));
+        .write(directory.resolve("growing-table.svg"));
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("extended")
 class HotKeysOfRegionTest {
   private final RegionCalls calls =
-      RegionCalls.begin(
+      RegionCalls.start(
           1,
           3,
           1,
@@ -23,7 +23,7 @@ class HotKeysOfRegionTest {
           });
 
   @Test
-  void everyNodeAndRouterTellsTheSum() {
+  void everyNodeAndRouterReportsTheSum() {
     calls.createTable("tab");
     calls.call(
         "TagResource",
@@ -31,7 +31,7 @@ class HotKeysOfRegionTest {
         {"ResourceArn":"arn:aws:dynamodb:local:000000000000:table/tab",
          "Tags":[{"Key":"evenkeel:throttle","Value":"1"}]}\
         """);
-    calls.rest(3 * RegionCalls.SECOND);
+    calls.sleep(3 * RegionCalls.SECOND);
     List<ZonedNode> all = List.copyOf(calls.region().nodes());
 
     for (ZonedNode node : all) {

@@ -2,10 +2,10 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.paxos.Options;
+import dev.evenkeel.engine.paxos.Options;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageOptions;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,17 +23,17 @@ class IdleRegionTest {
 
   private final OneGroup group = new OneGroup(60 * OneGroup.SECOND);
 
-  private void rest() {
+  private void becomeIdle() {
     group.start(1);
-    group.pass(10 * OneGroup.SECOND);
+    group.advance(10 * OneGroup.SECOND);
   }
 
   @Test
   void anIdleNodeWakesUpForHeartbeats() {
     group.region.storage(StorageOptions.DEFAULT);
-    rest();
+    becomeIdle();
     long before = timers();
-    group.pass(10 * OneGroup.SECOND);
+    group.advance(10 * OneGroup.SECOND);
     double eachSecond = (timers() - before) / 10.0 / NODES;
     double heartbeats = (double) OneGroup.SECOND / Options.DEFAULT.heartbeat().toNanos();
     assertThat(eachSecond).isBetween(heartbeats, heartbeats + OTHER_TIMERS);
@@ -46,25 +46,25 @@ class IdleRegionTest {
   /// With no requests arriving, lease expiry is the only sign that the leader is gone.
   @Test
   void anIdleGroupFindsAnotherLeaderAtTheEndOfTheLease() {
-    rest();
+    becomeIdle();
     ZonedNode leader = Objects.requireNonNull(group.leader());
     group.region.network().isolate(leader.number());
-    long begun = group.simulator.nowNanos();
+    long startNanos = group.simulator.nowNanos();
     group.await(() -> group.leader() != null && group.leader() != leader);
-    assertThat(group.simulator.nowNanos() - begun)
+    assertThat(group.simulator.nowNanos() - startNanos)
         .isLessThan(ZonedRegion.leaseNanos() + OneGroup.SECOND / 2);
   }
 
   /// The peers learn of the leader's new incarnation before the old one's lease expires.
   @Test
-  void theNextLifeOfALeaderEndsTheLeaseOfTheFormer() {
-    rest();
+  void restartOfALeaderEndsItsPreviousLease() {
+    becomeIdle();
     ZonedNode leader = Objects.requireNonNull(group.leader());
-    int life = leader.machine().lives();
+    int incarnation = leader.machine().incarnations();
     leader.machine().kill();
-    group.await(() -> leader.machine().lives() > life && leader.storage() != null);
-    long begun = group.simulator.nowNanos();
+    group.await(() -> leader.machine().incarnations() > incarnation && leader.storage() != null);
+    long startNanos = group.simulator.nowNanos();
     group.await(() -> group.leader() != null);
-    assertThat(group.simulator.nowNanos() - begun).isLessThan(OneGroup.SECOND / 2);
+    assertThat(group.simulator.nowNanos() - startNanos).isLessThan(OneGroup.SECOND / 2);
   }
 }

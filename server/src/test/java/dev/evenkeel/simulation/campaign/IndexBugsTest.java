@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -13,68 +13,68 @@ import org.junit.jupiter.params.provider.MethodSource;
 class IndexBugsTest {
   private static final int RUNS_MAX = 100;
 
-  static Stream<PlantedBug> bugs() {
+  static Stream<InjectedBug> bugs() {
     return Stream.of(
-        new PlantedBug(
+        new InjectedBug(
             "leaves the old entry where an item moves in the index",
-            "index/BatchBuilder.java",
+            "service/index/BatchBuilder.java",
             "    if (before != null && !before.equals(after)) {",
             "    if (before != null && after == null) {"),
-        new PlantedBug(
+        new InjectedBug(
             "keeps the entry of an item that leaves the index",
-            "index/BatchBuilder.java",
+            "service/index/BatchBuilder.java",
             "    if (before != null && !before.equals(after)) {",
             "    if (before != null && after != null && !before.equals(after)) {"),
-        new PlantedBug(
+        new InjectedBug(
             "does not follow a change that leaves the keys as they are",
-            "index/BatchBuilder.java",
+            "service/index/BatchBuilder.java",
             "    if (after != null && !after.equals(before)) {",
             "    if (after != null && (before == null || !after.key().equals(before.key()))) {"),
-        new PlantedBug(
+        new InjectedBug(
             "takes a batch wherever the index is",
-            "partition/IndexBatches.java",
+            "replication/partition/IndexBatches.java",
             "    if (!IndexPosition.of(item).equals(batch.from())) {",
             "    if (batch.base() < 0) {"),
-        new PlantedBug(
+        new InjectedBug(
             "takes a batch that begins behind where the index is",
-            "partition/IndexBatches.java",
+            "replication/partition/IndexBatches.java",
             "    if (!IndexPosition.of(item).equals(batch.from())) {",
             "    if (IndexPosition.of(item).upTo().compareTo(batch.from().upTo()) < 0) {"),
-        new PlantedBug(
+        new InjectedBug(
             "takes the same batch twice",
-            "partition/IndexBatches.java",
+            "replication/partition/IndexBatches.java",
             "    if (!IndexPosition.of(item).equals(batch.from())) {",
             "    if (!IndexPosition.of(item).equals(batch.from())\n"
                 + "        && !IndexPosition.of(item).equals(batch.to())) {"),
-        new PlantedBug(
+        new InjectedBug(
             "lets records go before a new leader knows where the index is",
-            "index/Propagator.java",
+            "service/index/Propagator.java",
             "        if (done == null) {\n          return null;\n        }",
             "        if (done == null) {\n          continue;\n        }"),
-        new PlantedBug(
+        new InjectedBug(
             "counts an item twice that changes before it is filled",
-            "index/BatchBuilder.java",
+            "service/index/BatchBuilder.java",
             "    if (from.covers(key.array())) {",
-            "    if (from.covers(key.array()) || key.compareTo(filled) >= 0) {"),
-        new PlantedBug(
+            "    if (from.covers(key.array()) || key.compareTo(backfilledTo) >= 0) {"),
+        new InjectedBug(
             "fills with an item as it was before its newest change",
-            "index/BatchBuilder.java",
-            "      filling.put(key, after);",
-            "      filling.put(key, before == null ? after : before);"),
-        new PlantedBug(
+            "service/index/BatchBuilder.java",
+            "      backfillItems.put(key, after);",
+            "      backfillItems.put(key, before == null ? after : before);"),
+        new InjectedBug(
             "loses the last item of a page",
-            "index/IndexFollower.java",
-            "      builder.fill(page.items(), end);",
+            "service/index/IndexFollower.java",
+            "      builder.backfill(page.items(), end);",
             "      int whole = page.items().size() - (page.last() == null ? 0 : 1);\n"
-                + "      builder.fill(page.items().subList(0, whole), end);"),
-        new PlantedBug(
+                + "      builder.backfill(page.items().subList(0, whole), end);"),
+        new InjectedBug(
             "takes an index for filled as soon as it is known",
-            "index/IndexFollower.java",
-            "    return known && position.isFilled(base.partition());",
-            "    return known;"),
-        new PlantedBug(
+            "service/index/IndexFollower.java",
+            "    return isPositionKnown && position.isBackfilled(base.partition());",
+            "    return isPositionKnown;"),
+        new InjectedBug(
             "undoes what became of an index while its table was changed",
-            "catalogue/Catalogue.java",
+            "cluster/catalogue/Catalogue.java",
             "      return entry != null && entry.table().equals(seen) && put(next, entry);",
             "      return entry != null && put(next, entry);"));
   }
@@ -96,7 +96,7 @@ class IndexBugsTest {
   @MethodSource("bugs")
   @Tag("slow")
   @Tag("mutants")
-  void isCaughtWithinSomeRuns(PlantedBug bug) throws Exception {
+  void isCaughtWithinSomeRuns(InjectedBug bug) throws Exception {
     BugHunt.requireCaught(bug, IndexBugsTest.class, RUNS_MAX);
   }
 }

@@ -2,13 +2,13 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.ReplicasGoForward;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
@@ -40,8 +40,8 @@ class LaggingReplicaTest {
   /// class loader that contains the injected bug.
   static String verdict(long seed) {
     try {
-      new LaggingReplicaTest().of(seed).beginAnewWhenThereIsRoom();
-      new LaggingReplicaTest().of(seed).beginAnewWithHardlyAnyRoom();
+      new LaggingReplicaTest().of(seed).rebuildOnceSpaceIsFree();
+      new LaggingReplicaTest().of(seed).rebuildWithFailingWrites();
       return "";
     } catch (AssertionError e) {
       return String.valueOf(e.getMessage());
@@ -90,8 +90,8 @@ class LaggingReplicaTest {
         leader,
         "PutItem",
         item,
-        answer -> {
-          written += answer.kind() == Answer.Kind.OK ? 1 : 0;
+        response -> {
+          written += response.kind() == ClientResponse.Kind.OK ? 1 : 0;
           if (written < wanted) {
             write(leader);
           }
@@ -106,23 +106,23 @@ class LaggingReplicaTest {
         """
             .formatted(Session.TABLE);
     boolean[] deleted = new boolean[1];
-    region.call(leader(), "DeleteItem", key, answer -> deleted[0] = answer.isOk());
+    region.call(leader(), "DeleteItem", key, response -> deleted[0] = response.isOk());
     await(() -> deleted[0]);
   }
 
   /// The store's disk is temporarily full when the replica learns that it must be rebuilt.
   @Test
-  void aReplicaWhoseStoreIsFullBeginsAnewOnceThereIsRoom() {
-    beginAnewWhenThereIsRoom();
+  void replicaWithAFullStoreIsRebuiltOnceSpaceIsFree() {
+    rebuildOnceSpaceIsFree();
   }
 
   /// After each write that the store rejects, the replica resumes where it left off.
   @Test
-  void aReplicaBeginsAnewThoughItsStoreRefusesEveryOtherWrite() {
-    beginAnewWithHardlyAnyRoom();
+  void replicaIsRebuiltAlthoughHalfOfItsStoreWritesFail() {
+    rebuildWithFailingWrites();
   }
 
-  private void beginAnewWhenThereIsRoom() {
+  private void rebuildOnceSpaceIsFree() {
     ZonedNode laggard = fallBehind();
     laggard.machine().store().full(true);
     region.network().heal();
@@ -131,14 +131,14 @@ class LaggingReplicaTest {
     requireRebuilt(laggard);
   }
 
-  private void beginAnewWithHardlyAnyRoom() {
+  private void rebuildWithFailingWrites() {
     ZonedNode laggard = fallBehind();
-    laggard.machine().store().refuses(0.5);
+    laggard.machine().store().writeFailures(0.5);
     region.network().heal();
     await(() -> !replica(laggard).state().isServing() && group.leader() != null);
     write(leader(), ITEMS_MEANWHILE);
     await(() -> written == wanted && replica(laggard).state().isServing());
-    laggard.machine().store().refuses(0);
+    laggard.machine().store().writeFailures(0);
     requireRebuilt(laggard);
   }
 
@@ -148,7 +148,7 @@ class LaggingReplicaTest {
     group.simulator.afterEachStep(new ReplicasGoForward(region)::check);
     group.start();
     write(leader(), ITEMS_BEFORE);
-    await(() -> written == wanted && group.agreement.isAtRest());
+    await(() -> written == wanted && group.agreement.isQuiescent());
     ZonedNode laggard = follower();
     region.network().isolate(laggard.number());
     write(leader(), ITEMS);
@@ -158,7 +158,7 @@ class LaggingReplicaTest {
   }
 
   private void requireRebuilt(ZonedNode laggard) {
-    await(group.agreement::isAtRest);
+    await(group.agreement::isQuiescent);
     group.agreement.check();
     assertThat(replica(laggard).restoredBytes()).isPositive();
   }

@@ -2,11 +2,11 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.codec.StoredKeys;
-import dev.evenkeel.message.NotLeader;
-import dev.evenkeel.message.ReadOutcome;
-import dev.evenkeel.model.AttributeValue;
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.cluster.message.NotLeader;
+import dev.evenkeel.cluster.message.ReadOutcome;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -40,14 +40,14 @@ class LeaseReadTest {
     await(region::serves);
     region.call("CreateTable", Session.creation(Session.TABLE), _ -> {});
     ReplicasAgree agreement = new ReplicasAgree(region);
-    await(() -> region.leader(GROUP) != null && agreement.isAtRest());
+    await(() -> region.leader(GROUP) != null && agreement.isQuiescent());
     return Objects.requireNonNull(region.leader(GROUP));
   }
 
   /// The read blocks on a hung disk while another leader is elected, so this replica's data may no
   /// longer be valid.
   @Test
-  void aReadThatOutlivesItsLeaseIsNotAnswered() {
+  void readThatOutlivesItsLeaseIsRejected() {
     ZonedNode leader = start();
     read(leader);
     region.network().isolate(leader.number());
@@ -59,7 +59,7 @@ class LeaseReadTest {
   }
 
   @Test
-  void aReadThatEndsWithinItsLeaseIsAnswered() {
+  void readThatEndsWithinItsLeaseSucceeds() {
     ZonedNode leader = start();
     read(leader);
     leader.machine().hangReads(false);

@@ -2,8 +2,8 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.rpc.NodeIdentity;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.List;
@@ -26,7 +26,7 @@ class LostDiskTest {
   /// One member is the leader, one is isolated, and one has lost its disk and so has no vote.
   /// Without a quorum, the group cannot commit, keep a leader, or even re-add the wiped node.
   @Test
-  void aNodeWithALostDiskDoesNotVoteInItsFormerPlace() {
+  void nodeWithALostDiskDoesNotVoteUnderItsOldIdentity() {
     group.start(1);
     ZonedNode leader = Objects.requireNonNull(group.leader());
     List<ZonedNode> others = group.region.nodes().stream().filter(node -> node != leader).toList();
@@ -42,12 +42,12 @@ class LostDiskTest {
     group.await(
         () -> Objects.requireNonNull(leader.storage()).messenger().connected().contains(now));
 
-    group.pass(10 * ZonedRegion.leaseNanos());
+    group.advance(10 * ZonedRegion.leaseNanos());
     assertThat(group.leader()).isNull();
     assertThat(group.put(leader, 2).isOk()).as("a write that one disk of two has").isFalse();
 
     group.region.network().heal();
-    group.await(() -> group.leader() != null && group.agreement.isAtRest());
+    group.await(() -> group.leader() != null && group.agreement.isQuiescent());
     ZonedNode next = Objects.requireNonNull(group.leader());
     StorageReplica replica =
         Objects.requireNonNull(Objects.requireNonNull(next.storage()).replica(OneGroup.GROUP));

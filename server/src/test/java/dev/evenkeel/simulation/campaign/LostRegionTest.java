@@ -2,9 +2,9 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.environment.ObjectStore;
-import dev.evenkeel.runtime.MemoryObjects;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.simulation.ClientResponse;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,13 +25,13 @@ class LostRegionTest {
   }
 
   private static RegionCalls begin(long seed, ObjectStore archive, int nodes) {
-    return RegionCalls.begin(seed, nodes, 2, region -> region.archiveAll(archive));
+    return RegionCalls.start(seed, nodes, 2, region -> region.archiveAll(archive));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void itsTablesComeBackInANewRegion(long seed) {
-    ObjectStore archive = new MemoryObjects();
+  void tablesAreRestoredInANewRegion(long seed) {
+    ObjectStore archive = new MemoryObjectStore();
     RegionCalls lost = begin(seed, archive, 3);
     lost.createTable("one");
     lost.createTable("two");
@@ -58,55 +58,61 @@ class LostRegionTest {
     lost.call("CreateBackup", "{\"TableName\":\"two\",\"BackupName\":\"monday\"}");
     String one = lost.scan("one");
     String two = lost.scan("two");
-    lost.rest(8 * RegionCalls.SECOND);
+    lost.sleep(8 * RegionCalls.SECOND);
     lost.region().nodes().forEach(node -> node.machine().kill());
 
-    RegionCalls found = begin(seed + 100, archive, 4);
-    Answer answer = found.call("RestoreRegion", "{}");
-    assertThat(answer.body()).contains("2 tables", "one, two");
-    found.awaitActive("one");
-    found.awaitActive("two");
-    assertThat(found.scan("one")).as("seed %d", seed).isEqualTo(one);
-    assertThat(found.scan("two")).as("seed %d", seed).isEqualTo(two);
-    found.await(() ->
-        found.call("DescribeTimeToLive", "{\"TableName\":\"one\"}").body().contains("\"ENABLED\""));
+    RegionCalls restored = begin(seed + 100, archive, 4);
+    ClientResponse response = restored.call("RestoreRegion", "{}");
+    assertThat(response.body()).contains("2 tables", "one, two");
+    restored.awaitActive("one");
+    restored.awaitActive("two");
+    assertThat(restored.scan("one")).as("seed %d", seed).isEqualTo(one);
+    assertThat(restored.scan("two")).as("seed %d", seed).isEqualTo(two);
+    restored.await(() ->
+        restored
+            .call("DescribeTimeToLive", "{\"TableName\":\"one\"}")
+            .body()
+            .contains("\"ENABLED\""));
     assertThat(
-            found
+            restored
                 .call("AutoScaling.DescribeScalableTargets", "{\"ServiceNamespace\":\"dynamodb\"}")
                 .body())
         .contains("\"table/one\"", "\"MaxCapacity\":70");
-    assertThat(found.call("RestoreRegion", "{}").body()).contains("0 tables");
-    assertThat(found.call("DescribeContinuousBackups", "{\"TableName\":\"two\"}").body())
+    assertThat(restored.call("RestoreRegion", "{}").body()).contains("0 tables");
+    assertThat(restored.call("DescribeContinuousBackups", "{\"TableName\":\"two\"}").body())
         .doesNotContain("DISABLED");
     String arn =
-        found.call("ListBackups", "{}").body().replaceAll(".*(\"BackupArn\":\"[^\"]+\").*", "$1");
-    found.call("RestoreTableFromBackup", "{\"TargetTableName\":\"monday\"," + arn + "}");
-    found.awaitActive("monday");
-    assertThat(found.scan("monday")).isEqualTo(two);
+        restored
+            .call("ListBackups", "{}")
+            .body()
+            .replaceAll(".*(\"BackupArn\":\"[^\"]+\").*", "$1");
+    restored.call("RestoreTableFromBackup", "{\"TargetTableName\":\"monday\"," + arn + "}");
+    restored.awaitActive("monday");
+    assertThat(restored.scan("monday")).isEqualTo(two);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void itsTransactionsComeBackWholeOrNotAtAll(long seed) {
+  void transactionsAreRestoredAtomically(long seed) {
     RecoveryScenario.runLost(seed);
   }
 
   @Test
-  void itComesBackAsItWasBeforeAQuietTableWasDeleted() {
-    ObjectStore archive = new MemoryObjects();
+  void restoresToATimeBeforeAnIdleTableWasDeleted() {
+    ObjectStore archive = new MemoryObjectStore();
     RegionCalls lost = begin(1, archive, 3);
     lost.createTable("one");
     lost.call("PutItem", put("one", 1));
     String one = lost.scan("one");
-    lost.rest(60 * RegionCalls.SECOND);
+    lost.sleep(60 * RegionCalls.SECOND);
     long before = lost.seconds() - 2;
     lost.deleteTable("one");
-    lost.rest(10 * RegionCalls.SECOND);
+    lost.sleep(10 * RegionCalls.SECOND);
 
-    RegionCalls found = begin(2, archive, 3);
-    found.call("RestoreRegion", "{\"At\":" + before + "}");
+    RegionCalls restored = begin(2, archive, 3);
+    restored.call("RestoreRegion", "{\"At\":" + before + "}");
 
-    found.awaitActive("one");
-    assertThat(found.scan("one")).isEqualTo(one);
+    restored.awaitActive("one");
+    assertThat(restored.scan("one")).isEqualTo(one);
   }
 }

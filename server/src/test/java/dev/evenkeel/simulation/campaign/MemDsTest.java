@@ -2,18 +2,18 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.memds.MemDs;
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.message.Route;
-import dev.evenkeel.node.RegionReplicas;
-import dev.evenkeel.routing.Directory;
-import dev.evenkeel.rpc.NodeIdentity;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.cluster.memds.MemDs;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.cluster.routing.Directory;
+import dev.evenkeel.control.membership.RegionReplicas;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -55,11 +55,11 @@ class MemDsTest {
     simulator.runUntil(condition, 60 * SECOND);
   }
 
-  private Answer call(String operation, String body) {
-    Answer[] answer = new Answer[1];
-    region.call(router, operation, body, each -> answer[0] = each);
-    await(() -> answer[0] != null);
-    return answer[0];
+  private ClientResponse call(String operation, String body) {
+    ClientResponse[] response = new ClientResponse[1];
+    region.call(router, operation, body, each -> response[0] = each);
+    await(() -> response[0] != null);
+    return response[0];
   }
 
   private List<ZonedNode> servers() {
@@ -75,7 +75,7 @@ class MemDsTest {
   }
 
   /// Returns the route of one of the table's partitions.
-  private Route some() {
+  private Route anyRoute() {
     return map(servers().getFirst()).all().stream()
         .filter(route -> route.partition().table() != route.group())
         .findFirst()
@@ -88,19 +88,19 @@ class MemDsTest {
     map(servers().getFirst()).all().forEach(route -> tables.add(route.partition().table()));
     assertThat(map(servers().getFirst()).all()).hasSizeGreaterThan(PARTITIONS);
     assertThat(tables).hasSizeGreaterThan(1);
-    StorageNode asking = storage(router);
-    assertThat(asking.routes().directory()).isNull();
-    asking.routes().forgetAll();
+    StorageNode requester = storage(router);
+    assertThat(requester.routes().directory()).isNull();
+    requester.routes().forgetAll();
     assertThat(call("GetItem", KEY + ",\"ConsistentRead\":true}").isOk()).isTrue();
-    assertThat(asking.routes().all()).isNotEmpty().hasSizeLessThan(PARTITIONS);
+    assertThat(requester.routes().all()).isNotEmpty().hasSizeLessThan(PARTITIONS);
   }
 
   /// Corrupts one server's map with a missing partition, and with a wrong leader at a generation
   /// higher than any real one.
   @Test
-  void whatOneServerHasWrongIsFoundByTheHashesAndMended() {
+  void hashComparisonRepairsACorruptedServer() {
     Directory corrupted = map(servers().getLast());
-    Route right = some();
+    Route right = anyRoute();
     long other =
         right.configuration().members().stream()
             .filter(member -> member.node() != right.leader())
@@ -116,21 +116,21 @@ class MemDsTest {
             .orElseThrow();
     corrupted.forget(missing.group());
     assertThat(corrupted.find(right.group())).isNotEqualTo(right);
-    long begun = simulator.nowNanos();
+    long startNanos = simulator.nowNanos();
     await(() ->
         right.equals(corrupted.find(right.group()))
             && missing.equals(corrupted.find(missing.group())));
-    assertThat(simulator.nowNanos() - begun)
-        .isLessThanOrEqualTo(2 * MemDs.COMPARED_EVERY.toNanos() + SECOND);
+    assertThat(simulator.nowNanos() - startNanos)
+        .isLessThanOrEqualTo(2 * MemDs.COMPARE_INTERVAL.toNanos() + SECOND);
     // The error must not have spread to the other servers.
     servers().forEach(each -> assertThat(map(each).find(right.group())).isEqualTo(right));
   }
 
   @Test
-  void aMissCostsMemDsAndTheNodesWhatAHitDoes() {
-    List<NodeMessage> heard = new ArrayList<>();
+  void cacheMissCostsTheSameAsAHit() {
+    List<NodeMessage> received = new ArrayList<>();
     region.whenReceived(message -> {
-      heard.add(message);
+      received.add(message);
       return message;
     });
     int reads = 20;
@@ -141,18 +141,18 @@ class MemDsTest {
           .isTrue();
     }
 
-    long group = read();
+    long group = groupOfKey();
     assertThat(
-            heard.stream()
+            received.stream()
                 .flatMap(message ->
-                    message instanceof NodeMessage.Where(var questions)
-                        ? questions.stream()
+                    message instanceof NodeMessage.GetRoutes(var queries)
+                        ? queries.stream()
                         : Stream.empty()))
-        .filteredOn(question -> question.group() == group)
+        .filteredOn(query -> query.group() == group)
         .hasSize(reads);
-    assertThat(heard)
+    assertThat(received)
         .filteredOn(message ->
-            message instanceof NodeMessage.Ask(var request)
+            message instanceof NodeMessage.ReplicaRequest(var request)
                 && request.group() == group
                 && request.consistent())
         .as("straight to the leader")
@@ -160,9 +160,9 @@ class MemDsTest {
   }
 
   @Test
-  void requestsGoOnWhereNobodyAnswersWhereKeysAre() {
-    region.whenReceived(
-        message -> message instanceof NodeMessage.Where ? new NodeMessage.Has(0) : message);
+  void requestsSucceedWhenRouteQueriesGetNoResponse() {
+    region.whenReceived(message ->
+        message instanceof NodeMessage.GetRoutes ? new NodeMessage.HasReplica(0) : message);
     storage(router).routes().forgetAll();
     for (int i = 0; i < 20; i++) {
       storage(router).routes().forgetAll();
@@ -179,15 +179,15 @@ class MemDsTest {
 
   /// Leaders republish their routes periodically, which makes up for a lost update.
   @Test
-  void aPushThatNobodyHeardIsMadeUpForByTheSteadyRound() {
-    Route right = some();
+  void periodicPublishingReplacesALostUpdate() {
+    Route right = anyRoute();
     servers().forEach(each -> map(each).forget(right.group()));
     servers().forEach(each -> storage(each).routes().forgetAll());
     await(() -> servers().stream().allMatch(each -> right.equals(map(each).find(right.group()))));
   }
 
   /// Returns the group that holds [#KEY], which is the table's only group in the router's cache.
-  private long read() {
+  private long groupOfKey() {
     return storage(router).routes().all().stream()
         .filter(route -> route.partition().table() != route.group())
         .filter(route -> route.group() < 1L << 62)
@@ -203,10 +203,10 @@ class MemDsTest {
     for (int i = 0; i < 100; i++) {
       assertThat(call("GetItem", KEY + "}").isOk()).isTrue();
     }
-    long first = new RegionReplicas(List.of(storage(router))).nodes(read(), false).getFirst();
+    long first = new RegionReplicas(List.of(storage(router))).nodes(groupOfKey(), false).getFirst();
     region.network().isolate(NodeIdentity.node(first));
-    long begun = simulator.nowNanos();
+    long startNanos = simulator.nowNanos();
     assertThat(call("GetItem", KEY + "}").isOk()).isTrue();
-    assertThat(simulator.nowNanos() - begun).isLessThan(ZonedRegion.leaseNanos() / 4);
+    assertThat(simulator.nowNanos() - startNanos).isLessThan(ZonedRegion.leaseNanos() / 4);
   }
 }

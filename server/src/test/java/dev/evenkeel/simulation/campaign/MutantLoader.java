@@ -34,15 +34,15 @@ public final class MutantLoader extends ClassLoader {
 
   /// Returns a loader with the bug injected. Fails if the original text does not occur exactly once
   /// in the file, or if the result does not compile.
-  public static MutantLoader plant(PlantedBug bug) throws IOException {
-    return plant(List.of(bug));
+  public static MutantLoader inject(InjectedBug bug) throws IOException {
+    return inject(List.of(bug));
   }
 
   /// Injects several bugs together, each into a different file.
-  static MutantLoader plant(List<PlantedBug> bugs) throws IOException {
+  static MutantLoader inject(List<InjectedBug> bugs) throws IOException {
     Map<String, byte[]> changed = new TreeMap<>();
-    for (PlantedBug bug : bugs) {
-      String source = bug.plant(Files.readString(SOURCES.resolve(bug.file())));
+    for (InjectedBug bug : bugs) {
+      String source = bug.inject(Files.readString(SOURCES.resolve(bug.file())));
       changed.putAll(compile(bug.className(), source));
     }
     return new MutantLoader(changed);

@@ -2,16 +2,16 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.catalogue.SystemPartition;
-import dev.evenkeel.codec.StoredKeys;
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.message.TogetherOutcome;
-import dev.evenkeel.model.AttributeValue;
-import dev.evenkeel.model.AttributeValue.Bytes;
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.message.MultiReadOutcome;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,19 +26,19 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class NamesAtRouterTest {
   private static final String ORDERS = "{\"TableName\":\"orders\"}";
 
-  private final RegionCalls calls = RegionCalls.begin(1, 3, 1, ZonedRegion::addRouter);
+  private final RegionCalls calls = RegionCalls.start(1, 3, 1, ZonedRegion::addRouter);
   private final List<ZonedNode> nodes = List.copyOf(calls.region().nodes());
 
   private void assertFoundAtOnce() {
-    calls.rest(3 * RegionCalls.SECOND);
+    calls.sleep(3 * RegionCalls.SECOND);
     assertThat(calls.once(nodes.getLast(), "DescribeTable", ORDERS).error())
         .isEqualTo("ResourceNotFoundException");
-    OneGroup.isOk(calls.once(nodes.getFirst(), "CreateTable", Session.creation("orders")));
-    OneGroup.isOk(calls.once(nodes.getLast(), "DescribeTable", ORDERS));
+    OneGroup.assertOk(calls.once(nodes.getFirst(), "CreateTable", Session.creation("orders")));
+    OneGroup.assertOk(calls.once(nodes.getLast(), "DescribeTable", ORDERS));
   }
 
   @Test
-  void memDsTellsThemInTheSystemPartitionsPlace() {
+  void memDsServesChangesInsteadOfTheSystemPartition() {
     long[] since = new long[1];
     calls
         .region()
@@ -50,7 +50,7 @@ class NamesAtRouterTest {
         });
     assertFoundAtOnce();
     StorageNode router = Objects.requireNonNull(nodes.getLast().storage());
-    List<TogetherOutcome.News> told = new ArrayList<>();
+    List<MultiReadOutcome.Updates> received = new ArrayList<>();
 
     nodes
         .getLast()
@@ -58,24 +58,24 @@ class NamesAtRouterTest {
         .fork(
             "names",
             () ->
-                told.add(
+                received.add(
                     router
-                        .whereabouts()
-                        .news(
+                        .routeService()
+                        .catalogueUpdates(
                             since[0],
                             _ -> {
                               throw new AssertionError("the system partition is asked");
                             })));
-    calls.await(() -> !told.isEmpty());
+    calls.await(() -> !received.isEmpty());
 
-    assertThat(told.getFirst().keys())
+    assertThat(received.getFirst().keys())
         .contains(
             new Bytes(
                 StoredKeys.item(SystemPartition.ID, new AttributeValue.S("table/orders"), null)));
   }
 
   @Test
-  void theSystemPartitionDoesWhereMemDsCannot() {
+  void systemPartitionServesChangesWhenMemDsCannot() {
     calls
         .region()
         .whenReceived(message ->

@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -44,21 +44,21 @@ final class OneGroup {
     region.start();
     await(region::serves);
     region.call("CreateTable", Session.creation(Session.TABLE), _ -> {});
-    await(() -> leader() != null && agreement.isAtRest());
+    await(() -> leader() != null && agreement.isQuiescent());
   }
 
   /// Starts the cluster and writes an item with the given sort key.
   void start(int sort) {
     start();
-    pass(SECOND);
-    region.nodes().forEach(node -> isOk(put(node, sort)));
+    advance(SECOND);
+    region.nodes().forEach(node -> assertOk(put(node, sort)));
   }
 
   void await(BooleanSupplier condition) {
     simulator.runUntil(condition, limitNanos);
   }
 
-  void pass(long nanos) {
+  void advance(long nanos) {
     long end = simulator.nowNanos() + nanos;
     await(() -> simulator.nowNanos() >= end);
   }
@@ -67,12 +67,12 @@ final class OneGroup {
     return region.leader(GROUP);
   }
 
-  Answer put(ZonedNode node, int sort) {
-    return call(node, "PutItem", writing(sort));
+  ClientResponse put(ZonedNode node, int sort) {
+    return call(node, "PutItem", putRequest(sort));
   }
 
   /// Returns the body of a PutItem request for the given sort key.
-  static String writing(int sort) {
+  static String putRequest(int sort) {
     return """
     {"TableName":"%s","Item":{"pk":{"S":"a"},"sk":{"S":"%d"}}}\
     """
@@ -80,35 +80,35 @@ final class OneGroup {
   }
 
   /// Reads an item consistently through the given node.
-  Answer get(ZonedNode node, int sort) {
-    return call(node, "GetItem", reading(sort));
+  ClientResponse get(ZonedNode node, int sort) {
+    return call(node, "GetItem", getRequest(sort));
   }
 
   /// Returns the body of a consistent GetItem request.
-  static String reading(int sort) {
+  static String getRequest(int sort) {
     return """
     {"TableName":"%s","ConsistentRead":true,"Key":{"pk":{"S":"a"},"sk":{"S":"%d"}}}\
     """
         .formatted(Session.TABLE, sort);
   }
 
-  Answer call(ZonedNode node, String operation, String body) {
-    return answer(reply -> region.call(node, operation, body, reply));
+  ClientResponse call(ZonedNode node, String operation, String body) {
+    return awaitResponse(reply -> region.call(node, operation, body, reply));
   }
 
   /// Calls an operation on a random node.
-  Answer call(String operation, String body) {
-    return answer(reply -> region.call(operation, body, reply));
+  ClientResponse call(String operation, String body) {
+    return awaitResponse(reply -> region.call(operation, body, reply));
   }
 
-  private Answer answer(Consumer<Consumer<Answer>> request) {
-    Answer[] answers = new Answer[1];
-    request.accept(answer -> answers[0] = answer);
-    await(() -> answers[0] != null);
-    return answers[0];
+  private ClientResponse awaitResponse(Consumer<Consumer<ClientResponse>> request) {
+    ClientResponse[] responses = new ClientResponse[1];
+    request.accept(response -> responses[0] = response);
+    await(() -> responses[0] != null);
+    return responses[0];
   }
 
-  static void isOk(Answer answer) {
-    assertThat(answer.kind()).as(answer.toString()).isEqualTo(Answer.Kind.OK);
+  static void assertOk(ClientResponse response) {
+    assertThat(response.kind()).as(response.toString()).isEqualTo(ClientResponse.Kind.OK);
   }
 }

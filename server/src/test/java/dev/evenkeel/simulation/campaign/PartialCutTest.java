@@ -3,14 +3,14 @@ package dev.evenkeel.simulation.campaign;
 import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.paxos.Options;
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.engine.paxos.Options;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.QuorumHealth;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.OneLeaseHolder;
-import dev.evenkeel.storagenode.Outlook;
-import dev.evenkeel.storagenode.StorageOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +43,7 @@ class PartialCutTest {
       """;
 
   private final RegionCalls calls =
-      RegionCalls.begin(
+      RegionCalls.start(
           1,
           3,
           6,
@@ -67,7 +67,7 @@ class PartialCutTest {
   PartialCutTest() {
     calls.createTable("counters");
     // Leadership is balanced only among nodes that have been up for a while.
-    calls.rest(6 * Options.DEFAULT.lease().toNanos());
+    calls.sleep(6 * Options.DEFAULT.lease().toNanos());
     calls.simulator().afterEachStep(new OneLeaseHolder(region)::check);
     nodes.forEach(this::write);
   }
@@ -89,9 +89,9 @@ class PartialCutTest {
         node,
         "UpdateItem",
         update,
-        answer -> {
-          acknowledged += answer.isOk() ? 1 : 0;
-          succeeded[node.number()] += answer.isOk() ? counts : 0;
+        response -> {
+          acknowledged += response.isOk() ? 1 : 0;
+          succeeded[node.number()] += response.isOk() ? counts : 0;
         });
     calls.simulator().after(SECOND / 10, "increment", () -> write(node));
   }
@@ -108,9 +108,9 @@ class PartialCutTest {
 
   private void assertWritesSucceed() {
     measuredFrom = calls.simulator().nowNanos() + SETTLES;
-    calls.rest(SETTLES + MEASURED);
+    calls.sleep(SETTLES + MEASURED);
     writes = false;
-    calls.rest(6 * SECOND);
+    calls.sleep(6 * SECOND);
     for (int node = 1; node <= ROUTER; node++) {
       assertThat(100.0 * succeeded[node] / measured[node])
           .as("percentage of writes that succeeded through node %d", node)
@@ -123,7 +123,7 @@ class PartialCutTest {
 
   /// Sends each kind of request once through every process, without retries.
   private void assertAllKindsOfRequestsSucceed() {
-    assertThat(calls.once(nodes.getLast(), "CreateTable", INDEXED)).matches(Answer::isOk);
+    assertThat(calls.once(nodes.getLast(), "CreateTable", INDEXED)).matches(ClientResponse::isOk);
     calls.awaitActive("indexed");
     for (ZonedNode node : nodes) {
       String steps =
@@ -135,12 +135,13 @@ class PartialCutTest {
           """;
       for (String step : steps.replace("#", "" + node.number()).lines().toList()) {
         String[] parts = step.split(" ", 2);
-        assertThat(calls.once(node, parts[0], parts[1])).as(step).matches(Answer::isOk);
+        assertThat(calls.once(node, parts[0], parts[1])).as(step).matches(ClientResponse::isOk);
       }
     }
-    calls.rest(2 * SECOND);
+    calls.sleep(2 * SECOND);
     for (ZonedNode node : nodes) {
-      Answer index = calls.once(node, "Scan", "{\"TableName\":\"indexed\",\"IndexName\":\"byG\"}");
+      ClientResponse index =
+          calls.once(node, "Scan", "{\"TableName\":\"indexed\",\"IndexName\":\"byG\"}");
       assertThat(index.body()).contains("\"Count\":16");
     }
   }
@@ -168,9 +169,10 @@ class PartialCutTest {
     cut(1, 2);
     cut(2, 1);
     assertWritesSucceed();
-    Outlook outlook = Objects.requireNonNull(nodes.getFirst().storage()).outlook(region.zones());
-    assertThat(outlook.stopped()).isEmpty();
-    assertThat(outlook.endangered()).as("zones that must not be lost").containsOnlyKeys("a", "c");
+    QuorumHealth quorumHealth =
+        Objects.requireNonNull(nodes.getFirst().storage()).quorumHealth(region.zones());
+    assertThat(quorumHealth.unavailable()).isEmpty();
+    assertThat(quorumHealth.atRisk()).as("zones that must not be lost").containsOnlyKeys("a", "c");
     assertAllKindsOfRequestsSucceed();
   }
 
@@ -188,7 +190,7 @@ class PartialCutTest {
   void aNodeRestartsDuringACut() {
     cut(1, 2);
     cut(2, 1);
-    calls.rest(SETTLES);
+    calls.sleep(SETTLES);
     nodes.getFirst().machine().kill();
     assertWritesSucceed();
   }
@@ -201,13 +203,13 @@ class PartialCutTest {
       region.network().wire(other, 1).packetLoss(0.1);
     }
     long from = calls.simulator().nowNanos() + SETTLES;
-    long[] most = new long[1];
+    long[] maxLed = new long[1];
     calls
         .simulator()
-        .afterEachStep(
-            () -> most[0] = calls.simulator().nowNanos() < from ? 0 : Math.max(most[0], led(1)));
+        .afterEachStep(() ->
+            maxLed[0] = calls.simulator().nowNanos() < from ? 0 : Math.max(maxLed[0], led(1)));
     assertWritesSucceed();
-    assertThat(most[0]).as("groups that it has led meanwhile").isZero();
+    assertThat(maxLed[0]).as("groups that it has led meanwhile").isZero();
     region.network().heal();
     calls.await(() -> led(1) > 0);
   }

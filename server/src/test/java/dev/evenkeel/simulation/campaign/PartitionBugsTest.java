@@ -1,8 +1,8 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.codec.PartitionKeysTest;
-import dev.evenkeel.replica.DividedReplicaTest;
-import dev.evenkeel.router.PagesTest;
+import dev.evenkeel.cluster.router.PageScannerTest;
+import dev.evenkeel.data.codec.PartitionKeysTest;
+import dev.evenkeel.replication.replica.SiblingPartitionsTest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,57 +11,57 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Injects bugs that affect multi-partition tables, one at a time, and checks that a test catches
 /// each.
 class PartitionBugsTest {
-  static Stream<ReplicaBugsTest.Met> bugs() {
+  static Stream<ReplicaBugsTest.BugWithTest> bugs() {
     return Stream.of(
-        new ReplicaBugsTest.Met(
-            new PlantedBug(
+        new ReplicaBugsTest.BugWithTest(
+            new InjectedBug(
                 "deletes what the other partitions of a table have",
-                "codec/PartitionKeys.java",
+                "data/codec/PartitionKeys.java",
                 "    if (partition.isWhole()) {\n      return List.of(StoredKeys.everything(",
                 "    if (!partition.isWhole() || true) {\n      return List.of(StoredKeys.everything("),
-            DividedReplicaTest.class),
-        new ReplicaBugsTest.Met(
-            new PlantedBug(
+            SiblingPartitionsTest.class),
+        new ReplicaBugsTest.BugWithTest(
+            new InjectedBug(
                 "leaves locks behind where a partition goes",
-                "codec/PartitionKeys.java",
+                "data/codec/PartitionKeys.java",
                 "    ranges.add(locks(partition));\n",
                 ""),
             PartitionKeysTest.class),
-        new ReplicaBugsTest.Met(
-            new PlantedBug(
+        new ReplicaBugsTest.BugWithTest(
+            new InjectedBug(
                 "seeks entries of local indexes by the wrong bytes",
-                "codec/PartitionKeys.java",
+                "data/codec/PartitionKeys.java",
                 "? prefix + 1 : prefix;",
                 "? prefix : prefix;"),
             PartitionKeysTest.class),
-        new ReplicaBugsTest.Met(
-            new PlantedBug(
+        new ReplicaBugsTest.BugWithTest(
+            new InjectedBug(
                 "ends a page where a partition ends",
-                "router/Pages.java",
+                "cluster/router/PageScanner.java",
                 "if (all.last() == null) {",
                 "if (all.last() == null && all.evaluated() == 0) {"),
-            PagesTest.class),
-        new ReplicaBugsTest.Met(
-            new PlantedBug(
+            PageScannerTest.class),
+        new ReplicaBugsTest.BugWithTest(
+            new InjectedBug(
                 "writes what another partition keeps",
-                "partition/Judge.java",
+                "replication/partition/WriteEvaluator.java",
                 "if (!PartitionKeys.isIn(partition, key)) {",
                 "if (key.length == 0) {"),
-            DividedReplicaTest.class),
-        new ReplicaBugsTest.Met(
-            new PlantedBug(
+            SiblingPartitionsTest.class),
+        new ReplicaBugsTest.BugWithTest(
+            new InjectedBug(
                 "reads what another partition keeps",
-                "replica/Reads.java",
+                "replication/replica/Reads.java",
                 " || !PartitionKeys.isIn(replica.partition(), key)",
                 ""),
-            DividedReplicaTest.class));
+            SiblingPartitionsTest.class));
   }
 
   @ParameterizedTest
   @MethodSource("bugs")
   @Tag("slow")
   @Tag("mutants")
-  void isCaughtByATest(ReplicaBugsTest.Met met) throws Exception {
-    BugHunt.requireCaughtByTests(met.bug(), met.test());
+  void isCaughtByATest(ReplicaBugsTest.BugWithTest mutant) throws Exception {
+    BugHunt.requireCaughtByTests(mutant.bug(), mutant.test());
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PointInTimeTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 31})
-  void aTransactionIsThereWholeOrNotAtAll(long seed) {
+  void transactionIsRestoredAtomically(long seed) {
     RecoveryScenario.run(seed);
   }
 

@@ -2,8 +2,8 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.TestSeed;
-import dev.evenkeel.telemetry.Telemetry;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -25,7 +25,7 @@ final class PreloadScenario {
 
   final RegionCalls calls;
   private final String backup;
-  private final List<String> had;
+  private final List<String> expected;
 
   /// Creates and fills the table, and backs it up.
   PreloadScenario(RegionCalls calls) {
@@ -60,8 +60,8 @@ final class PreloadScenario {
             .orElseThrow()
             .group(1);
     calls.until(
-        "DescribeBackup", "{\"BackupArn\":\"" + backup + "\"}", said -> said.contains("AVAILABLE"));
-    this.had = content("tab");
+        "DescribeBackup", "{\"BackupArn\":\"" + backup + "\"}", body -> body.contains("AVAILABLE"));
+    this.expected = content("tab");
   }
 
   /// Starts the restore without waiting for it.
@@ -71,15 +71,15 @@ final class PreloadScenario {
         .call(
             "RestoreTableFromBackup",
             "{\"TargetTableName\":\"copy\",\"BackupArn\":\"" + backup + "\"}",
-            answer -> {
-              if (!answer.isOk() && !answer.error().startsWith("TableAlreadyExists")) {
+            response -> {
+              if (!response.isOk() && !response.error().startsWith("TableAlreadyExists")) {
                 restore();
               }
             });
   }
 
   void assertRestored() {
-    assertThat(content("copy")).isEqualTo(had);
+    assertThat(content("copy")).isEqualTo(expected);
   }
 
   /// Returns a hash of each item collection in the table and the index, followed by the table's
@@ -92,7 +92,7 @@ final class PreloadScenario {
             Integer.toHexString(calls.call("Query", query(table, index, i)).body().hashCode()));
       }
     }
-    calls.rest(2 * RegionCalls.SECOND);
+    calls.sleep(2 * RegionCalls.SECOND);
     TOTAL
         .matcher(calls.call("DescribeTable", "{\"TableName\":\"" + table + "\"}").body())
         .results()
@@ -110,7 +110,7 @@ final class PreloadScenario {
 
   static void run(long seed) {
     RegionCalls calls =
-        RegionCalls.begin(
+        RegionCalls.start(
             seed,
             3 + (int) (seed % 2),
             1,
@@ -121,9 +121,9 @@ final class PreloadScenario {
             });
     PreloadScenario scenario = new PreloadScenario(calls);
     ZonedRegion region = calls.region();
-    RandomGenerator chance = calls.simulator().stream("preload");
-    long mean = RegionCalls.SECOND / 10 + chance.nextLong(3 * RegionCalls.SECOND);
-    region.nodes().forEach(node -> node.machine().store().refuses(chance.nextDouble(0.2)));
+    RandomGenerator random = calls.simulator().stream("preload");
+    long mean = RegionCalls.SECOND / 10 + random.nextLong(3 * RegionCalls.SECOND);
+    region.nodes().forEach(node -> node.machine().store().writeFailures(random.nextDouble(0.2)));
     new Kills().begin(region, mean);
     new StoreTrouble().begin(region, mean);
     new ZonePowerLosses().begin(region, mean);
@@ -138,7 +138,7 @@ final class PreloadScenario {
     region.nodes().forEach(node -> node.losePower(CrashLoss.EVERYTHING, 0));
     calls.await(region::serves);
     ReplicasAgree agreement = new ReplicasAgree(region);
-    calls.await(agreement::isAtRest);
+    calls.await(agreement::isQuiescent);
     agreement.check();
     scenario.assertRestored();
   }
@@ -146,11 +146,11 @@ final class PreloadScenario {
   /// Runs on a single node whose store rejects half of all writes, so there is no other replica to
   /// copy from.
   static void runAlone(long seed) {
-    RegionCalls calls = RegionCalls.begin(seed, 1, 1);
+    RegionCalls calls = RegionCalls.start(seed, 1, 1);
     PreloadScenario scenario = new PreloadScenario(calls);
-    calls.region().nodes().forEach(node -> node.machine().store().refuses(0.5));
+    calls.region().nodes().forEach(node -> node.machine().store().writeFailures(0.5));
     scenario.restore();
-    calls.rest(10 * RegionCalls.SECOND);
+    calls.sleep(10 * RegionCalls.SECOND);
     calls.awaitActive("copy");
     calls.region().heal();
     scenario.assertRestored();

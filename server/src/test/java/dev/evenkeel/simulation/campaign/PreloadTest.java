@@ -2,20 +2,20 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.catalogue.ReservedGroups;
-import dev.evenkeel.catalogue.SystemPartition;
-import dev.evenkeel.codec.BinaryItem;
-import dev.evenkeel.environment.ObjectStore;
-import dev.evenkeel.message.ItemWrite;
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.model.AttributeValue;
-import dev.evenkeel.model.AttributeValue.L;
-import dev.evenkeel.model.AttributeValue.S;
-import dev.evenkeel.model.KeySchema;
-import dev.evenkeel.model.TableSchema;
-import dev.evenkeel.paxos.Configuration;
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.runtime.MemoryObjects;
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.AttributeValue.L;
+import dev.evenkeel.data.model.AttributeValue.S;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.SimulatedDisk;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -34,41 +34,41 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests preloading, in which each replica of a restored table reads the backup directly.
 @ExtendWith(Silence.class)
 class PreloadTest {
-  private static PreloadScenario calm() {
-    return new PreloadScenario(RegionCalls.begin(1, 3, 1));
+  private static PreloadScenario withoutFaults() {
+    return new PreloadScenario(RegionCalls.start(1, 3, 1));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 166})
-  void aTableThatIsActiveHasAllItsItemsForGood(long seed) {
+  void activeTableHasAllItsItemsDurably(long seed) {
     PreloadScenario.run(seed);
     PreloadScenario.runAlone(seed);
   }
 
   @Test
-  void theWordOfOneMemberIsNotEnough() {
-    PreloadScenario scenario = calm();
+  void oneMembersConfirmationIsNotEnough() {
+    PreloadScenario scenario = withoutFaults();
     RegionCalls calls = scenario.calls;
     List<ZonedNode> nodes = List.copyOf(calls.region().nodes());
-    Set<Long> asked = new HashSet<>();
+    Set<Long> requested = new HashSet<>();
     calls
         .region()
         .whenReceived(message ->
             switch (message) {
-              case NodeMessage.Preloads(long group) -> {
-                asked.add(group);
-                yield new NodeMessage.Preloads(-1);
+              case NodeMessage.Preload(long group) -> {
+                requested.add(group);
+                yield new NodeMessage.Preload(-1);
               }
               default -> message;
             });
     scenario.restore();
-    calls.until("ListJobs", "{}", said -> said.contains("no such replica"));
-    calls.rest(5 * RegionCalls.SECOND);
+    calls.until("ListJobs", "{}", body -> body.contains("no such replica"));
+    calls.sleep(5 * RegionCalls.SECOND);
     assertThat(calls.call("DescribeTable", "{\"TableName\":\"copy\"}").body()).contains("CREATING");
     assertThat(nodes)
         .as("those that were never told to read the backup have copies")
         .allMatch(
-            node -> asked.stream().allMatch(group -> replica(node, group).state().isServing()));
+            node -> requested.stream().allMatch(group -> replica(node, group).state().isServing()));
 
     calls.region().heal();
 
@@ -77,23 +77,23 @@ class PreloadTest {
   }
 
   @Test
-  void membersThatLoseTheirOnlySourceHalfWayReadTheBackupAfterAll() {
-    PreloadScenario scenario = calm();
+  void membersThatLoseTheirOnlySourceFallBackToTheBackup() {
+    PreloadScenario scenario = withoutFaults();
     RegionCalls calls = scenario.calls;
-    ZonedNode seat = Objects.requireNonNull(calls.region().leader(SystemPartition.ID));
+    ZonedNode systemLeader = Objects.requireNonNull(calls.region().leader(SystemPartition.ID));
     calls
         .region()
         .whenReceived(message ->
             switch (message) {
-              case NodeMessage.Preloads _ -> new NodeMessage.Preloads(-1);
+              case NodeMessage.Preload _ -> new NodeMessage.Preload(-1);
               case NodeMessage.Fetch(_, var from, int bytes) when from.length > 0 ->
                   new NodeMessage.Fetch(-1, from, bytes);
               default -> message;
             });
     scenario.restore();
-    calls.rest(3 * RegionCalls.SECOND);
+    calls.sleep(3 * RegionCalls.SECOND);
 
-    seat.loseDisk();
+    systemLeader.loseDisk();
     calls.region().heal();
 
     calls.awaitActive("copy");
@@ -105,8 +105,8 @@ class PreloadTest {
   }
 
   @Test
-  void whatAnEarlierVersionHasBegunGoesOnThroughTheLog() {
-    PreloadScenario scenario = calm();
+  void restoreStartedByAnEarlierVersionContinuesThroughTheLog() {
+    PreloadScenario scenario = withoutFaults();
     ZonedRegion region = scenario.calls.region();
     StorageReplica system =
         replica(Objects.requireNonNull(region.leader(SystemPartition.ID)), SystemPartition.ID);
@@ -118,7 +118,7 @@ class PreloadTest {
             .orElseThrow();
     system.write(emptyPlacement(newest + 1, system.configuration()), Long.MAX_VALUE, _ -> {});
     region.whenReceived(message -> {
-      assertThat(message).isNotInstanceOf(NodeMessage.Preloads.class);
+      assertThat(message).isNotInstanceOf(NodeMessage.Preload.class);
       return message;
     });
 
@@ -149,8 +149,8 @@ class PreloadTest {
   }
 
   @Test
-  void aRestorationLeavesTheLastOfTheDiskToClients() {
-    PreloadScenario scenario = calm();
+  void restoreLeavesDiskSpaceForClients() {
+    PreloadScenario scenario = withoutFaults();
     RegionCalls calls = scenario.calls;
     for (ZonedNode node : calls.region().nodes()) {
       SimulatedDisk disk = node.machine().disk();
@@ -160,7 +160,7 @@ class PreloadTest {
     }
 
     scenario.restore();
-    calls.until("ListJobs", "{}", said -> said.contains("the disk is nearly full"));
+    calls.until("ListJobs", "{}", body -> body.contains("the disk is nearly full"));
     calls.region().heal();
 
     calls.awaitActive("copy");
@@ -168,34 +168,34 @@ class PreloadTest {
   }
 
   @Test
-  void aDamagedPieceIsNamedAndWaitedFor() throws IOException {
-    PreloadScenario scenario = calm();
+  void restoreReportsADamagedChunkAndWaits() throws IOException {
+    PreloadScenario scenario = withoutFaults();
     ObjectStore archive = scenario.calls.region().archive();
     String name = archive.list("backups/", "").getLast();
-    byte[] piece = Objects.requireNonNull(archive.get(name));
-    archive.put(name, Arrays.copyOf(piece, piece.length - 1));
+    byte[] chunk = Objects.requireNonNull(archive.get(name));
+    archive.put(name, Arrays.copyOf(chunk, chunk.length - 1));
 
     scenario.restore();
-    scenario.calls.until("ListJobs", "{}", said -> said.contains(name + " is damaged"));
-    archive.put(name, piece);
+    scenario.calls.until("ListJobs", "{}", body -> body.contains(name + " is damaged"));
+    archive.put(name, chunk);
 
     scenario.calls.awaitActive("copy");
     scenario.assertRestored();
   }
 
   @Test
-  void aRegionThatIsLostSoonAfterComesBackWithTheTable() {
-    ObjectStore archive = new MemoryObjects();
+  void restoredTableSurvivesLossOfTheRegionSoonAfter() {
+    ObjectStore archive = new MemoryObjectStore();
     PreloadScenario scenario =
-        new PreloadScenario(RegionCalls.begin(1, 3, 1, each -> each.archiveAll(archive)));
+        new PreloadScenario(RegionCalls.start(1, 3, 1, each -> each.archiveAll(archive)));
     scenario.restore();
     scenario.calls.awaitActive("copy");
-    scenario.calls.rest(6 * RegionCalls.SECOND);
+    scenario.calls.sleep(6 * RegionCalls.SECOND);
 
-    RegionCalls found = RegionCalls.begin(2, 3, 1, each -> each.archiveAll(archive));
-    found.call("RestoreRegion", "{}");
+    RegionCalls restored = RegionCalls.start(2, 3, 1, each -> each.archiveAll(archive));
+    restored.call("RestoreRegion", "{}");
 
-    found.awaitActive("copy");
-    assertThat(found.scan("copy")).isEqualTo(scenario.calls.scan("tab"));
+    restored.awaitActive("copy");
+    assertThat(restored.scan("copy")).isEqualTo(scenario.calls.scan("tab"));
   }
 }

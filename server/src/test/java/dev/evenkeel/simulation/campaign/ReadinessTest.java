@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.http.Health;
+import dev.evenkeel.frontend.http.Health;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// a router.
 @ExtendWith(Silence.class)
 class ReadinessTest {
-  private final RegionCalls calls = RegionCalls.begin(1, 3, 3, ZonedRegion::addRouter);
+  private final RegionCalls calls = RegionCalls.start(1, 3, 3, ZonedRegion::addRouter);
   private final ZonedRegion region = calls.region();
   private final List<ZonedNode> nodes = List.copyOf(region.nodes());
 
@@ -37,7 +37,7 @@ class ReadinessTest {
   }
 
   private void assertReady(Boolean... expected) {
-    calls.rest(5 * SECOND);
+    calls.sleep(5 * SECOND);
     assertThat(nodes.stream().map(node -> check(node).ready())).containsExactly(expected);
     String put = "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"a\"}}}";
     assertThat(nodes.stream().map(node -> calls.once(node, "PutItem", put).isOk()))

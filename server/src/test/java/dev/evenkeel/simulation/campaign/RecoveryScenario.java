@@ -2,8 +2,8 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.environment.ObjectStore;
-import dev.evenkeel.runtime.MemoryObjects;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -27,7 +27,7 @@ final class RecoveryScenario {
   private static final long PAUSE_NANOS = RegionCalls.SECOND / 50;
 
   /// The maximum offset between the nodes' clocks.
-  private static final long CLOCKS_NANOS = 2 * RegionCalls.SECOND;
+  private static final long CLOCK_OFFSET_NANOS_MAX = 2 * RegionCalls.SECOND;
 
   private static final long DAY_MICROS = 86_400_000_000L;
   private static final Pattern ITEM =
@@ -43,7 +43,7 @@ final class RecoveryScenario {
   private boolean pauses;
 
   /// A point in time, with the range of values that each key may have had then.
-  private record Moment(long time, List<Integer> least, List<Integer> most) {}
+  private record Moment(long time, List<Integer> min, List<Integer> max) {}
 
   /// Atomically writes the key's next number to both tables.
   private void write(RegionCalls region, int key) {
@@ -66,8 +66,8 @@ final class RecoveryScenario {
                 + ","
                 + put.formatted(TABLES.getLast(), key, number)
                 + "]}",
-            answer -> {
-              if (answer.isOk()) {
+            response -> {
+              if (response.isOk()) {
                 acknowledged[key] = number;
               }
               region.simulator().after(PAUSE_NANOS, "write", () -> write(region, key));
@@ -85,11 +85,11 @@ final class RecoveryScenario {
   /// Captures the current time. Leaders use their own clocks for commit times, so a write shortly
   /// before or after it may fall on either side.
   private Moment now(RegionCalls region) {
-    List<Integer> least = copy(acknowledged);
-    region.rest(CLOCKS_NANOS);
+    List<Integer> min = copy(acknowledged);
+    region.sleep(CLOCK_OFFSET_NANOS_MAX);
     long time = region.seconds();
-    region.rest(CLOCKS_NANOS);
-    return new Moment(time, least, copy(sent));
+    region.sleep(CLOCK_OFFSET_NANOS_MAX);
+    return new Moment(time, min, copy(sent));
   }
 
   /// Pauses the writers to capture a time at which the tables' contents are known exactly.
@@ -110,12 +110,12 @@ final class RecoveryScenario {
     return items;
   }
 
-  private static void archiveBadly(ZonedRegion region) {
+  private static void useUnreliableArchive(ZonedRegion region) {
     region.archiveAll(new UnreliableObjects(region.archive(), region.simulator()));
   }
 
   /// @throws AssertionError if a restored table has contents that it could not have had at that
-  ///     time
+  ///   time
   static void run(long seed) {
     new RecoveryScenario().play(seed);
   }
@@ -126,51 +126,51 @@ final class RecoveryScenario {
   }
 
   private void lose(long seed) {
-    ObjectStore archive = new MemoryObjects();
-    RegionCalls lost = RegionCalls.begin(seed, 3, 2, each -> each.archiveAll(archive));
+    ObjectStore archive = new MemoryObjectStore();
+    RegionCalls lost = RegionCalls.start(seed, 3, 2, each -> each.archiveAll(archive));
     TABLES.forEach(lost::createTable);
     for (int key = 0; key < KEYS; key++) {
       write(lost, key);
     }
-    lost.rest(
+    lost.sleep(
         12 * RegionCalls.SECOND + lost.simulator().stream("end").nextLong(RegionCalls.SECOND));
     lost.region().nodes().forEach(node -> node.machine().kill());
     writes = false;
-    RegionCalls found = RegionCalls.begin(seed + 100, 3, 2, each -> each.archiveAll(archive));
-    found.call("RestoreRegion", "{}");
-    TABLES.forEach(found::awaitActive);
-    Map<Integer, Integer> left = items(found, TABLES.getFirst());
+    RegionCalls restored = RegionCalls.start(seed + 100, 3, 2, each -> each.archiveAll(archive));
+    restored.call("RestoreRegion", "{}");
+    TABLES.forEach(restored::awaitActive);
+    Map<Integer, Integer> left = items(restored, TABLES.getFirst());
     assertThat(left).as("seed %d", seed).hasSize(KEYS);
-    assertThat(items(found, TABLES.getLast())).as("seed %d", seed).isEqualTo(left);
+    assertThat(items(restored, TABLES.getLast())).as("seed %d", seed).isEqualTo(left);
   }
 
   private void play(long seed) {
-    RegionCalls region = RegionCalls.begin(seed, 4, 2, RecoveryScenario::archiveBadly);
+    RegionCalls region = RegionCalls.start(seed, 4, 2, RecoveryScenario::useUnreliableArchive);
     Simulator simulator = region.simulator();
-    RandomGenerator chance = simulator.stream("recovery");
+    RandomGenerator random = simulator.stream("recovery");
     for (String table : TABLES) {
       region.createTable(table);
       region.recovery(table, true);
     }
     new Moves().begin(region.region(), 2 * RegionCalls.SECOND);
-    ZonedNode wrong = region.region().any(chance);
-    region.rest(2 * RegionCalls.SECOND);
+    ZonedNode skewed = region.region().any(random);
+    region.sleep(2 * RegionCalls.SECOND);
     for (int key = 0; key < KEYS; key++) {
       write(region, key);
     }
     List<Moment> moments = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      region.rest(chance.nextLong(RegionCalls.SECOND));
+      region.sleep(random.nextLong(RegionCalls.SECOND));
       if (i % 2 == 1) {
         region.call("SplitPartition", table(TABLES.get(i / 2)));
       }
-      wrong.machine().jumpClock(chance.nextLong(-DAY_MICROS, DAY_MICROS));
-      ZonedNode victim = region.region().any(chance);
-      simulator.after(chance.nextLong(RegionCalls.SECOND), "kill", () -> victim.machine().kill());
-      region.rest(chance.nextLong(RegionCalls.SECOND));
+      skewed.machine().jumpClock(random.nextLong(-DAY_MICROS, DAY_MICROS));
+      ZonedNode victim = region.region().any(random);
+      simulator.after(random.nextLong(RegionCalls.SECOND), "kill", () -> victim.machine().kill());
+      region.sleep(random.nextLong(RegionCalls.SECOND));
       moments.add(i == 2 ? exact(region) : now(region));
     }
-    region.rest(RegionCalls.SECOND);
+    region.sleep(RegionCalls.SECOND);
     writes = false;
     region.region().heal();
     TABLES.forEach(region::deleteTable);
@@ -186,7 +186,7 @@ final class RecoveryScenario {
       for (int key = 0; key < KEYS; key++) {
         assertThat(left.getOrDefault(key, 0))
             .as("seed %d, time %d, key %d", seed, i, key)
-            .isBetween(moment.least.get(key), moment.most.get(key));
+            .isBetween(moment.min.get(key), moment.max.get(key));
       }
     }
     assertThat(region.region().telemetry().probes().counts())

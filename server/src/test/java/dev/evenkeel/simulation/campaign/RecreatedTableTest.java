@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.workload.Session;
@@ -33,7 +33,7 @@ class RecreatedTableTest {
   /// class loader that contains the injected bug.
   static String verdict(long seed) {
     try {
-      askTheOneThatIsLate(seed, true);
+      callStaleNode(seed, true);
       return "";
     } catch (AssertionError e) {
       return String.valueOf(e.getMessage());
@@ -41,52 +41,52 @@ class RecreatedTableTest {
   }
 
   @RepeatedTest(SEEDS)
-  void aNodeThatIsLateNeitherReadsNorWritesTheFormerOne(RepetitionInfo seed) {
-    askTheOneThatIsLate(seed.getCurrentRepetition(), false);
+  void staleNodeNeitherReadsNorWritesTheOldTable(RepetitionInfo seed) {
+    callStaleNode(seed.getCurrentRepetition(), false);
   }
 
   @RepeatedTest(SEEDS)
-  void norOneWhoseStreamIsKept(RepetitionInfo seed) {
-    askTheOneThatIsLate(seed.getCurrentRepetition(), true);
+  void staleNodeDoesNotUseAnOldTableWithARetainedStream(RepetitionInfo seed) {
+    callStaleNode(seed.getCurrentRepetition(), true);
   }
 
-  private static void askTheOneThatIsLate(long seed, boolean hasStream) {
+  private static void callStaleNode(long seed, boolean hasStream) {
     OneGroup group = new OneGroup(seed, LIMIT);
     group.start();
     ZonedNode leader = group.leader();
-    ZonedNode late =
+    ZonedNode stale =
         group.region.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow();
     ZonedNode other =
-        group.region.nodes().stream().filter(node -> node != late).findFirst().orElseThrow();
+        group.region.nodes().stream().filter(node -> node != stale).findFirst().orElseThrow();
     if (hasStream) {
-      OneGroup.isOk(group.call(other, "UpdateTable", STREAM));
+      OneGroup.assertOk(group.call(other, "UpdateTable", STREAM));
     }
-    group.pass(OneGroup.SECOND);
+    group.advance(OneGroup.SECOND);
     long wakes = group.simulator.nowNanos() + LEASES * ZonedRegion.leaseNanos();
-    late.machine().pause(LEASES * ZonedRegion.leaseNanos());
+    stale.machine().pause(LEASES * ZonedRegion.leaseNanos());
 
-    OneGroup.isOk(group.call(other, "DeleteTable", NAME));
+    OneGroup.assertOk(group.call(other, "DeleteTable", NAME));
     group.await(() -> !group.call(other, "DescribeTable", NAME).isOk());
-    OneGroup.isOk(group.call(other, "CreateTable", Session.creation(Session.TABLE)));
+    OneGroup.assertOk(group.call(other, "CreateTable", Session.creation(Session.TABLE)));
     group.await(() -> group.put(other, 0).isOk());
     assertThat(group.simulator.nowNanos()).isLessThan(wakes);
 
-    List<Answer> read = new ArrayList<>();
-    List<Answer> written = new ArrayList<>();
+    List<ClientResponse> read = new ArrayList<>();
+    List<ClientResponse> written = new ArrayList<>();
     for (int i = 0; i < REQUESTS; i++) {
-      group.region.call(late, "GetItem", OneGroup.reading(0), read::add);
-      group.region.call(late, "PutItem", OneGroup.writing(1), written::add);
+      group.region.call(stale, "GetItem", OneGroup.getRequest(0), read::add);
+      group.region.call(stale, "PutItem", OneGroup.putRequest(1), written::add);
     }
     group.await(() -> read.size() == REQUESTS && written.size() == REQUESTS);
     assertThat(read)
-        .filteredOn(Answer::isOk)
+        .filteredOn(ClientResponse::isOk)
         .allSatisfy(each -> assertThat(each.body()).contains("\"0\""));
-    boolean isThere = group.get(other, 1).body().contains("\"1\"");
-    assertThat(written).noneMatch(answer -> answer.isOk() && !isThere);
+    boolean exists = group.get(other, 1).body().contains("\"1\"");
+    assertThat(written).noneMatch(response -> response.isOk() && !exists);
     // A retained partition rejects the write explicitly, while a write to a deleted one times out.
     // A write sent over a connection that broke during the pause has an unknown outcome.
     assertThat(written)
-        .anyMatch(
-            answer -> answer.isOk() || !hasStream || answer.body().contains("outcome of this"));
+        .anyMatch(response ->
+            response.isOk() || !hasStream || response.body().contains("outcome of this"));
   }
 }

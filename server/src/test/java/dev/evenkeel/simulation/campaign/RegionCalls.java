@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -15,12 +15,12 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
   private static final int ATTEMPTS_MAX = 1_000;
 
   /// Starts a region with the given number of nodes and waits until it serves requests.
-  static RegionCalls begin(long seed, int nodes, int partitions) {
-    return begin(seed, nodes, partitions, _ -> {});
+  static RegionCalls start(long seed, int nodes, int partitions) {
+    return start(seed, nodes, partitions, _ -> {});
   }
 
   /// @param before configures the region before its first start
-  public static RegionCalls begin(
+  public static RegionCalls start(
       long seed, int nodes, int partitions, Consumer<ZonedRegion> before) {
     Simulator simulator = new Simulator(seed);
     RegionCalls calls = new RegionCalls(simulator, new ZonedRegion(simulator, nodes));
@@ -35,43 +35,43 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
     simulator.runUntil(condition, 120 * SECOND);
   }
 
-  public void rest(long nanos) {
+  public void sleep(long nanos) {
     boolean[] isOver = new boolean[1];
     simulator.after(nanos, "rest", () -> isOver[0] = true);
     await(() -> isOver[0]);
   }
 
   /// Retries on random nodes until the operation succeeds or reports that the table already exists.
-  public Answer call(String operation, String body) {
-    Answer answer = once(operation, body);
-    for (int i = 0; !answer.isOk() && !answer.error().startsWith("TableAlreadyExists"); i++) {
+  public ClientResponse call(String operation, String body) {
+    ClientResponse response = once(operation, body);
+    for (int i = 0; !response.isOk() && !response.error().startsWith("TableAlreadyExists"); i++) {
       if (i == ATTEMPTS_MAX) {
-        throw new AssertionError(operation + " meets " + answer);
+        throw new AssertionError(operation + " meets " + response);
       }
       if (i > ATTEMPTS_MAX / 2) {
         // All nodes may be without power for seconds.
-        rest(SECOND / 50);
+        sleep(SECOND / 50);
       }
-      answer = once(operation, body);
+      response = once(operation, body);
     }
-    return answer;
+    return response;
   }
 
   /// Sends a request to a random node, without retries.
-  Answer once(String operation, String body) {
-    return answer(reply -> region.call(operation, body, reply));
+  ClientResponse once(String operation, String body) {
+    return awaitResponse(reply -> region.call(operation, body, reply));
   }
 
   /// Sends a request to the given node, without retries.
-  Answer once(ZonedNode node, String operation, String body) {
-    return answer(reply -> region.call(node, operation, body, reply));
+  ClientResponse once(ZonedNode node, String operation, String body) {
+    return awaitResponse(reply -> region.call(node, operation, body, reply));
   }
 
-  private Answer answer(Consumer<Consumer<Answer>> ask) {
-    Answer[] answer = new Answer[1];
-    ask.accept(each -> answer[0] = each);
-    await(() -> answer[0] != null);
-    return answer[0];
+  private ClientResponse awaitResponse(Consumer<Consumer<ClientResponse>> request) {
+    ClientResponse[] response = new ClientResponse[1];
+    request.accept(each -> response[0] = each);
+    await(() -> response[0] != null);
+    return response[0];
   }
 
   /// Returns the median of the nodes' clocks, in seconds since the epoch.
@@ -110,7 +110,7 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
 
   void deleteTable(String table) {
     call("DeleteTable", "{\"TableName\":\"" + table + "\"}");
-    until("ListTables", "{}", said -> !said.contains('"' + table + '"'));
+    until("ListTables", "{}", body -> !body.contains('"' + table + '"'));
   }
 
   /// Polls an operation until its response body satisfies the predicate.
@@ -120,7 +120,7 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
         throw new AssertionError(
             operation + body + " stays as it is; jobs: " + call("ListJobs", "{}").body());
       }
-      rest(i * SECOND / 2_000);
+      sleep(i * SECOND / 2_000);
     }
   }
 
@@ -141,6 +141,6 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
     until(
         "DescribeTable",
         "{\"TableName\":\"" + table + "\"}",
-        said -> said.contains("\"TableStatus\":\"ACTIVE\""));
+        body -> body.contains("\"TableStatus\":\"ACTIVE\""));
   }
 }

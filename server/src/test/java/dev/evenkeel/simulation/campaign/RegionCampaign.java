@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import org.jspecify.annotations.Nullable;
 
 /// Runs seeds of the single-node and multi-node scenarios. When a seed fails, it shrinks the faults
@@ -48,9 +48,9 @@ final class RegionCampaign {
     try {
       return runner.run(faults);
     } catch (FailedRun failed) {
-      Shrinking.Strikes least =
-          Shrinking.least(failed.strikes(), strikes -> failure(runner, strikes) != null);
-      FailedRun smallest = failure(runner, least);
+      Shrinking.FaultSchedule minimal =
+          Shrinking.minimize(failed.faults(), strikes -> failure(runner, strikes) != null);
+      FailedRun smallest = failure(runner, minimal);
       if (smallest == null) {
         // The failure disappears when the faults are named explicitly, so it is specific to a
         // fault-free seed.
@@ -58,12 +58,13 @@ final class RegionCampaign {
       }
       throw new AssertionError(
           "make simulate %s %s fails%n%s%n%nfirst it was:%n%s"
-              .formatted(seed, least.arguments(), smallest.getMessage(), failed.getMessage()),
+              .formatted(seed, minimal.arguments(), smallest.getMessage(), failed.getMessage()),
           failed);
     }
   }
 
-  private static <R> @Nullable FailedRun failure(Runner<R> runner, Shrinking.Strikes strikes) {
+  private static <R> @Nullable FailedRun failure(
+      Runner<R> runner, Shrinking.FaultSchedule strikes) {
     try {
       runner.run(RegionFaults.of(strikes));
       return null;

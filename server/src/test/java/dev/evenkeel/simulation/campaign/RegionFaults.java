@@ -67,8 +67,8 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
     return new RegionFaults(chosen, untilMillis);
   }
 
-  static RegionFaults of(Shrinking.Strikes strikes) {
-    return of(strikes.names(), strikes.untilMillis());
+  static RegionFaults of(Shrinking.FaultSchedule schedule) {
+    return of(schedule.names(), schedule.untilMillis());
   }
 
   boolean areDrawn() {
@@ -79,13 +79,13 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
   ///
   /// @return the names of the selected faults
   Set<String> begin(Region region, RandomGenerator random) {
-    region.strikesUntil(untilNanos());
-    Set<String> begun = new TreeSet<>();
+    region.injectFaultsUntil(untilNanos());
+    Set<String> started = new TreeSet<>();
     long mean = NODE_MEANS[random.nextInt(NODE_MEANS.length)];
-    begin(ofAnySite(), random, NODE_ONE_IN, fault -> fault.begin(region, mean), begun);
+    begin(commonFaults(), random, NODE_ONE_IN, fault -> fault.begin(region, mean), started);
     List<Fault> damage = List.of(new DamagedLog(region));
-    begin(damage, random, DAMAGE_ONE_IN, fault -> fault.begin(region, mean), begun);
-    return known(begun);
+    begin(damage, random, DAMAGE_ONE_IN, fault -> fault.begin(region, mean), started);
+    return requireAllKnown(started);
   }
 
   /// Starts injecting faults into a multi-node region, and returns their names.
@@ -95,42 +95,42 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
 
   /// @param meanNanosMin a lower bound on the mean interval between two injections of a fault
   Set<String> begin(ZonedRegion region, RandomGenerator random, long meanNanosMin) {
-    region.strikesUntil(untilNanos());
-    Set<String> begun = new TreeSet<>();
+    region.injectFaultsUntil(untilNanos());
+    Set<String> started = new TreeSet<>();
     long mean = Math.max(meanNanosMin, MEANS[random.nextInt(MEANS.length)]);
-    begin(ofAnySite(), random, ONE_IN, fault -> fault.begin(region, mean), begun);
-    begin(ofRegions(), random, ONE_IN, fault -> fault.begin(region, mean), begun);
+    begin(commonFaults(), random, ONE_IN, fault -> fault.begin(region, mean), started);
+    begin(clusterFaults(), random, ONE_IN, fault -> fault.begin(region, mean), started);
     // Use a separate stream, so that these faults do not change what existing seeds draw from
     // `random`.
     RandomGenerator later = region.simulator().stream("later faults");
-    begin(later(), later, ONE_IN, fault -> fault.begin(region, mean), begun);
-    return known(begun);
+    begin(additionalFaults(), later, ONE_IN, fault -> fault.begin(region, mean), started);
+    return requireAllKnown(started);
   }
 
   /// Draws a random number for every fault, and starts the selected ones.
   private <F> void begin(
-      List<F> faults, RandomGenerator random, int oneIn, Consumer<F> begin, Set<String> begun) {
+      List<F> faults, RandomGenerator random, int oneIn, Consumer<F> begin, Set<String> started) {
     for (F fault : faults) {
       if (isChosen(fault, random, oneIn)) {
         begin.accept(fault);
-        begun.add(name(fault));
+        started.add(name(fault));
       }
     }
   }
 
   /// @throws IllegalArgumentException if a named fault does not exist for this kind of region
-  private Set<String> known(Set<String> begun) {
-    if (names != null && !begun.equals(names)) {
-      throw new IllegalArgumentException(names + ": of these there are " + begun);
+  private Set<String> requireAllKnown(Set<String> started) {
+    if (names != null && !started.equals(names)) {
+      throw new IllegalArgumentException(names + ": of these there are " + started);
     }
-    return begun;
+    return started;
   }
 
   private long untilNanos() {
     return untilMillis == Long.MAX_VALUE ? untilMillis : untilMillis * MILLI;
   }
 
-  private static List<Fault> ofAnySite() {
+  private static List<Fault> commonFaults() {
     return List.of(
         new PowerLosses(),
         new CrashLoops(),
@@ -143,7 +143,7 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
         new ClockJumps());
   }
 
-  private static List<RegionFault> ofRegions() {
+  private static List<RegionFault> clusterFaults() {
     return List.of(
         new BrokenConnections(),
         new UnreliableDelivery(),
@@ -155,7 +155,7 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
   }
 
   /// Add new faults at the end of this list.
-  private static List<RegionFault> later() {
+  private static List<RegionFault> additionalFaults() {
     return List.of(
         new ZonePowerLosses(),
         new Pauses(),

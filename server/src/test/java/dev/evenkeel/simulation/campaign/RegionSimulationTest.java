@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,13 +21,13 @@ class RegionSimulationTest {
 
   @Test
   @Tag("extended")
-  void nothingAcknowledgedIsLostAndEveryGroupIsWholeAgain() {
+  void nothingAcknowledgedIsLostAndEveryGroupRecovers() {
     Telemetry telemetry = new Telemetry();
     for (int seed = 0; seed < FIXED_SEEDS; seed++) {
       RegionCampaign.run(seed, RegionFaults.DRAWN, telemetry);
     }
     RegionCampaign.run(RARE_SEED, RegionFaults.DRAWN, telemetry);
-    assertThat(telemetry.probes().missing(Coverage.ofTheRegion()))
+    assertThat(telemetry.probes().missing(Coverage.regionEvents()))
         .as("events that never occurred")
         .isEmpty();
   }

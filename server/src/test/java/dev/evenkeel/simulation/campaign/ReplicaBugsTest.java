@@ -2,12 +2,12 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.node.ReopeningTest;
-import dev.evenkeel.partition.TrialTest;
-import dev.evenkeel.replica.DroppedReplicaTest;
-import dev.evenkeel.replica.RejoinTest;
-import dev.evenkeel.replica.StoreProgressTest;
-import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.node.StoreReopenerTest;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.partition.PendingEvaluationTest;
+import dev.evenkeel.replication.replica.DroppedReplicaTest;
+import dev.evenkeel.replication.replica.RejoinTest;
+import dev.evenkeel.replication.replica.StoreProgressTest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,56 +24,56 @@ class ReplicaBugsTest {
   private static final int SEEDS_MAX = 60;
 
   /// @param faults the faults that expose the bug
-  record Hunted(PlantedBug bug, String faults) {
+  record BugWithFaults(InjectedBug bug, String faults) {
     @Override
     public String toString() {
       return bug + " (" + faults + ")";
     }
   }
 
-  static Stream<Hunted> bugs() {
+  static Stream<BugWithFaults> bugs() {
     return Stream.of(
-        hunted(
+        withFaults(
             "LostDisk",
             "acknowledges a write when its own log has it",
-            "replica/StorageReplica.java",
+            "replication/replica/StorageReplica.java",
             "        participant.durable(sequence - foreignAppends, now);",
             "        participant.durable(sequence - foreignAppends, now);\n"
-                + "        newest.inSlotOrder().forEach(dev.evenkeel.partition.Proposal::applied);"),
-        hunted(
+                + "        speculative.inSlotOrder().forEach(dev.evenkeel.replication.partition.Proposal::applied);"),
+        withFaults(
             "ZonePartitions,Kills",
             "applies at recovery what is accepted and not chosen",
-            "replica/GroupRecovery.java",
-            "while (!group.entries.isEmpty() && isAlone(state, self)) {",
-            "while (!group.entries.isEmpty() && (isAlone(state, self) || state.isServing())) {"),
+            "replication/replica/GroupRecovery.java",
+            "while (!group.entries.isEmpty() && isSoleMember(state, self)) {",
+            "while (!group.entries.isEmpty() && (isSoleMember(state, self) || state.isServing())) {"),
         // The single-leaseholder invariant calls the method that this bug changes, so it catches
         // the bug directly. The next bug shows only in the values that clients read.
-        hunted(
+        withFaults(
             "ZonePartitions",
             "serves while its lease does not hold any more",
-            "replica/StorageReplica.java",
+            "replication/replica/StorageReplica.java",
             "            && lease.holds(environment.clock().monotonicNanos())\n        ? lease",
             "        ? lease"),
-        hunted(
+        withFaults(
             "ZonePartitions",
             "takes its office for a lease when it reads",
-            "replica/Reads.java",
+            "replication/replica/Reads.java",
             "Consumer<ReadOutcome> done) {\n    Lease lease = consistent ? replica.lease() : null;\n"
-                + "    if (mayNotBegin(consistent, lease) ||",
+                + "    if (cannotServe(consistent, lease) ||",
             "Consumer<ReadOutcome> done) {\n    Lease lease = null;\n"
                 + "    if (consistent && !replica.participant().leads() || !replica.state().isServing() ||"),
-        hunted(
+        withFaults(
             "ZonePartitions",
             "answers a consistent read at any replica",
-            "replica/Reads.java",
+            "replication/replica/Reads.java",
             "Consumer<ReadOutcome> done) {\n    Lease lease = consistent ? replica.lease() : null;\n"
-                + "    if (mayNotBegin(consistent, lease) ||",
+                + "    if (cannotServe(consistent, lease) ||",
             "Consumer<ReadOutcome> done) {\n    Lease lease = null;\n"
                 + "    if (!replica.state().isServing() ||"),
-        hunted(
+        withFaults(
             "ColdStore",
             "keeps items that it has read, and hears of no write",
-            "replica/Reads.java",
+            "replication/replica/Reads.java",
             """
                 switch (store.lookup(key)) {
                   case Lookup.Found found ->
@@ -96,83 +96,83 @@ class ReplicaBugsTest {
                                           _ -> BinaryItem.wrap(found.value()))),
                               lease));
             """),
-        hunted(
+        withFaults(
             "ZonePartitions,Kills",
             "answers a failed condition before what it saw is chosen",
-            "replica/Writes.java",
+            "replication/replica/Writes.java",
             "    if (dependsOn != null) {",
             "    if (dependsOn != null && dependsOn.slot < 0) {"),
-        hunted(
+        withFaults(
             "DiskErrors",
             "takes what a log that failed leaves open for not done",
-            "replica/Applier.java",
+            "replication/replica/Applier.java",
             "    all.forEach(proposal -> proposal.lost(reason));",
             "    all.forEach(proposal -> proposal.displaced());"),
-        hunted(
+        withFaults(
             "BrokenConnections,Kills",
             "asks again for a write that may have been heard",
-            "router/Attempts.java",
+            "cluster/router/RetryingCall.java",
             "if (reason.isUnknown() && request instanceof Request.Change) {",
             "if (reason.isUnknown() && request == null) {"),
-        hunted(
+        withFaults(
             "PowerLosses",
             "releases the log before the store is flushed",
-            "storagenode/Checkpoints.java",
+            "replication/storagenode/Checkpointer.java",
             "      store.flush();",
             "      store.gauges();\n      if (routine.isClosed()) {\n        throw new IOException();\n      }"),
-        hunted(
+        withFaults(
             "LostDisk",
             "comes back with an empty disk under its old identity",
-            "storagenode/NodeFile.java",
-            "NodeIdentity.of(number, drawn) :",
-            "NodeIdentity.of(number, Math.min(drawn, 1)) :"),
-        hunted(
+            "replication/storagenode/NodeFile.java",
+            "NodeIdentity.of(number, incarnation) :",
+            "NodeIdentity.of(number, Math.min(incarnation, 1)) :"),
+        withFaults(
             "LostDisk",
             "takes a snapshot for as new as its last piece",
-            "replica/Restore.java",
+            "replication/replica/SnapshotInstaller.java",
             ": state.restoring(state.appliedSlot(), state.totals(),",
-            ": state.restoring(Math.max(state.appliedSlot(), piece.applied()), state.totals(),"),
-        hunted(
+            ": state.restoring(Math.max(state.appliedSlot(), chunk.applied()), state.totals(),"),
+        withFaults(
             "LostDisk",
             "takes a damaged piece of a snapshot",
-            "replica/SnapshotPieces.java",
-            "            && checksum(piece.pairs()) == piece.checksum()",
+            "replication/replica/SnapshotChunks.java",
+            "            && checksum(chunk.pairs()) == chunk.checksum()",
             ""),
-        hunted(
+        withFaults(
             "LostDisk",
             "begins the next piece of a snapshot one key late",
-            "replica/SnapshotPieces.java",
+            "replication/replica/SnapshotChunks.java",
             "          return cursor.key();",
             "          return StoredKeys.successor(cursor.key());"),
-        hunted(
+        withFaults(
             "LostDisk",
             "forgets at a restore which leader's commands count",
-            "replica/Restore.java",
+            "replication/replica/SnapshotInstaller.java",
             "new ReplicaState.Order(totals.getLong(), totals.getLong()),",
             "ReplicaState.Order.NONE,"),
-        hunted(
+        withFaults(
             "LostDisk",
             "counts from nothing after a restore",
-            "replica/Restore.java",
-            "                Growth.decode(totals),",
-            "                Growth.decode(totals).encodedBytes() > 0 ? Growth.NONE : null,"),
-        hunted(
+            "replication/replica/SnapshotInstaller.java",
+            "                PartitionStats.decode(totals),",
+            "                PartitionStats.decode(totals).encodedBytes() > 0 ? PartitionStats.NONE : null,"),
+        withFaults(
             "LostDisk",
             "heals a group by one member more, for ever",
-            "storagenode/Healing.java",
+            "replication/storagenode/Healer.java",
             "participant.configuration().replacing(leaving, added)",
             "participant.configuration().with(added)"),
-        hunted(
+        withFaults(
             "OrderlyRestarts",
             "applies by the clock of its own node",
-            "partition/Command.java",
+            "replication/partition/Command.java",
             "ChangeRecord.encode(commitMicros, before,",
             "ChangeRecord.encode(System.nanoTime() / 1_000, before,"));
   }
 
-  private static Hunted hunted(
+  private static BugWithFaults withFaults(
       String faults, String name, String file, String right, String wrong) {
-    return new Hunted(new PlantedBug(name, file, right, wrong), faults);
+    return new BugWithFaults(new InjectedBug(name, file, right, wrong), faults);
   }
 
   /// Runs the scenario for one seed. Invoked through the class loader that contains the injected
@@ -189,7 +189,7 @@ class ReplicaBugsTest {
   }
 
   static Stream<String> faults() {
-    return bugs().map(Hunted::faults).distinct();
+    return bugs().map(BugWithFaults::faults).distinct();
   }
 
   /// Confirms that failures are caused by the injected bugs and not by the faults alone.
@@ -205,45 +205,45 @@ class ReplicaBugsTest {
   @MethodSource("bugs")
   @Tag("slow")
   @Tag("mutants")
-  void isCaughtWithinSomeSeeds(Hunted hunted) throws Exception {
-    BugHunt.requireCaught(hunted.bug, ReplicaBugsTest.class, 1, SEEDS_MAX, hunted.faults);
+  void isCaughtWithinSomeSeeds(BugWithFaults mutant) throws Exception {
+    BugHunt.requireCaught(mutant.bug, ReplicaBugsTest.class, 1, SEEDS_MAX, mutant.faults);
   }
 
   /// @param test a scripted test that exposes the bug, which random faults trigger too rarely
-  record Met(PlantedBug bug, Class<?> test) {
+  record BugWithTest(InjectedBug bug, Class<?> test) {
     @Override
     public String toString() {
       return bug + " (" + test.getSimpleName() + ")";
     }
   }
 
-  static Stream<Met> bugsOfOneHistory() {
+  static Stream<BugWithTest> bugsOfOneHistory() {
     return Stream.of(
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "shows what is left of it when it begins anew",
-                "replica/ReplicaState.java",
-                "        Phase.RESTORING,\n        0,\n        Growth.NONE,",
-                "        Phase.SERVING,\n        0,\n        Growth.NONE,"),
+                "replication/replica/ReplicaState.java",
+                "        Phase.RESTORING,\n        0,\n        PartitionStats.NONE,",
+                "        Phase.SERVING,\n        0,\n        PartitionStats.NONE,"),
             LaggingReplicaTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "lays a snapshot over what was there",
-                "replica/Restore.java",
+                "replication/replica/SnapshotInstaller.java",
                 "      if (first) {\n        preload",
                 "      if (first && at.ended()) {\n        preload"),
             LaggingReplicaTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "applies again what the store has taken",
-                "replica/Restore.java",
+                "replication/replica/SnapshotInstaller.java",
                 "        replica.applier().takeChosen();",
-                "        replica.applier().hasUnsettled();"),
+                "        replica.applier().hasPendingTransactions();"),
             LaggingReplicaTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "saves what was applied before its turn",
-                "replica/StoreProgress.java",
+                "replication/replica/StoreProgress.java",
                 """
                     replica
                         .serial()
@@ -257,73 +257,73 @@ class ReplicaBugsTest {
                         .execute(() -> {
                 """),
             StoreProgressTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "says nothing of the ballot of a replica that is gone",
-                "storagenode/NodeReceiver.java",
-                "message instanceof Message.Hears(var ballot)\n        && ballot.node() == parts.self()",
-                "message instanceof Message.Hears(var ballot)\n        && ballot.node() == 0"),
+                "replication/storagenode/NodeReceiver.java",
+                "message instanceof Message.LeaderProbe(var ballot)\n        && ballot.node() == context.self()",
+                "message instanceof Message.LeaderProbe(var ballot)\n        && ballot.node() == 0"),
             FormerMemberTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "trusts its clock though the clocks of others have gone on",
-                "paxos/Support.java",
-                "peer.standstill.isSeen(heartbeat.sent, now)",
-                "peer.standstill.isSeen(heartbeat.sent, now) && peer.epoch < 0"),
+                "engine/paxos/Support.java",
+                "peer.stallDetector.detectsStall(heartbeat.sent, now)",
+                "peer.stallDetector.detectsStall(heartbeat.sent, now) && peer.epoch < 0"),
             SuspendedLeaderTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "takes machines that were held before it for slow ones",
-                "paxos/Standstill.java",
+                "engine/paxos/ClockStallDetector.java",
                 "if (isAsLate && isLeaseAgo) {",
                 "if (isAsLate && isLeaseAgo && lease < 0) {"),
             SuspendedLeaderTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "trusts its clock though the wall clock has gone on",
-                "storagenode/Ticker.java",
-                "    if (suspension.isSeen()) {",
-                "    if (suspension.isSeen() && closed) {"),
+                "replication/storagenode/Ticker.java",
+                "    if (suspendDetector.detect()) {",
+                "    if (suspendDetector.detect() && closed) {"),
             SuspendedLeaderTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "forgets what a replica promised that is removed",
-                "storagenode/Openings.java",
+                "replication/storagenode/ReplicaLifecycle.java",
                 "replica.state().withPromise(promised).removed()",
                 "replica.state().removed()"),
             DroppedReplicaTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "lets go of a replica that its store still has",
-                "storagenode/Openings.java",
+                "replication/storagenode/ReplicaLifecycle.java",
                 "          replicas.add(replica);\n",
                 ""),
             DroppedReplicaTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "writes items into the partition of a deleted table",
-                "replica/Writes.java",
-                "judge.isRetired() ? ApiException.resourceNotFound() : overload",
-                "overload"),
+                "replication/replica/Writes.java",
+                "evaluator.isRetired() ? ApiException.resourceNotFound() : overloadError",
+                "overloadError"),
             RecreatedTableTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "reads items from the partition of a deleted table",
-                "replica/Reads.java",
+                "replication/replica/Reads.java",
                 "replica.holds(lease) && !replica.schema().isRetired()",
                 "replica.holds(lease)"),
             RecreatedTableTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "forgets what it has promised to others when it is opened anew among them",
-                "node/LocalNode.java",
-                "number, true).amongOthers();",
+                "node/topology/EmbeddedNode.java",
+                "number, true).forReopen();",
                 "number, true);"),
-            ReopeningTest.class),
-        new Met(
-            new PlantedBug(
+            StoreReopenerTest.class),
+        new BugWithTest(
+            new InjectedBug(
                 "leaves two members of a group in one zone",
-                "storagenode/ZonePlacement.java",
+                "replication/storagenode/ZonePlacement.java",
                 ".filter(peer -> !taken.contains(zones.of(peer)))",
                 ".filter(_ -> false)"),
             ZoneLossTest.class));
@@ -333,69 +333,69 @@ class ReplicaBugsTest {
   @MethodSource("bugsOfOneHistory")
   @Tag("slow")
   @Tag("mutants")
-  void isCaughtWhereItShows(Met met) throws Exception {
-    BugHunt.requireCaught(met.bug, met.test, HISTORIES);
+  void isCaughtByItsScriptedTest(BugWithTest mutant) throws Exception {
+    BugHunt.requireCaught(mutant.bug, mutant.test, HISTORIES);
   }
 
   /// Returns bugs that are caught by the assertions of an ordinary test.
-  static Stream<Met> bugsOfOneFact() {
+  static Stream<BugWithTest> bugsOfOneFact() {
     return Stream.of(
         // Such a read returns a value that was correct when it began, so no history check can
         // detect it.
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "does not look at its lease again after a read",
-                "replica/Reads.java",
-                "    return counts(lease) ? outcome : notLeader();",
+                "replication/replica/Reads.java",
+                "    return isValid(lease) ? outcome : notLeader();",
                 "    return outcome;"),
             LeaseReadTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "takes a condition to hold of an item that has changed since it was judged",
-                "partition/Trial.java",
-                "if (item == null || !Objects.equals(item, newest.item())) {",
+                "replication/partition/PendingEvaluation.java",
+                "if (item == null || !Objects.equals(item, state.item())) {",
                 "if (item == null) {"),
-            TrialTest.class),
-        new Met(
-            new PlantedBug(
+            PendingEvaluationTest.class),
+        new BugWithTest(
+            new InjectedBug(
                 "a leader with a full disk gives way to nobody",
-                "paxos/Ability.java",
-                "now - unableSince >= me.options.lease().toNanos() && canOthersLead(now)",
-                "now - unableSince >= me.options.lease().toNanos()"),
+                "engine/paxos/LeaderEligibility.java",
+                "now - unableSince >= participant.options.lease().toNanos() && canOthersLead(now)",
+                "now - unableSince >= participant.options.lease().toNanos()"),
             FullDisksTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "keeps for ever what a member had that gave way",
-                "storagenode/Departures.java",
-                ".forEach(other -> ask(replica, other));",
+                "replication/storagenode/ReplicaRemover.java",
+                ".forEach(other -> requestRemoval(replica, other));",
                 ".forEach(_ -> {});"),
             ZoneLossTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "keeps for ever a replica that has missed its removal",
-                "storagenode/Departures.java",
-                ".forEach(other -> askForLeader(replica, other));",
+                "replication/storagenode/ReplicaRemover.java",
+                ".forEach(other -> probeLeader(replica, other));",
                 ".forEach(_ -> {});"),
             FormerMemberTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "sends a snapshot as fast as it can",
-                "replica/CopyPace.java",
-                "    if (ahead > 0) {",
-                "    if (ahead < 0) {"),
+                "replication/replica/SnapshotRateLimiter.java",
+                "    if (waitNanos > 0) {",
+                "    if (waitNanos < 0) {"),
             SnapshotTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "recovers log entries of an earlier membership",
-                "storagenode/Openings.java",
+                "replication/storagenode/ReplicaLifecycle.java",
                 "      markNewMembership(request);\n",
                 ""),
             RejoinTest.class),
-        new Met(
-            new PlantedBug(
+        new BugWithTest(
+            new InjectedBug(
                 "rejoins a group before its store is durable",
-                "storagenode/Openings.java",
-                "former != null && !node.flush()",
+                "replication/storagenode/ReplicaLifecycle.java",
+                "former != null && !callbacks.flush()",
                 "former != null && closed"),
             RejoinTest.class));
   }
@@ -404,7 +404,7 @@ class ReplicaBugsTest {
   @MethodSource("bugsOfOneFact")
   @Tag("slow")
   @Tag("mutants")
-  void isCaughtByATest(Met met) throws Exception {
-    BugHunt.requireCaughtByTests(met.bug, met.test);
+  void isCaughtByATest(BugWithTest mutant) throws Exception {
+    BugHunt.requireCaughtByTests(mutant.bug, mutant.test);
   }
 }

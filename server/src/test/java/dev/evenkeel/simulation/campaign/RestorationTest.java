@@ -2,8 +2,8 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.environment.ObjectStore;
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -23,8 +23,8 @@ class RestorationTest {
   private int written;
 
   @BeforeEach
-  void begin() {
-    region = RegionCalls.begin(3, 3, 1, each -> each.capacity(CapacityMode.ENFORCE));
+  void setUp() {
+    region = RegionCalls.start(3, 3, 1, each -> each.capacity(CapacityMode.ENFORCE));
     region.createTable("tab");
   }
 
@@ -39,13 +39,13 @@ class RestorationTest {
   private void writeMuch(int keys) {
     for (int i = 0; i < 400; i++) {
       put(i % keys, 20_000);
-      region.rest(SECOND / 20);
+      region.sleep(SECOND / 20);
     }
   }
 
   /// Returns a time with no writes shortly before or after it.
   private long quietSecond() {
-    region.rest(4 * SECOND);
+    region.sleep(4 * SECOND);
     return region.seconds() - 2;
   }
 
@@ -60,7 +60,7 @@ class RestorationTest {
     List<String> before = batches();
     put(key, 10);
     for (int i = 0; i < 1_000 && batches().equals(before); i++) {
-      region.rest(SECOND / 1_000);
+      region.sleep(SECOND / 1_000);
     }
     return batches().stream().filter(name -> !before.contains(name)).findFirst().orElseThrow();
   }
@@ -73,8 +73,8 @@ class RestorationTest {
   void aRestoreToNowOutlivesTheDeletionOfItsSource() {
     region.recovery("tab", true);
     put(1, 10);
-    region.rest(4 * SECOND);
-    String had = region.scan("tab");
+    region.sleep(4 * SECOND);
+    String expected = region.scan("tab");
     region
         .region()
         .call(
@@ -85,25 +85,25 @@ class RestorationTest {
     region.recovery("tab", false);
     region.deleteTable("tab");
     region.awaitActive("copy");
-    assertThat(region.scan("copy")).isEqualTo(had);
+    assertThat(region.scan("copy")).isEqualTo(expected);
   }
 
   @Test
-  void recoveryThatIsTurnedOnAgainBeginsAnewWithoutAnAlarm() {
+  void reenablingRecoveryStartsANewWindowWithoutAnAlarm() {
     region.recovery("tab", true);
     put(1, 10);
     long first = quietSecond();
     region.recovery("tab", false);
-    region.rest(16 * SECOND);
+    region.sleep(16 * SECOND);
     writeMuch(5);
     region.recovery("tab", true);
-    String had = region.scan("tab");
+    String expected = region.scan("tab");
     long second = quietSecond();
     put(1, 10);
 
     region.restore("tab", "copy", second);
 
-    assertThat(region.scan("copy")).isEqualTo(had);
+    assertThat(region.scan("copy")).isEqualTo(expected);
     assertThat(
             region
                 .once("RestoreTableToPointInTime", RegionCalls.asOf("tab", "early", first))
@@ -113,23 +113,23 @@ class RestorationTest {
   }
 
   @Test
-  void tableThatWasSplitBeforeNeedsNothingOfThen() {
+  void restoreDoesNotNeedTheLogOfAnEarlierSplit() {
     writeMuch(5);
     region.call("SplitPartition", "{\"TableName\":\"tab\"}");
-    region.rest(5 * SECOND);
+    region.sleep(5 * SECOND);
     region.recovery("tab", true);
     put(1, 10);
-    String had = region.scan("tab");
+    String expected = region.scan("tab");
     long time = quietSecond();
     put(2, 10);
 
     region.restore("tab", "copy", time);
 
-    assertThat(region.scan("copy")).isEqualTo(had);
+    assertThat(region.scan("copy")).isEqualTo(expected);
   }
 
   @Test
-  void logThatHasLostItsEndMakesNoTableUntilItIsBack() throws IOException {
+  void restoreWaitsForAMissingLogTail() throws IOException {
     region.recovery("tab", true);
     ObjectStore archive = region.region().archive();
     String last = archived(1);
@@ -139,26 +139,26 @@ class RestorationTest {
 
     region.call("RestoreTableToPointInTime", RegionCalls.asOf("tab", "copy", time));
 
-    region.until("ListJobs", "{}", said -> said.contains("the archive is missing the log"));
+    region.until("ListJobs", "{}", body -> body.contains("the archive is missing the log"));
     archive.put(last, content);
     region.awaitActive("copy");
     assertThat(region.scan("copy")).isEqualTo(region.scan("tab"));
   }
 
   @Test
-  void restorationThatMeetsDamageSaysSoAndCanBeGivenUp() throws IOException {
+  void restoreReportsCorruptionAndCanBeCanceled() throws IOException {
     region.recovery("tab", true);
     region.region().archive().put(archived(1), new byte[3]);
 
     region.call("RestoreTableToPointInTime", RegionCalls.asOf("tab", "copy", quietSecond()));
 
-    region.until("ListJobs", "{}", said -> said.contains("is damaged"));
+    region.until("ListJobs", "{}", body -> body.contains("is damaged"));
     region.deleteTable("copy");
-    region.until("ListJobs", "{}", said -> !said.contains("restore"));
+    region.until("ListJobs", "{}", body -> !body.contains("restore"));
   }
 
   @Test
-  void batchThatTheStoreLosesIsToldAndPutBackByAFollower() throws IOException {
+  void lostBatchIsReportedAndRewrittenByAFollower() throws IOException {
     region.recovery("tab", true);
     region.region().archive().delete(List.of(archived(1)));
     archived(2);
@@ -170,7 +170,7 @@ class RestorationTest {
   }
 
   @Test
-  void batchWithOtherEntriesIsFoundByAFollower() throws IOException {
+  void followerDetectsMismatchedBatch() throws IOException {
     region.recovery("tab", true);
     ObjectStore archive = region.region().archive();
     String name = archived(1);
@@ -180,21 +180,21 @@ class RestorationTest {
     archive.delete(List.of(name));
     archived(2);
 
-    region.rest(3 * SECOND);
+    region.sleep(3 * SECOND);
 
     assertThat(faults("mismatch")).isPositive();
   }
 
   @Test
-  void restorationIsNotHeldToWhatClientsMayWrite() {
+  void restoreIsNotThrottledByTableCapacity() {
     writeMuch(400);
     region.recovery("tab", true);
     long time = quietSecond();
-    long begun = region.simulator().nowNanos();
+    long startNanos = region.simulator().nowNanos();
 
     region.restore("tab", "copy", time);
 
-    assertThat(region.simulator().nowNanos() - begun)
+    assertThat(region.simulator().nowNanos() - startNanos)
         .as("virtual time for 8,000 units")
         .isLessThan(4 * SECOND);
   }

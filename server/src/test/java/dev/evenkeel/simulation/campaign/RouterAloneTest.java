@@ -2,13 +2,13 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.api.Dispatcher;
-import dev.evenkeel.api.wire.ServiceModel;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.wire.ServiceModel;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,11 +113,11 @@ class RouterAloneTest {
     simulator.runUntil(condition, 60 * SECOND);
   }
 
-  private Answer call(String operation, String body) {
-    Answer[] answer = new Answer[1];
-    region.call(router, operation, body, each -> answer[0] = each);
-    await(() -> answer[0] != null);
-    return answer[0];
+  private ClientResponse call(String operation, String body) {
+    ClientResponse[] response = new ClientResponse[1];
+    region.call(router, operation, body, each -> response[0] = each);
+    await(() -> response[0] != null);
+    return response[0];
   }
 
   private void awaitStatus(String status) {
@@ -132,9 +132,9 @@ class RouterAloneTest {
     return filled;
   }
 
-  private void note(String answer) {
+  private void note(String response) {
     for (String name : NOTED) {
-      Matcher found = Pattern.compile("\"" + name + "\":\"([^\"]*)\"").matcher(answer);
+      Matcher found = Pattern.compile("\"" + name + "\":\"([^\"]*)\"").matcher(response);
       if (found.find()) {
         noted.put(name, found.group(1));
       }
@@ -142,28 +142,31 @@ class RouterAloneTest {
   }
 
   @Test
-  void carriesOutEveryOperation() {
+  void servesEveryOperation() {
     region.partitions(3);
     region.start();
     await(region::serves);
-    Map<String, Answer> answers = new LinkedHashMap<>();
-    answers.put("CreateTable", call("CreateTable", CREATION));
+    Map<String, ClientResponse> responses = new LinkedHashMap<>();
+    responses.put("CreateTable", call("CreateTable", CREATION));
     awaitStatus("\"TableStatus\":\"ACTIVE\"");
     for (String step : STEPS.lines().toList()) {
       String operation = step.substring(0, step.indexOf(' '));
-      Answer answer = call(operation, filledIn(step.substring(operation.length() + 1)));
-      note(answer.body());
-      answers.put(operation, answer);
+      ClientResponse response = call(operation, filledIn(step.substring(operation.length() + 1)));
+      note(response.body());
+      responses.put(operation, response);
     }
     awaitStatus("\"TableStatus\":\"ACTIVE\"");
     await(() -> call("DescribeTable", "{\"TableName\":\"copy\"}").body().contains("ACTIVE"));
     await(() -> call("DescribeTable", "{\"TableName\":\"then\"}").body().contains("ACTIVE"));
-    answers.put("DeleteBackup", call("DeleteBackup", filledIn("{\"BackupArn\":\"$BackupArn\"}")));
+    responses.put("DeleteBackup", call("DeleteBackup", filledIn("{\"BackupArn\":\"$BackupArn\"}")));
     assertThat(call("Scan", "{\"TableName\":\"copy\"}").body()).contains("\"Count\":6");
-    answers.put("DeleteTable", call("DeleteTable", "{\"TableName\":\"tab\"}"));
-    assertThat(answers.values()).allMatch(Answer::isOk);
-    assertThat(answers.get("Scan")).extracting(Answer::body).asString().contains("\"Count\":6");
-    assertThat(answers.keySet()).containsAll(operations());
+    responses.put("DeleteTable", call("DeleteTable", "{\"TableName\":\"tab\"}"));
+    assertThat(responses.values()).allMatch(ClientResponse::isOk);
+    assertThat(responses.get("Scan"))
+        .extracting(ClientResponse::body)
+        .asString()
+        .contains("\"Count\":6");
+    assertThat(responses.keySet()).containsAll(operations());
     StorageNode storage = Objects.requireNonNull(router.storage());
     assertThat(storage.replicas()).isEmpty();
   }

@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.workload.Session;
 import java.util.List;
@@ -44,16 +44,16 @@ class ScalingTableTest {
   private final OneGroup group = new OneGroup(LIMIT);
 
   private String ok(ZonedNode node, String operation, String members) {
-    var answer = group.call(node, operation, "{" + members + "}");
-    OneGroup.isOk(answer);
-    return answer.body();
+    var response = group.call(node, operation, "{" + members + "}");
+    OneGroup.assertOk(response);
+    return response.body();
   }
 
   @ParameterizedTest
   @EnumSource(
       value = CapacityMode.class,
       names = {"COUNT", "ENFORCE"})
-  void whatAllRoutersConsumeCounts(CapacityMode capacity) {
+  void scalesOnTheConsumptionOfAllRouters(CapacityMode capacity) {
     group.region.capacity(capacity);
     group.region.start();
     group.await(group.region::serves);
@@ -66,9 +66,9 @@ class ScalingTableTest {
 
     for (int second = 0; second < SECONDS; second++) {
       for (ZonedNode node : nodes) {
-        group.region.call(node, "PutItem", OneGroup.writing(second), _ -> {});
+        group.region.call(node, "PutItem", OneGroup.putRequest(second), _ -> {});
       }
-      group.pass(OneGroup.SECOND);
+      group.advance(OneGroup.SECOND);
     }
 
     // Three writes per second at a 50% target require six WCU.

@@ -1,6 +1,8 @@
 package dev.evenkeel.simulation.campaign;
 
+import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.TestPartitions;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.Region;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.invariant.AppliedStateStays;
@@ -14,8 +16,6 @@ import dev.evenkeel.simulation.workload.Scans;
 import dev.evenkeel.simulation.workload.Session;
 import dev.evenkeel.simulation.workload.Tables;
 import dev.evenkeel.simulation.workload.Workload;
-import dev.evenkeel.telemetry.Telemetry;
-import dev.evenkeel.wal.LogOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,17 +46,22 @@ final class Scenario {
   private final Session session;
 
   /// The names of the injected faults.
-  private Set<String> begun = Set.of();
+  private Set<String> activeFaults = Set.of();
 
   /// The summary of a run.
   ///
   /// @param traceHash a hash of all events
-  /// @param lives the number of times the node was started
-  /// @param answers the number of responses that clients received
+  /// @param incarnations the number of times the node was started
+  /// @param responses the number of responses that clients received
   /// @param histories the number of histories checked
   /// @param virtualNanos the simulated duration
   record Result(
-      long traceHash, long steps, int lives, long answers, long histories, long virtualNanos) {}
+      long traceHash,
+      long steps,
+      int incarnations,
+      long responses,
+      long histories,
+      long virtualNanos) {}
 
   private Scenario(long seed, RegionFaults faults, Telemetry telemetry) {
     this.faults = faults;
@@ -69,7 +74,7 @@ final class Scenario {
             simulator,
             logOptions(),
             telemetry,
-            TestPartitions.drawn(simulator.stream("partitions")));
+            TestPartitions.pick(simulator.stream("partitions")));
     this.histories = new Histories(region);
     this.totals = new TotalsMatchItems(region, GROUPS[1]);
     this.session = new Session(region, histories, padding, quiet);
@@ -98,15 +103,15 @@ final class Scenario {
                   seed,
                   faults.arguments(),
                   scenario.simulator.tail()),
-          scenario.strikes(),
+          scenario.faultSchedule(),
           e);
     }
   }
 
   /// Returns the fault schedule up to the current time.
-  private Shrinking.Strikes strikes() {
-    return new Shrinking.Strikes(
-        begun, Math.min(simulator.nowNanos() / MILLI + 1, faults.untilMillis()));
+  private Shrinking.FaultSchedule faultSchedule() {
+    return new Shrinking.FaultSchedule(
+        activeFaults, Math.min(simulator.nowNanos() / MILLI + 1, faults.untilMillis()));
   }
 
   private static LogOptions logOptions() {
@@ -125,7 +130,7 @@ final class Scenario {
     List<Workload> workloads = workloads();
     workloads.forEach(Workload::start);
     if (!quiet) {
-      begun = faults.begin(region, random);
+      activeFaults = faults.begin(region, random);
     }
     long end = simulator.nowNanos() + SECOND / 2 + random.nextLong(2 * SECOND);
     simulator.runUntil(() -> region.isOver() || simulator.nowNanos() >= end, 10 * SECOND);
@@ -135,8 +140,8 @@ final class Scenario {
     return new Result(
         simulator.traceHash(),
         simulator.steps(),
-        region.node().lives(),
-        session.answers(),
+        region.node().incarnations(),
+        session.responses(),
         histories.checked(),
         simulator.nowNanos());
   }
@@ -144,7 +149,7 @@ final class Scenario {
   private void createTable() {
     simulator.runUntil(() -> region.node().service() != null, 10 * SECOND);
     boolean[] active = new boolean[1];
-    region.call("CreateTable", Session.creation(Session.TABLE), answer -> awaitActive(active));
+    region.call("CreateTable", Session.creation(Session.TABLE), response -> awaitActive(active));
     simulator.runUntil(() -> active[0], 10 * SECOND);
   }
 
@@ -152,8 +157,8 @@ final class Scenario {
     region.call(
         "DescribeTable",
         "{\"TableName\":\"" + Session.TABLE + "\"}",
-        answer -> {
-          active[0] = answer.body().contains("\"TableStatus\":\"ACTIVE\"");
+        response -> {
+          active[0] = response.body().contains("\"TableStatus\":\"ACTIVE\"");
           if (!active[0]) {
             awaitActive(active);
           }
@@ -187,16 +192,17 @@ final class Scenario {
       // The last log batch was corrupted, and the node has only now started or failed to start.
       return;
     }
-    long answered = session.answers() + 100;
-    simulator.runUntil(() -> session.answers() >= answered, 60 * SECOND);
+    long target = session.responses() + 100;
+    simulator.runUntil(() -> session.responses() >= target, 60 * SECOND);
     session.stop();
     simulator.runUntil(() -> region.inFlight() == 0 && region.serves(), 60 * SECOND);
     workloads.forEach(Workload::finish);
     totals.checkNow();
-    int life = region.node().lives();
-    region.restartInOrder();
+    int incarnation = region.node().incarnations();
+    region.restartGracefully();
     simulator.runUntil(
-        () -> region.node().lives() > life && region.node().service() != null, 60 * SECOND);
+        () -> region.node().incarnations() > incarnation && region.node().service() != null,
+        60 * SECOND);
     totals.checkNow();
     histories.checkAll();
   }

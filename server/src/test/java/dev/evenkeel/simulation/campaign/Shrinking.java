@@ -15,15 +15,15 @@ public final class Shrinking {
   /// The value of `FAULTS` that selects no faults.
   public static final String NONE = "none";
 
-  private final Predicate<Strikes> fails;
+  private final Predicate<FaultSchedule> fails;
   private int repeats;
 
   /// The faults injected in a run.
   ///
   /// @param faults the names of the fault classes
   /// @param untilMillis the virtual time from which no more faults are injected
-  public record Strikes(Set<String> faults, long untilMillis) {
-    public Strikes {
+  public record FaultSchedule(Set<String> faults, long untilMillis) {
+    public FaultSchedule {
       faults = Set.copyOf(faults);
     }
 
@@ -38,7 +38,7 @@ public final class Shrinking {
     }
   }
 
-  private Shrinking(Predicate<Strikes> fails) {
+  private Shrinking(Predicate<FaultSchedule> fails) {
     this.fails = fails;
   }
 
@@ -46,40 +46,40 @@ public final class Shrinking {
   ///
   /// @param failing a schedule that is known to fail
   /// @param fails reruns with a schedule and returns whether the run failed
-  public static Strikes least(Strikes failing, Predicate<Strikes> fails) {
+  public static FaultSchedule minimize(FaultSchedule failing, Predicate<FaultSchedule> fails) {
     Shrinking shrinking = new Shrinking(fails);
     return shrinking.shorter(shrinking.fewer(failing));
   }
 
-  private boolean fails(Strikes strikes) {
-    return repeats++ < REPEATS_MAX && fails.test(strikes);
+  private boolean fails(FaultSchedule schedule) {
+    return repeats++ < REPEATS_MAX && fails.test(schedule);
   }
 
   /// Tries to remove each kind of fault in turn.
-  private Strikes fewer(Strikes failing) {
-    Strikes least = failing;
+  private FaultSchedule fewer(FaultSchedule failing) {
+    FaultSchedule minimal = failing;
     for (String name : List.copyOf(new TreeSet<>(failing.faults))) {
-      Set<String> others = new TreeSet<>(least.faults);
+      Set<String> others = new TreeSet<>(minimal.faults);
       others.remove(name);
-      Strikes fewer = new Strikes(others, least.untilMillis);
-      least = fails(fewer) ? fewer : least;
+      FaultSchedule fewer = new FaultSchedule(others, minimal.untilMillis);
+      minimal = fails(fewer) ? fewer : minimal;
     }
-    return least;
+    return minimal;
   }
 
   /// Binary-searches for the earliest cutoff time that still fails.
-  private Strikes shorter(Strikes failing) {
-    Strikes least = failing;
+  private FaultSchedule shorter(FaultSchedule failing) {
+    FaultSchedule minimal = failing;
     long tooShort = 0;
-    while (least.untilMillis - tooShort > 1 && repeats < REPEATS_MAX) {
-      long half = tooShort + (least.untilMillis - tooShort) / 2;
-      Strikes shorter = new Strikes(least.faults, half);
+    while (minimal.untilMillis - tooShort > 1 && repeats < REPEATS_MAX) {
+      long half = tooShort + (minimal.untilMillis - tooShort) / 2;
+      FaultSchedule shorter = new FaultSchedule(minimal.faults, half);
       if (fails(shorter)) {
-        least = shorter;
+        minimal = shorter;
       } else {
         tooShort = shorter.untilMillis;
       }
     }
-    return least;
+    return minimal;
   }
 }

@@ -3,11 +3,11 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.evenkeel.platform.telemetry.Probes;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.Region;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.telemetry.Probes;
-import dev.evenkeel.telemetry.Telemetry;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -20,8 +20,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("extended")
 class ShrinkingTest {
   private static final long MILLI = 1_000_000;
-  private static final Shrinking.Strikes FAILING =
-      new Shrinking.Strikes(Set.of("A", "B", "C", "D"), 8_000);
+  private static final Shrinking.FaultSchedule FAILING =
+      new Shrinking.FaultSchedule(Set.of("A", "B", "C", "D"), 8_000);
 
   /// How long a region is observed. Every selected fault occurs within this time, regardless of the
   /// others.
@@ -36,28 +36,28 @@ class ShrinkingTest {
 
   @Test
   void findsTheFaultsAndTheTimeThatAreNeeded() {
-    Shrinking.Strikes least =
-        Shrinking.least(
+    Shrinking.FaultSchedule minimal =
+        Shrinking.minimize(
             FAILING,
-            strikes -> {
+            schedule -> {
               repeats++;
-              return strikes.faults().containsAll(Set.of("B", "D"))
-                  && strikes.untilMillis() >= 1_234;
+              return schedule.faults().containsAll(Set.of("B", "D"))
+                  && schedule.untilMillis() >= 1_234;
             });
-    assertThat(least).isEqualTo(new Shrinking.Strikes(Set.of("B", "D"), 1_234));
-    assertThat(least.arguments()).isEqualTo("FAULTS=B,D UNTIL=1234");
+    assertThat(minimal).isEqualTo(new Shrinking.FaultSchedule(Set.of("B", "D"), 1_234));
+    assertThat(minimal.arguments()).isEqualTo("FAULTS=B,D UNTIL=1234");
     assertThat(repeats).isLessThanOrEqualTo(4 + 13);
   }
 
   @Test
-  void whatFailsByItselfNeedsNothing() {
-    assertThat(Shrinking.least(FAILING, _ -> true).arguments()).isEqualTo("FAULTS=none UNTIL=1");
+  void failureWithoutFaultsShrinksToNone() {
+    assertThat(Shrinking.minimize(FAILING, _ -> true).arguments()).isEqualTo("FAULTS=none UNTIL=1");
   }
 
   @Test
-  void givesUpInTheEnd() {
-    Shrinking.Strikes endless = new Shrinking.Strikes(Set.of("A"), Long.MAX_VALUE);
-    Shrinking.least(
+  void stopsAtTheRepeatLimit() {
+    Shrinking.FaultSchedule endless = new Shrinking.FaultSchedule(Set.of("A"), Long.MAX_VALUE);
+    Shrinking.minimize(
         endless,
         _ -> {
           repeats++;
@@ -68,17 +68,17 @@ class ShrinkingTest {
 
   /// Uses a cluster whose check fails once a process has been killed and a disk has been slow.
   @Test
-  void aRegionThatFailsIsToldWithTheFaultsThatItNeeds() {
-    isToldWithTheFaultsThatItNeeds("REGION_SEED", ShrinkingTest::watch);
+  void reportsMinimalFaultsForACluster() {
+    assertReportsMinimalFaults("REGION_SEED", ShrinkingTest::watch);
   }
 
   /// Uses a single node whose check fails once it has been killed and its disk has been slow.
   @Test
-  void aNodeThatFailsIsToldWithTheFaultsThatItNeeds() {
-    isToldWithTheFaultsThatItNeeds("SEED", ShrinkingTest::watchNode);
+  void reportsMinimalFaultsForASingleNode() {
+    assertReportsMinimalFaults("SEED", ShrinkingTest::watchNode);
   }
 
-  private static void isToldWithTheFaultsThatItNeeds(String name, Watch watch) {
+  private static void assertReportsMinimalFaults(String name, Watch watch) {
     long found = seedThatNeedsShrinking(watch);
     String seed = name + "=" + found;
     assertThatThrownBy(
@@ -86,23 +86,23 @@ class ShrinkingTest {
         .isInstanceOf(AssertionError.class)
         .hasCauseInstanceOf(FailedRun.class)
         .satisfies(failure -> {
-          Matcher told =
+          Matcher reported =
               Pattern.compile("make simulate " + seed + " FAULTS=(\\S+) UNTIL=(\\d+)")
                   .matcher(String.valueOf(failure.getMessage()));
-          assertThat(told.find()).as(failure.getMessage()).isTrue();
+          assertThat(reported.find()).as(failure.getMessage()).isTrue();
           FailedRun first = (FailedRun) Objects.requireNonNull(failure.getCause());
           // Removing a fault can change how the others occur, so some extra faults may remain
           // necessary.
-          assertThat(told.group(1).split(","))
+          assertThat(reported.group(1).split(","))
               .contains("Kills", "SlowDisk")
-              .hasSizeLessThan(first.strikes().faults().size());
-          long until = Long.parseLong(told.group(2));
-          assertThatThrownBy(() -> watch.watch(found, RegionFaults.of(told.group(1), until)))
+              .hasSizeLessThan(first.faults().faults().size());
+          long until = Long.parseLong(reported.group(2));
+          assertThatThrownBy(() -> watch.watch(found, RegionFaults.of(reported.group(1), until)))
               .isInstanceOfSatisfying(
                   FailedRun.class,
                   // The schedule ends right after the last fault that the failure needs.
-                  last -> assertThat(last.strikes().untilMillis()).isEqualTo(until));
-          watch.watch(found, RegionFaults.of(told.group(1), until - 1));
+                  last -> assertThat(last.faults().untilMillis()).isEqualTo(until));
+          watch.watch(found, RegionFaults.of(reported.group(1), until - 1));
         });
   }
 
@@ -118,7 +118,7 @@ class ShrinkingTest {
       try {
         watch.watch(seed, RegionFaults.DRAWN);
       } catch (FailedRun failed) {
-        if (failed.strikes().faults().size() > MANY) {
+        if (failed.faults().faults().size() > MANY) {
           return seed;
         }
       }
@@ -131,8 +131,8 @@ class ShrinkingTest {
     Probes probes = telemetry.probes();
     ZonedRegion region = new ZonedRegion(simulator, 3, ZonedRegion.LOG, telemetry);
     region.start();
-    Set<String> begun = faults.begin(region, simulator.stream("scenario"));
-    return watch(simulator, probes, faults, begun);
+    Set<String> activeFaults = faults.begin(region, simulator.stream("scenario"));
+    return watch(simulator, probes, faults, activeFaults);
   }
 
   private static boolean watchNode(long seed, RegionFaults faults) {
@@ -140,18 +140,19 @@ class ShrinkingTest {
     Telemetry telemetry = new Telemetry();
     Region region = new Region(simulator, ZonedRegion.LOG, telemetry, 1);
     region.start();
-    Set<String> begun = faults.begin(region, simulator.stream("scenario"));
-    return watch(simulator, telemetry.probes(), faults, begun);
+    Set<String> activeFaults = faults.begin(region, simulator.stream("scenario"));
+    return watch(simulator, telemetry.probes(), faults, activeFaults);
   }
 
   private static boolean watch(
-      Simulator simulator, Probes probes, RegionFaults faults, Set<String> begun) {
+      Simulator simulator, Probes probes, RegionFaults faults, Set<String> activeFaults) {
     long until = Math.min(faults.untilMillis(), WATCHED_MILLIS);
     long end = Math.min(until + QUIET_MILLIS, WATCHED_MILLIS) * MILLI;
     while (simulator.nowNanos() <= end && simulator.step()) {
       if (probes.count("simulation.killed") > 0 && probes.count("simulation.slow-disk") > 0) {
         long at = simulator.nowNanos() / MILLI + 1;
-        throw new FailedRun("injected", new Shrinking.Strikes(begun, at), new AssertionError());
+        throw new FailedRun(
+            "injected", new Shrinking.FaultSchedule(activeFaults, at), new AssertionError());
       }
     }
     return true;

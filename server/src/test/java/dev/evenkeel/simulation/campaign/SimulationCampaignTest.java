@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,8 @@ class SimulationCampaignTest {
 
   private static final Long TRANSACTION_SEED = Long.getLong("simulation.transaction.seed");
 
-  /// A seed of the protocol simulation, which is repeated by [dev.evenkeel.paxos.world] instead.
+  /// A seed of the protocol simulation, which is repeated by [dev.evenkeel.engine.paxos.world]
+  /// instead.
   private static final Long PROTOCOL_SEED = Long.getLong("simulation.protocol.seed");
 
   /// A multi-node run costs as much as several single-node runs.
@@ -41,7 +42,7 @@ class SimulationCampaignTest {
   }
 
   @Test
-  void moneyStaysAndTransactionsHaveAnOrder() {
+  void moneyIsConservedAndTransactionsAreSerializable() {
     assumeThat(SEED == null && REGION_SEED == null && PROTOCOL_SEED == null).isTrue();
     long first =
         TRANSACTION_SEED != null
@@ -78,7 +79,7 @@ class SimulationCampaignTest {
         "%d runs of a region from seed %d, %s, events: %s"
             .formatted(runs, first, pace, telemetry.probes().counts()));
     if (runs >= REGION_RUNS && REGION_SEED == null && faults.areDrawn()) {
-      assertThat(telemetry.probes().missing(Coverage.ofTheRegion()))
+      assertThat(telemetry.probes().missing(Coverage.regionEvents()))
           .as("events that never occurred")
           .isEmpty();
     }
@@ -91,11 +92,11 @@ class SimulationCampaignTest {
     long first = SEED != null ? SEED : ThreadLocalRandom.current().nextLong(1L << 40);
     int runs = SEED != null && System.getProperty("simulation.runs") == null ? 1 : RUNS;
     Telemetry telemetry = new Telemetry();
-    long lives = 0;
+    long incarnations = 0;
     Pace pace = new Pace();
     for (long seed = first; seed < first + runs; seed++) {
       Scenario.Result result = RegionCampaign.runNode(seed, faults, telemetry);
-      lives += result.lives();
+      incarnations += result.incarnations();
       pace.add(result.virtualNanos());
       if (seed % TWICE_ONE_IN == 0) {
         pace.add(result.virtualNanos());
@@ -106,7 +107,7 @@ class SimulationCampaignTest {
     }
     System.out.println(
         "%d runs from seed %d, %s, %d lives of the node, events: %s"
-            .formatted(runs, first, pace, lives, telemetry.probes().counts()));
+            .formatted(runs, first, pace, incarnations, telemetry.probes().counts()));
     if (runs >= RUNS) {
       assertThat(telemetry.probes().missing(Coverage.events()))
           .as("events that never occurred")

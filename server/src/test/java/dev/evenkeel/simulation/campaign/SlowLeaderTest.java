@@ -2,9 +2,9 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.replication.storagenode.Peers;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.storagenode.Peers;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,21 +17,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class SlowLeaderTest {
   private final OneGroup group = new OneGroup(60 * OneGroup.SECOND);
 
-  private static Peers.Standing standing(ZonedNode of, ZonedNode asked) {
-    StorageNode storage = Objects.requireNonNull(asked.storage());
-    return storage.peers().standing(Objects.requireNonNull(of.storage()).self());
+  private static Peers.NodeStatus standing(ZonedNode of, ZonedNode observer) {
+    StorageNode storage = Objects.requireNonNull(observer.storage());
+    return storage.peers().status(Objects.requireNonNull(of.storage()).self());
   }
 
   @Test
-  void aNodeWithASlowDiskLeadsNoMoreAndKeepsItsReplica() {
+  void nodeWithASlowDiskLosesLeadershipAndKeepsItsReplica() {
     group.start(1);
     // Leadership is transferred only to nodes that have been up for a while.
-    group.pass(2 * OneGroup.SECOND);
+    group.advance(2 * OneGroup.SECOND);
     ZonedNode slow = Objects.requireNonNull(group.leader());
     slow.machine().slow(true);
     for (int sort = 2; group.leader() == slow; sort++) {
       assertThat(sort).isLessThan(500);
-      OneGroup.isOk(group.put(slow, sort));
+      OneGroup.assertOk(group.put(slow, sort));
     }
     group.await(() -> group.leader() != null);
     ZonedNode next = Objects.requireNonNull(group.leader());
@@ -41,12 +41,12 @@ class SlowLeaderTest {
         .anyMatch(member -> member.node() == storage.self());
 
     // Rebalancing must not move leadership back to the slow node.
-    group.pass(3 * OneGroup.SECOND);
+    group.advance(3 * OneGroup.SECOND);
     assertThat(group.leader()).isNotNull().isNotSameAs(slow);
 
     slow.machine().slow(false);
     group.await(() -> {
-      OneGroup.isOk(group.put(next, 1));
+      OneGroup.assertOk(group.put(next, 1));
       return !standing(slow, next).disks().slow();
     });
   }

@@ -2,16 +2,16 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.fault.LostDisk;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.storagenode.StorageNode;
-import dev.evenkeel.storagenode.StorageOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -41,10 +41,10 @@ class SnapshotTest {
   /// The table's chunks in order of arrival, with their times.
   private final List<Arrival> arrivals = new ArrayList<>();
 
-  private record Arrival(NodeMessage.Piece piece, long nanos) {
+  private record Arrival(NodeMessage.SnapshotChunk chunk, long nanos) {
     /// Whether both are the same chunk, as identified by the first key of the next chunk.
-    boolean isOf(Arrival other) {
-      return java.util.Arrays.equals(piece.next(), other.piece.next());
+    boolean isSameChunk(Arrival other) {
+      return java.util.Arrays.equals(chunk.next(), other.chunk.next());
     }
   }
 
@@ -68,8 +68,8 @@ class SnapshotTest {
         leader,
         "PutItem",
         item,
-        answer -> {
-          written += answer.isOk() ? 1 : 0;
+        response -> {
+          written += response.isOk() ? 1 : 0;
           if (written < ITEMS) {
             write(leader);
           }
@@ -81,11 +81,11 @@ class SnapshotTest {
     region.start();
     await(region::serves);
     region.call("CreateTable", Session.creation(Session.TABLE), _ -> {});
-    await(() -> region.nodes().stream().anyMatch(SnapshotTest::leads) && agreement.isAtRest());
+    await(() -> region.nodes().stream().anyMatch(SnapshotTest::leads) && agreement.isQuiescent());
     ZonedNode leader =
         region.nodes().stream().filter(SnapshotTest::leads).findFirst().orElseThrow();
     write(leader);
-    await(() -> written == ITEMS && agreement.isAtRest());
+    await(() -> written == ITEMS && agreement.isQuiescent());
     region.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow().loseDisk();
   }
 
@@ -93,34 +93,36 @@ class SnapshotTest {
   private void rebuild(int damaged) {
     loseDisk();
     region.whenReceived(message -> {
-      if (!(message instanceof NodeMessage.Piece piece) || piece.pairs().length < ITEM_BYTES) {
+      if (!(message instanceof NodeMessage.SnapshotChunk chunk)
+          || chunk.pairs().length < ITEM_BYTES) {
         return message;
       }
-      NodeMessage.Piece received = arrivals.size() < damaged ? LostDisk.damaged(piece) : piece;
+      NodeMessage.SnapshotChunk received =
+          arrivals.size() < damaged ? LostDisk.damaged(chunk) : chunk;
       arrivals.add(new Arrival(received, simulator.nowNanos()));
       return received;
     });
-    await(agreement::isAtRest);
+    await(agreement::isQuiescent);
     agreement.check();
     assertThat(arrivals).hasSizeGreaterThan(ITEMS * ITEM_BYTES / (600 << 10));
   }
 
   @Test
-  void aDamagedPieceIsAskedForAgainAndNeverTaken() {
+  void damagedChunkIsRefetchedAndNeverApplied() {
     rebuild(DAMAGED);
     // The chunk is fetched from the leader, then from the other member, then from the leader again.
     List<Arrival> first = arrivals.subList(0, DAMAGED);
-    assertThat(first).allMatch(each -> each.isOf(arrivals.get(DAMAGED)));
+    assertThat(first).allMatch(each -> each.isSameChunk(arrivals.get(DAMAGED)));
   }
 
   @Test
-  void piecesComeNoFasterThanTheyMay() {
+  void chunksRespectTheRateLimit() {
     rebuild(0);
     double seconds = (arrivals.getLast().nanos - arrivals.getFirst().nanos) / (double) SECOND;
     long bytes =
         arrivals.stream()
             .limit(arrivals.size() - 1)
-            .mapToLong(each -> each.piece.pairs().length)
+            .mapToLong(each -> each.chunk.pairs().length)
             .sum();
     assertThat(bytes / seconds).isLessThanOrEqualTo(1.01 * BYTES_PER_SECOND_MAX);
   }

@@ -1,7 +1,7 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.paxos.SplitTest;
-import dev.evenkeel.replica.SplitReplicaTest;
+import dev.evenkeel.engine.paxos.SplitTest;
+import dev.evenkeel.replication.replica.SplitReplicaTest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,70 +10,70 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Injects bugs into partition splits (rule R9), one at a time, and checks that a test catches
 /// each.
 class SplitBugsTest {
-  static Stream<ReplicaBugsTest.Met> bugs() {
-    return Stream.concat(bugsOfTheProtocol(), bugsOfTheReplica());
+  static Stream<ReplicaBugsTest.BugWithTest> bugs() {
+    return Stream.concat(protocolBugs(), replicaBugs());
   }
 
-  private static Stream<ReplicaBugsTest.Met> bugsOfTheProtocol() {
+  private static Stream<ReplicaBugsTest.BugWithTest> protocolBugs() {
     return Stream.of(
-            new PlantedBug(
+            new InjectedBug(
                 "keeps the lease of a group that has ended",
-                "paxos/Leader.java",
-                "      me.endLease();\n    }\n    if (gate != 0",
+                "engine/paxos/Leader.java",
+                "      participant.endLease();\n    }\n    if (gate != 0",
                 "    }\n    if (gate != 0"),
-            new PlantedBug(
+            new InjectedBug(
                 "takes a lease again in a group that has ended",
-                "paxos/Leader.java",
-                "me.learner.chosen() < barrier || me.learner.hasEnded()",
-                "me.learner.chosen() < barrier"),
-            new PlantedBug(
+                "engine/paxos/Leader.java",
+                "participant.learner.chosen() < barrier || participant.learner.hasEnded()",
+                "participant.learner.chosen() < barrier"),
+            new InjectedBug(
                 "proposes behind a split that is open",
-                "paxos/Leader.java",
-                "return barrier != 0 && gate == 0 && !transfer.isUnderWay();",
-                "return barrier != 0 && !transfer.isUnderWay();"),
-            new PlantedBug(
+                "engine/paxos/Leader.java",
+                "return barrier != 0 && gate == 0 && !transfer.isInProgress();",
+                "return barrier != 0 && !transfer.isInProgress();"),
+            new InjectedBug(
                 "splits a group whose members are not level",
-                "paxos/Leader.java",
-                "if (!isSettled || !areAllLevel()) {",
+                "engine/paxos/Leader.java",
+                "if (!isSettled || !areAllCaughtUp()) {",
                 "if (!isSettled) {"),
-            new PlantedBug(
+            new InjectedBug(
                 "lets any leader that counts the split inherit",
-                "paxos/Participant.java",
+                "engine/paxos/Participant.java",
                 "return role instanceof Leader && split.first().equals(acceptor.promised());",
                 "return role instanceof Leader;"),
-            new PlantedBug(
+            new InjectedBug(
                 "speaks for a child before it is durable",
-                "paxos/Acceptor.java",
+                "engine/paxos/Acceptor.java",
                 "      this.promiseRecord = 1;\n",
                 ""),
-            new PlantedBug(
+            new InjectedBug(
                 "forgets that the group has ended",
-                "paxos/Participant.java",
+                "engine/paxos/Participant.java",
                 "recovered.stage() == Recovered.Stage.ENDED",
                 "recovered.stage() == null"))
-        .map(bug -> new ReplicaBugsTest.Met(bug, SplitTest.class));
+        .map(bug -> new ReplicaBugsTest.BugWithTest(bug, SplitTest.class));
   }
 
-  private static Stream<ReplicaBugsTest.Met> bugsOfTheReplica() {
+  private static Stream<ReplicaBugsTest.BugWithTest> replicaBugs() {
     return Stream.of(
-            new PlantedBug(
+            new InjectedBug(
                 "deletes the children's items with their parent",
-                "storagenode/Openings.java",
+                "replication/storagenode/ReplicaLifecycle.java",
                 "? PartitionKeys.ofGroup(replica.partition())",
                 "? PartitionKeys.everything(replica.partition())"),
-            new PlantedBug(
+            new InjectedBug(
                 "splits a partition where it does not reach",
-                "replica/Splitting.java",
+                "replication/replica/SplitProposer.java",
                 "if (!PartitionKeys.isWithin(replica.partition(), request.at())) {",
                 "if (request.at() == null) {"))
-        .map(bug -> new ReplicaBugsTest.Met(bug, SplitReplicaTest.class));
+        .map(bug -> new ReplicaBugsTest.BugWithTest(bug, SplitReplicaTest.class));
   }
 
   @ParameterizedTest
   @MethodSource("bugs")
   @Tag("slow")
   @Tag("mutants")
-  void isCaughtByATest(ReplicaBugsTest.Met met) throws Exception {
-    BugHunt.requireCaughtByTests(met.bug(), met.test());
+  void isCaughtByATest(ReplicaBugsTest.BugWithTest mutant) throws Exception {
+    BugHunt.requireCaughtByTests(mutant.bug(), mutant.test());
   }
 }

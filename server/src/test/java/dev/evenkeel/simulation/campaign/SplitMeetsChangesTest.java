@@ -2,10 +2,10 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +23,7 @@ class SplitMeetsChangesTest {
   private static final String TABLE = "{\"TableName\":\"" + Session.TABLE + "\"";
   private static final String SPLIT = TABLE + "}";
   private static final String SPLIT_INDEX = TABLE + ",\"IndexName\":\"global\"}";
-  private static final String MADE = "\"IndexStatus\":\"ACTIVE\"";
+  private static final String INDEX_ACTIVE = "\"IndexStatus\":\"ACTIVE\"";
 
   private final OneGroup group = new OneGroup(120 * OneGroup.SECOND);
 
@@ -35,11 +35,11 @@ class SplitMeetsChangesTest {
     group.region.start();
     group.await(group.region::serves);
     ZonedNode node = node(0);
-    OneGroup.isOk(group.call(node, "CreateTable", creation));
+    OneGroup.assertOk(group.call(node, "CreateTable", creation));
     for (int i = 0; i < ITEMS; i++) {
       String item = ",\"Item\":{\"pk\":{\"S\":\"%d\"},\"sk\":{\"S\":\"s\"},\"v\":{\"S\":\"%d\"}}}";
       group.await(() -> group.call(node, "PutItem", TABLE + item.formatted(0, 0)).isOk());
-      OneGroup.isOk(group.call(node, "PutItem", TABLE + item.formatted(i, i)));
+      OneGroup.assertOk(group.call(node, "PutItem", TABLE + item.formatted(i, i)));
     }
   }
 
@@ -47,24 +47,24 @@ class SplitMeetsChangesTest {
   ///
   /// @param lead the milliseconds by which the split goes first; negative if it goes second
   /// @return the responses to the split and to the other request
-  private List<Answer> both(String split, int lead, String operation, String body) {
-    List<Answer> splits = new ArrayList<>();
-    List<Answer> others = new ArrayList<>();
+  private List<ClientResponse> race(String split, int lead, String operation, String body) {
+    List<ClientResponse> splits = new ArrayList<>();
+    List<ClientResponse> others = new ArrayList<>();
     Runnable begin = () -> group.region.call(node(0), "SplitPartition", split, splits::add);
     Runnable change = () -> group.region.call(node(1), operation, body, others::add);
     (lead < 0 ? change : begin).run();
-    group.pass(Math.abs(lead) * MILLISECOND);
+    group.advance(Math.abs(lead) * MILLISECOND);
     (lead < 0 ? begin : change).run();
     group.await(() -> !splits.isEmpty() && !others.isEmpty());
     return List.of(splits.getFirst(), others.getFirst());
   }
 
-  private Answer ask(String operation, String body) {
+  private ClientResponse call(String operation, String body) {
     return group.call(node(2), operation, body);
   }
 
   /// Whether any replica of the table or index with this ID remains.
-  private boolean isLeft(long table) {
+  private boolean hasReplicas(long table) {
     return group.region.nodes().stream()
         .map(ZonedNode::storage)
         .anyMatch(node -> node == null || hasReplica(node, table));
@@ -75,23 +75,23 @@ class SplitMeetsChangesTest {
   }
 
   private void assertHasAll(String from) {
-    group.await(() -> ask("Scan", from).body().contains("\"Count\":" + ITEMS + ","));
+    group.await(() -> call("Scan", from).body().contains("\"Count\":" + ITEMS + ","));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-100, -10, 0, 10, 100})
-  void ofATableThatIsDeletedNothingIsLeft(int lead) {
+  void deletedTableLeavesNoReplicas(int lead) {
     start(Session.creation(Session.TABLE));
-    Answer deleted = both(SPLIT, lead, "DeleteTable", SPLIT).getLast();
-    OneGroup.isOk(deleted);
-    group.await(() -> !ask("DescribeTable", SPLIT).isOk());
-    group.await(() -> !isLeft(OneGroup.GROUP));
-    OneGroup.isOk(ask("CreateTable", Session.creation(Session.TABLE)));
+    ClientResponse deleted = race(SPLIT, lead, "DeleteTable", SPLIT).getLast();
+    OneGroup.assertOk(deleted);
+    group.await(() -> !call("DescribeTable", SPLIT).isOk());
+    group.await(() -> !hasReplicas(OneGroup.GROUP));
+    OneGroup.assertOk(call("CreateTable", Session.creation(Session.TABLE)));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-100, -10, 0, 10, 100})
-  void anIndexThatIsMadeHasAllItems(int lead) {
+  void newIndexHasAllItems(int lead) {
     start(Session.creation(Session.TABLE));
     String index =
         """
@@ -100,34 +100,34 @@ class SplitMeetsChangesTest {
         "KeySchema":[{"AttributeName":"v","KeyType":"HASH"}],\
         "Projection":{"ProjectionType":"ALL"}}}]}\
         """;
-    OneGroup.isOk(both(SPLIT, lead, "UpdateTable", TABLE + index).getLast());
-    group.await(() -> ask("DescribeTable", SPLIT).body().contains(MADE));
+    OneGroup.assertOk(race(SPLIT, lead, "UpdateTable", TABLE + index).getLast());
+    group.await(() -> call("DescribeTable", SPLIT).body().contains(INDEX_ACTIVE));
     assertHasAll(SPLIT_INDEX);
     assertHasAll(SPLIT);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-100, -10, 0, 10, 100})
-  void ofAnIndexThatIsDeletedNothingIsLeft(int lead) {
+  void deletedIndexLeavesNoReplicas(int lead) {
     start(Session.indexedCreation(Session.TABLE));
     assertHasAll(SPLIT_INDEX);
     String deletion = ",\"GlobalSecondaryIndexUpdates\":[{\"Delete\":{\"IndexName\":\"global\"}}]}";
-    OneGroup.isOk(both(SPLIT_INDEX, lead, "UpdateTable", TABLE + deletion).getLast());
-    group.await(() -> !ask("DescribeTable", SPLIT).body().contains("global"));
-    group.await(() -> !isLeft(OneGroup.GROUP + 1));
+    OneGroup.assertOk(race(SPLIT_INDEX, lead, "UpdateTable", TABLE + deletion).getLast());
+    group.await(() -> !call("DescribeTable", SPLIT).body().contains("global"));
+    group.await(() -> !hasReplicas(OneGroup.GROUP + 1));
     assertHasAll(SPLIT);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 10, 100})
-  void ofTwoSplitsAtOneKeyOneIsDone(int lead) {
+  void onlyOneOfTwoSplitsAtTheSameKeySucceeds(int lead) {
     start(Session.creation(Session.TABLE));
     String at = TABLE + ",\"At\":\"80\"}";
-    List<Answer> answers = both(at, lead, "SplitPartition", at);
-    assertThat(answers).filteredOn(Answer::isOk).hasSize(1);
-    assertThat(answers)
-        .filteredOn(answer -> !answer.isOk())
-        .allSatisfy(answer -> assertThat(answer.body()).containsAnyOf("already", "one side"));
+    List<ClientResponse> responses = race(at, lead, "SplitPartition", at);
+    assertThat(responses).filteredOn(ClientResponse::isOk).hasSize(1);
+    assertThat(responses)
+        .filteredOn(response -> !response.isOk())
+        .allSatisfy(response -> assertThat(response.body()).containsAnyOf("already", "one side"));
     assertHasAll(SPLIT);
   }
 }

@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.model.CapacityMode;
+import dev.evenkeel.data.model.CapacityMode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("extended")
 class SplitsForThroughputTest {
   private final RegionCalls calls =
-      RegionCalls.begin(1, 3, 1, region -> region.capacity(CapacityMode.ENFORCE));
+      RegionCalls.start(1, 3, 1, region -> region.capacity(CapacityMode.ENFORCE));
 
   private int partitions(String more) {
     return calls
@@ -25,14 +25,14 @@ class SplitsForThroughputTest {
   }
 
   @Test
-  void raisedThroughputHasItsPartitionsBeforeAnyRequestComes() {
+  void raisingWarmThroughputSplitsInAdvance() {
     calls.createTable("tab");
-    calls.rest(5 * RegionCalls.SECOND);
+    calls.sleep(5 * RegionCalls.SECOND);
     assertThat(partitions("")).isEqualTo(1);
 
     calls.call(
         "UpdateTable", "{\"TableName\":\"tab\",\"WarmThroughput\":{\"WriteUnitsPerSecond\":8000}}");
-    calls.rest(20 * RegionCalls.SECOND);
+    calls.sleep(20 * RegionCalls.SECOND);
 
     assertThat(partitions("")).isEqualTo(8);
   }
@@ -58,7 +58,7 @@ class SplitsForThroughputTest {
               "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"N\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
                   .formatted(i, "x".repeat(9_000)),
               _ -> {});
-      calls.rest(RegionCalls.SECOND / 100);
+      calls.sleep(RegionCalls.SECOND / 100);
     }
 
     assertThat(partitions(",\"IndexName\":\"again\"")).isEqualTo(2);

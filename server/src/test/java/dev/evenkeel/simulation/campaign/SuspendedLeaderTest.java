@@ -2,13 +2,13 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +43,7 @@ class SuspendedLeaderTest {
     try {
       readAfterHeartbeats(seed, 0);
       readAfterHeartbeats(seed, 2 * LEASES);
-      readUnheard(seed);
+      readWhileIsolated(seed);
       return "";
     } catch (AssertionError e) {
       return String.valueOf(e.getMessage());
@@ -51,7 +51,7 @@ class SuspendedLeaderTest {
   }
 
   @RepeatedTest(SEEDS)
-  void aLeaderReadsNothingThatIsNoLongerTrue(RepetitionInfo seed) {
+  void pausedLeaderServesNoStaleReads(RepetitionInfo seed) {
     Simulator simulator = new Simulator(seed.getCurrentRepetition());
     ZonedRegion region = region(simulator);
     ZonedNode leader = Objects.requireNonNull(region.leader(GROUP));
@@ -65,95 +65,96 @@ class SuspendedLeaderTest {
   /// After a VM pause with frozen clocks, the leader's lease still appears valid. Another node
   /// became leader while it was unreachable. It then receives heartbeats, followed by the reads.
   @RepeatedTest(SEEDS)
-  void aLeaderWhoseClocksStoodStillReadsNothingThatIsNoLongerTrue(RepetitionInfo seed) {
+  void leaderWithFrozenClocksServesNoStaleReads(RepetitionInfo seed) {
     readAfterHeartbeats(seed.getCurrentRepetition(), 0);
   }
 
   /// The other nodes were suspended earlier and for longer, so their messages appear merely
   /// delayed.
   @RepeatedTest(SEEDS)
-  void aLeaderThatIsHeldLastReadsNothingThatIsNoLongerTrue(RepetitionInfo seed) {
+  void leaderSuspendedAfterItsPeersServesNoStaleReads(RepetitionInfo seed) {
     readAfterHeartbeats(seed.getCurrentRepetition(), 2 * LEASES);
   }
 
   /// @param leasesBefore how many lease durations the other nodes' clocks were frozen for
-  ///     beforehand
+  ///   beforehand
   private static void readAfterHeartbeats(long seed, int leasesBefore) {
     Simulator simulator = new Simulator(seed);
     ZonedRegion region = region(simulator);
-    ZonedNode held = Objects.requireNonNull(region.leader(GROUP));
+    ZonedNode suspended = Objects.requireNonNull(region.leader(GROUP));
     if (leasesBefore > 0) {
       long nanos = leasesBefore * ZonedRegion.leaseNanos();
       long awake = simulator.nowNanos() + nanos + 5 * ZonedRegion.leaseNanos();
       region.nodes().stream()
-          .filter(node -> node != held)
+          .filter(node -> node != suspended)
           .forEach(node -> node.machine().suspend(nanos));
-      await(simulator, () -> simulator.nowNanos() - awake > 0 && region.leader(GROUP) == held);
+      await(simulator, () -> simulator.nowNanos() - awake > 0 && region.leader(GROUP) == suspended);
     }
-    put(simulator, region, held, "old");
-    held.machine().suspend(LEASES * ZonedRegion.leaseNanos());
-    region.network().isolate(held.number());
-    putAtAnother(simulator, region, held);
+    put(simulator, region, suspended, "old");
+    suspended.machine().suspend(LEASES * ZonedRegion.leaseNanos());
+    region.network().isolate(suspended.number());
+    putAtAnother(simulator, region, suspended);
     region.network().heal();
     long healed = simulator.nowNanos();
     await(simulator, () -> simulator.nowNanos() - healed > 2 * SECOND);
-    requireNew(read(simulator, region, held));
+    requireNew(read(simulator, region, suspended));
   }
 
   /// The machine resumes with its wall clock corrected, but receives no messages. Once it has
   /// compared its two clocks, it must stop serving reads, although its old lease still appears
   /// valid.
   @RepeatedTest(SEEDS)
-  void aLeaderWhoseWallClockWentOnReadsNothingThatIsNoLongerTrue(RepetitionInfo seed) {
-    readUnheard(seed.getCurrentRepetition());
+  void leaderWhoseWallClockAdvancedServesNoStaleReads(RepetitionInfo seed) {
+    readWhileIsolated(seed.getCurrentRepetition());
   }
 
-  private static void readUnheard(long seed) {
+  private static void readWhileIsolated(long seed) {
     Simulator simulator = new Simulator(seed);
     ZonedRegion region = region(simulator);
-    ZonedNode held = Objects.requireNonNull(region.leader(GROUP));
-    put(simulator, region, held, "old");
+    ZonedNode suspended = Objects.requireNonNull(region.leader(GROUP));
+    put(simulator, region, suspended, "old");
     long nanos = LEASES * ZonedRegion.leaseNanos();
     long wakes = simulator.nowNanos() + nanos;
-    held.machine().suspend(nanos);
-    held.machine().jumpClock(nanos / 1_000);
-    region.network().isolate(held.number());
-    putAtAnother(simulator, region, held);
+    suspended.machine().suspend(nanos);
+    suspended.machine().jumpClock(nanos / 1_000);
+    region.network().isolate(suspended.number());
+    putAtAnother(simulator, region, suspended);
     await(simulator, () -> simulator.nowNanos() - wakes > ZonedRegion.leaseNanos() / 4);
-    assertThat(read(simulator, region, held))
-        .allSatisfy(answer -> assertThat(answer.isOk()).isFalse());
+    assertThat(read(simulator, region, suspended))
+        .allSatisfy(response -> assertThat(response.isOk()).isFalse());
   }
 
-  private static void putAtAnother(Simulator simulator, ZonedRegion region, ZonedNode held) {
-    await(simulator, () -> leaderBut(region, held) != null);
-    put(simulator, region, Objects.requireNonNull(leaderBut(region, held)), "new");
+  private static void putAtAnother(Simulator simulator, ZonedRegion region, ZonedNode suspended) {
+    await(simulator, () -> otherLeader(region, suspended) != null);
+    put(simulator, region, Objects.requireNonNull(otherLeader(region, suspended)), "new");
   }
 
-  private static @Nullable ZonedNode leaderBut(ZonedRegion region, ZonedNode held) {
+  private static @Nullable ZonedNode otherLeader(ZonedRegion region, ZonedNode suspended) {
     for (ZonedNode node : region.nodes()) {
       StorageNode storage = node.storage();
       StorageReplica replica = storage == null ? null : storage.replica(GROUP);
-      if (node != held && replica != null && replica.serves()) {
+      if (node != suspended && replica != null && replica.serves()) {
         return node;
       }
     }
     return null;
   }
 
-  private static List<Answer> read(Simulator simulator, ZonedRegion region, ZonedNode node) {
-    List<Answer> answers = new ArrayList<>();
+  private static List<ClientResponse> read(
+      Simulator simulator, ZonedRegion region, ZonedNode node) {
+    List<ClientResponse> responses = new ArrayList<>();
     for (int i = 0; i < READS; i++) {
-      region.call(node, "GetItem", READ, answers::add);
+      region.call(node, "GetItem", READ, responses::add);
     }
-    await(simulator, () -> answers.size() == READS);
-    return answers;
+    await(simulator, () -> responses.size() == READS);
+    return responses;
   }
 
-  private static void requireNew(List<Answer> answers) {
-    assertThat(answers)
-        .allSatisfy(answer -> {
-          assertThat(answer.kind()).isEqualTo(Answer.Kind.OK);
-          assertThat(answer.body()).contains("new");
+  private static void requireNew(List<ClientResponse> responses) {
+    assertThat(responses)
+        .allSatisfy(response -> {
+          assertThat(response.kind()).isEqualTo(ClientResponse.Kind.OK);
+          assertThat(response.body()).contains("new");
         });
   }
 
@@ -183,8 +184,8 @@ class SuspendedLeaderTest {
         {"TableName":"%s","Item":{"pk":{"S":"a"},"sk":{"S":"b"},"v":{"S":"%s"}}}\
         """
             .formatted(Session.TABLE, value),
-        answer -> {
-          done[0] = answer.isOk();
+        response -> {
+          done[0] = response.isOk();
           if (!done[0]) {
             put(region, node, value, done);
           }

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -13,31 +13,31 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TransactionBugsTest {
   private static final int SEEDS_MAX = 60;
 
-  static Stream<PlantedBug> bugs() {
+  static Stream<InjectedBug> bugs() {
     return Stream.of(
-        new PlantedBug(
+        new InjectedBug(
             "applies a transaction in one of its groups only",
-            "transaction/Settlement.java",
+            "service/transaction/TransactionResolver.java",
             "entry.transaction().id(), true, entry.commitMicros())",
             "entry.transaction().id(), entry.groups().getFirst() == group, entry.commitMicros())"),
-        new PlantedBug(
+        new InjectedBug(
             "does not see what changed between two looks",
-            "partition/RecentChanges.java",
-            "return slot >= floor && slots[place(key)] <= slot;",
-            "return slot >= floor || slots[place(key)] <= slot;"),
-        new PlantedBug(
+            "replication/partition/RecentChanges.java",
+            "return slot >= floor && slots[bucket(key)] <= slot;",
+            "return slot >= floor || slots[bucket(key)] <= slot;"),
+        new InjectedBug(
             "lets a token have its effect again",
-            "transaction/Ledger.java",
+            "service/transaction/Ledger.java",
             "attribute_not_exists(k) OR s = :canceled",
             "attribute_not_exists(k) OR attribute_exists(k) OR s = :canceled"),
-        new PlantedBug(
+        new InjectedBug(
             "forgets locks when another leads",
-            "partition/Judge.java",
-            "    locks = left.copy();",
-            "    locks = new Locks();"),
-        new PlantedBug(
+            "replication/partition/WriteEvaluator.java",
+            "    locks = appliedLocks.copy();",
+            "    locks = new LockTable();"),
+        new InjectedBug(
             "commits at recovery what is canceled",
-            "transaction/TransactionRecovery.java",
+            "service/transaction/TransactionRecovery.java",
             "boolean commits = state == State.COMMITTED || state == State.DONE;",
             "boolean commits = state != State.BEGUN;"));
   }
@@ -59,7 +59,7 @@ class TransactionBugsTest {
   @MethodSource("bugs")
   @Tag("slow")
   @Tag("mutants")
-  void isCaughtWithinSomeSeeds(PlantedBug bug) throws Exception {
+  void isCaughtWithinSomeSeeds(InjectedBug bug) throws Exception {
     BugHunt.requireCaught(bug, TransactionBugsTest.class, SEEDS_MAX);
   }
 }

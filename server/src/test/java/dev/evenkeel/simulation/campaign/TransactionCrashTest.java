@@ -2,15 +2,15 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.catalogue.ReservedGroups;
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.TransactionsEnd;
 import dev.evenkeel.simulation.workload.Session;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TransactionCrashTest {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
-  private static final long PATIENCE_NANOS = 40 * SECOND;
+  private static final long TIMEOUT_NANOS = 40 * SECOND;
 
   /// Covers the two-second lock timeout on a slow clock, one polling interval and a leader change.
   private static final long LOCK_NANOS_MAX = 4 * SECOND;
@@ -83,19 +83,19 @@ class TransactionCrashTest {
 
   @ParameterizedTest
   @EnumSource
-  void aTransactionOutlivesADeathAfterAnyOfItsMessages(Victim victim) {
-    dieAfterEach(victim, false);
+  void transactionSurvivesAKillAfterAnyMessage(Victim victim) {
+    crashAfterEachMessage(victim, false);
   }
 
   @ParameterizedTest
   @EnumSource
   @Tag("slow")
   @Tag("simulation")
-  void aTransactionOutlivesALossOfPowerAfterAnyOfItsMessages(Victim victim) {
-    dieAfterEach(victim, true);
+  void transactionSurvivesAPowerLossAfterAnyMessage(Victim victim) {
+    crashAfterEachMessage(victim, true);
   }
 
-  private void dieAfterEach(Victim victim, boolean power) {
+  private void crashAfterEachMessage(Victim victim, boolean power) {
     region.start();
     await("all nodes serve", region::serves);
     TABLES.forEach(this::create);
@@ -103,17 +103,17 @@ class TransactionCrashTest {
         .network()
         .observe((from, to, _, _) -> {
           if ((from == victim.node || to == victim.node) && --messagesLeft == 0) {
-            simulator.after(0, "dies", () -> die(victim.node, power));
+            simulator.after(0, "dies", () -> crash(victim.node, power));
           }
         });
     int message = 1;
-    while (!isThrough(victim, message)) {
+    while (!completesBeforeCrash(victim, message)) {
       message++;
     }
     assertThat(message).as("messages of a transaction").isGreaterThan(MESSAGES_MIN);
   }
 
-  private void die(int number, boolean power) {
+  private void crash(int number, boolean power) {
     if (power) {
       node(number).machine().crash();
     } else {
@@ -131,30 +131,30 @@ class TransactionCrashTest {
   /// Runs a transaction and crashes the victim after the given number of messages.
   ///
   /// @return whether the transaction completed before the crash
-  private boolean isThrough(Victim victim, int messages) {
+  private boolean completesBeforeCrash(Victim victim, int messages) {
     String at = victim + " after message " + messages + ": ";
     lead(at, GROUP_A, victim.leaderOfA);
     lead(at, GROUP_B, victim.leaderOfB);
     lead(at, LEDGER, victim.leaderOfLedger);
     String token = victim + "-" + messages;
     messagesLeft = messages;
-    Answer first = call(at + "first answer", 1, "TransactWriteItems", transfer(token));
+    ClientResponse first = call(at + "first answer", 1, "TransactWriteItems", transfer(token));
     long ended = simulator.nowNanos() + AFTERWARDS_NANOS;
     await(at + "end", () -> simulator.nowNanos() >= ended);
     // Even without a crash in this round, a message to a node that lost power earlier may be lost.
-    boolean isThrough = messagesLeft > 0 && first.isOk();
+    boolean completed = messagesLeft > 0 && first.isOk();
     messagesLeft = 0;
     await(at + "no lock is left", () -> end.isSettled(GROUP_A, GROUP_B, LEDGER), LOCK_NANOS_MAX);
     await(at + "all nodes serve", region::serves);
     int happened = count(at) - effects;
     assertThat(happened).as(at + "effects of " + first).isBetween(first.isOk() ? 1 : 0, 1);
-    boolean isAnswered = first.isOk();
-    while (!isAnswered) {
-      isAnswered = call(at + "answer", 2, "TransactWriteItems", transfer(token)).isOk();
+    boolean succeeded = first.isOk();
+    while (!succeeded) {
+      succeeded = call(at + "answer", 2, "TransactWriteItems", transfer(token)).isOk();
     }
     effects++;
     assertThat(count(at)).as(at + "effects").isEqualTo(effects);
-    return isThrough;
+    return completed;
   }
 
   private void lead(String at, long group, int number) {
@@ -199,12 +199,12 @@ class TransactionCrashTest {
         TABLES.stream()
             .map(table -> "{\"Get\":{\"TableName\":\"" + table + "\",\"Key\":{" + ITEM + "}}}")
             .collect(Collectors.joining(",", "{\"TransactItems\":[", "]}"));
-    Answer answer = call(at + "read", 3, "TransactGetItems", body);
-    while (!answer.isOk()) {
-      answer = call(at + "read", 3, "TransactGetItems", body);
+    ClientResponse response = call(at + "read", 3, "TransactGetItems", body);
+    while (!response.isOk()) {
+      response = call(at + "read", 3, "TransactGetItems", body);
     }
     List<Integer> counts = new ArrayList<>();
-    Matcher matcher = COUNT.matcher(answer.body());
+    Matcher matcher = COUNT.matcher(response.body());
     while (matcher.find()) {
       counts.add(Integer.parseInt(matcher.group(1)));
     }
@@ -215,27 +215,27 @@ class TransactionCrashTest {
     return count;
   }
 
-  private Answer call(String what, int number, String operation, String body) {
-    Answer[] answer = new Answer[1];
-    region.call(node(number), operation, body, given -> answer[0] = given);
-    await(what, () -> answer[0] != null);
-    return answer[0];
+  private ClientResponse call(String what, int number, String operation, String body) {
+    ClientResponse[] response = new ClientResponse[1];
+    region.call(node(number), operation, body, given -> response[0] = given);
+    await(what, () -> response[0] != null);
+    return response[0];
   }
 
   private void create(String table) {
-    Answer created = call("table " + table, 1, "CreateTable", Session.creation(table));
+    ClientResponse created = call("table " + table, 1, "CreateTable", Session.creation(table));
     assertThat(created.isOk()).as(created.body()).isTrue();
     String body = "{\"TableName\":\"" + table + "\"}";
     for (ZonedNode node : region.nodes()) {
-      Answer answer = call("table " + table, node.number(), "DescribeTable", body);
-      while (!answer.body().contains("\"TableStatus\":\"ACTIVE\"")) {
-        answer = call("table " + table, node.number(), "DescribeTable", body);
+      ClientResponse response = call("table " + table, node.number(), "DescribeTable", body);
+      while (!response.body().contains("\"TableStatus\":\"ACTIVE\"")) {
+        response = call("table " + table, node.number(), "DescribeTable", body);
       }
     }
   }
 
   private void await(String what, BooleanSupplier condition) {
-    await(what, condition, PATIENCE_NANOS);
+    await(what, condition, TIMEOUT_NANOS);
   }
 
   private void await(String what, BooleanSupplier condition, long limitNanos) {

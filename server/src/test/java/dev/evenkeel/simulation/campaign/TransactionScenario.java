@@ -1,6 +1,7 @@
 package dev.evenkeel.simulation.campaign;
 
 import dev.evenkeel.node.TestPartitions;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -12,7 +13,6 @@ import dev.evenkeel.simulation.workload.Session;
 import dev.evenkeel.simulation.workload.Splits;
 import dev.evenkeel.simulation.workload.TransactedLists;
 import dev.evenkeel.simulation.workload.Workload;
-import dev.evenkeel.telemetry.Telemetry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +25,7 @@ final class TransactionScenario {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
   private static final int QUIET_ONE_IN = 10;
-  private static final long PATIENCE_NANOS = 40 * SECOND;
+  private static final long TIMEOUT_NANOS = 40 * SECOND;
   private static final int SPLITS_MAX = 4;
 
   private final Simulator simulator;
@@ -40,11 +40,11 @@ final class TransactionScenario {
   private String stage = "start";
 
   /// The names of the injected faults.
-  private Set<String> begun = Set.of();
+  private Set<String> activeFaults = Set.of();
 
-  /// @param answers the number of responses that clients received
+  /// @param responses the number of responses that clients received
   /// @param totals the number of times the bank's total was read
-  record Result(long traceHash, long answers, int totals) {}
+  record Result(long traceHash, long responses, int totals) {}
 
   private TransactionScenario(long seed, RegionFaults faults, Telemetry telemetry) {
     this.faults = faults;
@@ -52,7 +52,7 @@ final class TransactionScenario {
     this.random = simulator.stream("scenario");
     this.quiet = faults.areDrawn() && Math.floorMod(seed, QUIET_ONE_IN) == 0;
     this.region = new ZonedRegion(simulator, 3, ZonedRegion.LOG, telemetry);
-    region.partitions(TestPartitions.drawn(simulator.stream("partitions")));
+    region.partitions(TestPartitions.pick(simulator.stream("partitions")));
     this.histories = new Histories(region);
     this.session = new Session(region, histories, 1_000, quiet);
     this.bank = new Bank(session, 2 + random.nextInt(2));
@@ -82,15 +82,15 @@ final class TransactionScenario {
                   seed,
                   faults.arguments(),
                   scenario.simulator.tail()),
-          scenario.strikes(),
+          scenario.faultSchedule(),
           e);
     }
   }
 
   /// Returns the fault schedule up to the current time.
-  private Shrinking.Strikes strikes() {
-    return new Shrinking.Strikes(
-        begun, Math.min(simulator.nowNanos() / MILLI + 1, faults.untilMillis()));
+  private Shrinking.FaultSchedule faultSchedule() {
+    return new Shrinking.FaultSchedule(
+        activeFaults, Math.min(simulator.nowNanos() / MILLI + 1, faults.untilMillis()));
   }
 
   private Result run() {
@@ -110,10 +110,10 @@ final class TransactionScenario {
     workloads.forEach(Workload::start);
     stage = "faults";
     if (!quiet) {
-      begun = faults.begin(region, random);
+      activeFaults = faults.begin(region, random);
     }
-    long until = simulator.nowNanos() + 2 * SECOND + random.nextLong(4 * SECOND);
-    simulator.runUntil(() -> simulator.nowNanos() >= until, 20 * SECOND);
+    long deadline = simulator.nowNanos() + 2 * SECOND + random.nextLong(4 * SECOND);
+    simulator.runUntil(() -> simulator.nowNanos() >= deadline, 20 * SECOND);
     region.heal();
     await("all nodes serve again", region::serves);
     session.stop();
@@ -127,7 +127,7 @@ final class TransactionScenario {
     stage = "order";
     workloads.forEach(Workload::finish);
     histories.checkAll();
-    return new Result(simulator.traceHash(), session.answers(), bank.totals());
+    return new Result(simulator.traceHash(), session.responses(), bank.totals());
   }
 
   private void create(String table) {
@@ -147,8 +147,8 @@ final class TransactionScenario {
         node,
         "DescribeTable",
         "{\"TableName\":\"" + table + "\"}",
-        answer -> {
-          active[0] = answer.body().contains("\"TableStatus\":\"ACTIVE\"");
+        response -> {
+          active[0] = response.body().contains("\"TableStatus\":\"ACTIVE\"");
           if (!active[0]) {
             simulator.after(MILLI, "look again", () -> awaitActive(node, table, active));
           }
@@ -157,6 +157,6 @@ final class TransactionScenario {
 
   private void await(String what, BooleanSupplier condition) {
     stage = what;
-    simulator.runUntil(condition, PATIENCE_NANOS);
+    simulator.runUntil(condition, TIMEOUT_NANOS);
   }
 }

@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.telemetry.Telemetry;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,13 +31,13 @@ class TransactionSimulationTest {
 
   @Test
   @Tag("extended")
-  void moneyStaysAndTransactionsHaveAnOrder() {
+  void moneyIsConservedAndTransactionsAreSerializable() {
     run(0, FIXED_SEEDS - 1);
   }
 
   @Test
   @Tag("slow")
-  void moneyStaysOverManySeeds() {
+  void moneyIsConservedOverManySeeds() {
     run(FIXED_SEEDS, MANY_SEEDS);
   }
 

@@ -2,9 +2,9 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.message.Request;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.workload.Session;
 import java.util.ArrayList;
@@ -22,14 +22,14 @@ class UnknownTablesTest {
   private static final int REQUESTS = 200;
   private static final long SYSTEM = 1;
   private static final int CLIENTS = 20;
-  private static final int LOOKS_A_SECOND = 100;
+  private static final int REFRESHES_PER_SECOND = 100;
 
   private final OneGroup group = new OneGroup(60 * OneGroup.SECOND);
-  private final List<Request> asked = new ArrayList<>();
+  private final List<Request> requests = new ArrayList<>();
 
   private NodeMessage note(NodeMessage message) {
-    if (message instanceof NodeMessage.Ask(var request) && request.group() == SYSTEM) {
-      asked.add(request);
+    if (message instanceof NodeMessage.ReplicaRequest(var request) && request.group() == SYSTEM) {
+      requests.add(request);
     }
     return message;
   }
@@ -39,60 +39,61 @@ class UnknownTablesTest {
   }
 
   @Test
-  void aFloodOfThemCostsTheCatalogueAlmostNothing() {
+  void burstOfUnknownTablesCausesFewCatalogueReads() {
     group.start();
     for (int i = 0; i < TABLES; i++) {
-      OneGroup.isOk(group.call("CreateTable", Session.creation("tab" + i)));
+      OneGroup.assertOk(group.call("CreateTable", Session.creation("tab" + i)));
     }
     ZonedNode node =
         group.region.nodes().stream()
             .filter(each -> each != group.region.leader(SYSTEM))
             .findFirst()
             .orElseThrow();
-    group.pass(2 * OneGroup.SECOND);
+    group.advance(2 * OneGroup.SECOND);
     group.region.whenReceived(this::note);
-    List<Answer> answers = new ArrayList<>();
+    List<ClientResponse> responses = new ArrayList<>();
     for (int i = 0; i < REQUESTS; i++) {
-      group.region.call(node, "DescribeTable", described("none" + i), answers::add);
+      group.region.call(node, "DescribeTable", described("none" + i), responses::add);
     }
-    group.await(() -> answers.size() == REQUESTS);
-    assertThat(answers).allMatch(answer -> answer.error().equals("ResourceNotFoundException"));
-    assertThat(asked).noneMatch(Request.ReadPage.class::isInstance);
-    assertThat(asked).hasSizeLessThan(10);
+    group.await(() -> responses.size() == REQUESTS);
+    assertThat(responses)
+        .allMatch(response -> response.error().equals("ResourceNotFoundException"));
+    assertThat(requests).noneMatch(Request.ReadPage.class::isInstance);
+    assertThat(requests).hasSizeLessThan(10);
 
     // A table just created through another node must still be found.
-    OneGroup.isOk(group.call("CreateTable", Session.creation("last")));
-    OneGroup.isOk(group.call(node, "DescribeTable", described("last")));
+    OneGroup.assertOk(group.call("CreateTable", Session.creation("last")));
+    OneGroup.assertOk(group.call(node, "DescribeTable", described("last")));
   }
 
   /// A sustained flood causes only a bounded number of catalogue refreshes per second.
   @Test
-  void aLastingFloodCostsTheCatalogueNoMore() {
+  void sustainedFloodIsRateLimited() {
     group.start();
     ZonedNode node =
         group.region.nodes().stream()
             .filter(each -> each != group.region.leader(SYSTEM))
             .findFirst()
             .orElseThrow();
-    group.pass(2 * OneGroup.SECOND);
+    group.advance(2 * OneGroup.SECOND);
     group.region.whenReceived(this::note);
-    int[] answers = new int[1];
+    int[] responses = new int[1];
     for (int client = 0; client < CLIENTS; client++) {
-      flood(node, answers);
+      flood(node, responses);
     }
-    group.pass(OneGroup.SECOND);
-    assertThat(answers[0]).isGreaterThan(3 * LOOKS_A_SECOND);
-    assertThat(asked).hasSizeLessThanOrEqualTo(LOOKS_A_SECOND + 10);
+    group.advance(OneGroup.SECOND);
+    assertThat(responses[0]).isGreaterThan(3 * REFRESHES_PER_SECOND);
+    assertThat(requests).hasSizeLessThanOrEqualTo(REFRESHES_PER_SECOND + 10);
   }
 
-  private void flood(ZonedNode node, int[] answers) {
+  private void flood(ZonedNode node, int[] responses) {
     group.region.call(
         node,
         "DescribeTable",
         described("none"),
         _ -> {
-          answers[0]++;
-          flood(node, answers);
+          responses[0]++;
+          flood(node, responses);
         });
   }
 }

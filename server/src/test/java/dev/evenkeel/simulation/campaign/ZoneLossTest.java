@@ -2,13 +2,13 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.paxos.Configuration;
-import dev.evenkeel.replica.StorageReplica;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("extended")
 class ZoneLossTest {
   private static final long LIMIT = 60 * OneGroup.SECOND;
-  private static final long AWAY = 3 * OneGroup.SECOND;
+  private static final long OUTAGE = 3 * OneGroup.SECOND;
   private static final long HOURS = 3_600 * OneGroup.SECOND;
   private static final int ITEMS = 20;
 
@@ -69,30 +69,30 @@ class ZoneLossTest {
   }
 
   private boolean areSpread() {
-    return group.agreement.isAtRest()
+    return group.agreement.isQuiescent()
         && configurations().stream().allMatch(each -> zones(each) == each.members().size());
   }
 
   @Test
-  void writesGoOnWhenTheZoneIsLostThatStoodInForAnother() {
+  void writesContinueAfterLosingAZoneThatCoveredForAnother() {
     loseZoneAfterRepair();
   }
 
   private void loseZoneAfterRepair() {
     group.start();
-    group.pass(OneGroup.SECOND);
+    group.advance(OneGroup.SECOND);
     for (int i = 0; i < ITEMS; i++) {
-      OneGroup.isOk(group.put(node(2), i));
+      OneGroup.assertOk(group.put(node(2), i));
     }
-    node(3).losePower(CrashLoss.NOTHING, AWAY);
+    node(3).losePower(CrashLoss.NOTHING, OUTAGE);
     group.await(() -> configurations().stream().anyMatch(each -> zones(each) == 2));
     group.await(this::areSpread);
     group.agreement.check();
 
     node(1).losePower(CrashLoss.NOTHING, HOURS);
     node(4).losePower(CrashLoss.NOTHING, HOURS);
-    group.pass(10 * ZonedRegion.leaseNanos());
-    Answer written = group.put(node(2), ITEMS);
+    group.advance(10 * ZonedRegion.leaseNanos());
+    ClientResponse written = group.put(node(2), ITEMS);
     assertThat(written.isOk()).as("a write without zone a: " + written).isTrue();
     for (int i = 0; i <= ITEMS; i++) {
       assertThat(group.get(node(3), i).body()).contains("\"" + i + "\"");
@@ -102,9 +102,9 @@ class ZoneLossTest {
   /// The replaced member stays reachable throughout, and keeps its copy until the new replica is
   /// complete.
   @Test
-  void theMemberThatGaveWayForgetsWhatItHad() {
+  void replacedMemberDeletesItsReplica() {
     group.start();
-    node(3).losePower(CrashLoss.NOTHING, AWAY);
+    node(3).losePower(CrashLoss.NOTHING, OUTAGE);
     group.await(() -> configurations().stream().anyMatch(each -> zones(each) == 2));
     group.await(this::areSpread);
     group.await(() -> {

@@ -1,6 +1,7 @@
 package dev.evenkeel.simulation.campaign;
 
 import dev.evenkeel.node.TestPartitions;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -21,7 +22,6 @@ import dev.evenkeel.simulation.workload.Session;
 import dev.evenkeel.simulation.workload.Splits;
 import dev.evenkeel.simulation.workload.StreamFollower;
 import dev.evenkeel.simulation.workload.Workload;
-import dev.evenkeel.telemetry.Telemetry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +54,7 @@ final class ZonedScenario {
   /// a follower for each pair of partitions, and the nodes together exceed the test's heap.
   private static final long MANY_SPLITS_MEAN_NANOS = 600 * MILLI;
 
-  private static final int STEPS_BETWEEN_LOOKS = 50;
+  private static final int STEPS_BETWEEN_CHECKS = 50;
 
   /// How long the region may take to recover after the faults end. A graceful shutdown waits for
   /// in-flight requests, and a split request can take up to 30 seconds.
@@ -88,17 +88,22 @@ final class ZonedScenario {
   private String stage = "start";
 
   /// The names of the injected faults.
-  private Set<String> begun = Set.of();
+  private Set<String> activeFaults = Set.of();
 
   /// The summary of a run.
   ///
   /// @param traceHash a hash of all events
-  /// @param lives the total number of node starts
-  /// @param answers the number of responses that clients received
+  /// @param incarnations the total number of node starts
+  /// @param responses the number of responses that clients received
   /// @param histories the number of histories checked
   /// @param virtualNanos the simulated duration
   record Result(
-      long traceHash, long steps, int lives, long answers, long histories, long virtualNanos) {}
+      long traceHash,
+      long steps,
+      int incarnations,
+      long responses,
+      long histories,
+      long virtualNanos) {}
 
   private ZonedScenario(long seed, int splits, RegionFaults faults, Telemetry telemetry) {
     this.splits = splits;
@@ -110,7 +115,7 @@ final class ZonedScenario {
     int padding = random.nextInt(3) == 0 ? 60_000 : 1_000;
     int nodes = random.nextInt(3) == 0 ? 4 + random.nextInt(2) : 3;
     this.region = new ZonedRegion(simulator, nodes, ZonedRegion.LOG, telemetry);
-    region.partitions(TestPartitions.drawn(simulator.stream("partitions")));
+    region.partitions(TestPartitions.pick(simulator.stream("partitions")));
     this.histories = new Histories(region);
     this.session = new Session(region, histories, padding, quiet);
     this.follower = new StreamFollower(session, region.machines());
@@ -151,22 +156,22 @@ final class ZonedScenario {
                   seed,
                   faults.arguments(),
                   scenario.simulator.tail()),
-          scenario.strikes(),
+          scenario.faultSchedule(),
           e);
     }
   }
 
   /// Returns the fault schedule up to the current time.
-  private Shrinking.Strikes strikes() {
-    return new Shrinking.Strikes(
-        begun, Math.min(simulator.nowNanos() / MILLI + 1, faults.untilMillis()));
+  private Shrinking.FaultSchedule faultSchedule() {
+    return new Shrinking.FaultSchedule(
+        activeFaults, Math.min(simulator.nowNanos() / MILLI + 1, faults.untilMillis()));
   }
 
   private Result run() {
     region.start();
     createTables();
-    hold(new OneLeaseHolder(region));
-    hold(new ReplicasGoForward(region));
+    enforce(new OneLeaseHolder(region));
+    enforce(new ReplicasGoForward(region));
     int clients = 1 + random.nextInt(3);
     Splits splitting = splitting();
     List<Workload> workloads = new ArrayList<>(workloads(clients));
@@ -175,7 +180,7 @@ final class ZonedScenario {
     follower.start();
     stage = "faults";
     if (!quiet) {
-      begun = faults.begin(region, random, splits == 0 ? 0 : MANY_SPLITS_MEAN_NANOS);
+      activeFaults = faults.begin(region, random, splits == 0 ? 0 : MANY_SPLITS_MEAN_NANOS);
     }
     long end = simulator.nowNanos() + 2 * SECOND + random.nextLong(6 * SECOND);
     simulator.runUntil(
@@ -185,8 +190,8 @@ final class ZonedScenario {
     return new Result(
         simulator.traceHash(),
         simulator.steps(),
-        region.lives(),
-        session.answers(),
+        region.incarnations(),
+        session.responses(),
         histories.checked(),
         simulator.nowNanos());
   }
@@ -197,9 +202,9 @@ final class ZonedScenario {
         Session.TABLE,
         splits > 0
             ? Session.indexedCreation(Session.TABLE)
-            : Session.followedCreation(Session.TABLE));
+            : Session.streamedCreation(Session.TABLE));
     boolean[] expires = new boolean[1];
-    region.call(first(), "UpdateTimeToLive", EXPIRY, answer -> expires[0] = answer.isOk());
+    region.call(first(), "UpdateTimeToLive", EXPIRY, response -> expires[0] = response.isOk());
     await("the table's items expire", () -> expires[0]);
     if (indexed) {
       create(IndexedItems.TABLE, IndexedItems.creation());
@@ -226,8 +231,8 @@ final class ZonedScenario {
         node,
         "DescribeTable",
         "{\"TableName\":\"" + table + "\"}",
-        answer -> {
-          active[0] = answer.body().contains("\"TableStatus\":\"ACTIVE\"");
+        response -> {
+          active[0] = response.body().contains("\"TableStatus\":\"ACTIVE\"");
           if (!active[0]) {
             awaitActive(node, table, active);
           }
@@ -235,8 +240,8 @@ final class ZonedScenario {
   }
 
   /// Checks an invariant after every step, or less often in runs with hundreds of partitions.
-  private void hold(Invariant invariant) {
-    int every = splits == 0 ? 1 : STEPS_BETWEEN_LOOKS;
+  private void enforce(Invariant invariant) {
+    int every = splits == 0 ? 1 : STEPS_BETWEEN_CHECKS;
     long[] steps = new long[1];
     simulator.afterEachStep(() -> {
       if (steps[0]++ % every == 0) {
@@ -283,19 +288,19 @@ final class ZonedScenario {
   private void heal(List<Workload> workloads) {
     region.heal();
     await("all nodes serve", region::serves);
-    long answered = session.answers() + 100;
-    await("clients are answered", () -> session.answers() >= answered);
+    long target = session.responses() + 100;
+    await("clients are answered", () -> session.responses() >= target);
     session.stop();
     await("requests end", () -> region.inFlight() == 0);
     workloads.forEach(Workload::finish);
     ReplicasAgree agreement = new ReplicasAgree(region);
-    rest(agreement);
+    awaitQuiescence(agreement);
     matchIndexes();
-    rest(agreement);
+    awaitQuiescence(agreement);
     agreement.check();
     region.nodes().forEach(node -> node.machine().kill());
     await("all nodes serve again", region::serves);
-    rest(agreement);
+    awaitQuiescence(agreement);
     matchIndexes();
     agreement.check();
     checkStream();
@@ -323,13 +328,13 @@ final class ZonedScenario {
     region.call(
         "Scan",
         body,
-        answer -> {
-          if (!answer.isOk()) {
+        response -> {
+          if (!response.isOk()) {
             scan(from, items, done);
             return;
           }
-          items.addAll(StreamFollower.objects(answer.body()));
-          Matcher next = LAST_KEY.matcher(answer.body());
+          items.addAll(StreamFollower.objects(response.body()));
+          Matcher next = LAST_KEY.matcher(response.body());
           if (next.find()) {
             scan(",\"ExclusiveStartKey\":" + next.group(1), items, done);
           } else {
@@ -338,7 +343,7 @@ final class ZonedScenario {
         });
   }
 
-  private void rest(ReplicasAgree agreement) {
+  private void awaitQuiescence(ReplicasAgree agreement) {
     await("rest", agreement::problem, RECOVERY_NANOS_MAX);
   }
 
@@ -357,8 +362,8 @@ final class ZonedScenario {
     region.call(
         "DescribeTable",
         "{\"TableName\":\"" + (indexed ? IndexedItems.TABLE : Session.TABLE) + "\"}",
-        answer -> {
-          active[0] = answer.isOk() && !answer.body().contains("\"IndexStatus\":\"CREATING\"");
+        response -> {
+          active[0] = response.isOk() && !response.body().contains("\"IndexStatus\":\"CREATING\"");
           if (!active[0]) {
             awaitIndexes(active);
           }

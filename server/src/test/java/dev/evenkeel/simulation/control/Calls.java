@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.control;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -20,7 +20,7 @@ final class Calls {
   static final long SECOND = 1_000 * MILLI;
 
   /// The timeout for anything that the region should be able to do.
-  static final long PATIENCE = 60 * SECOND;
+  static final long TIMEOUT = 60 * SECOND;
 
   /// Part of the error message that a request handler returns for an unexpected exception.
   private static final String UNEXPECTED = "because of an unknown error";
@@ -60,7 +60,7 @@ final class Calls {
   }
 
   /// Returns every value of a string member, at any depth.
-  static List<String> members(Answer response, String name) {
+  static List<String> members(ClientResponse response, String name) {
     return Pattern.compile('"' + name + "\":\"([^\"]*)\"")
         .matcher(response.body())
         .results()
@@ -69,7 +69,7 @@ final class Calls {
   }
 
   /// Returns the first value of [#members], or an empty string if there is none.
-  static String member(Answer response, String name) {
+  static String member(ClientResponse response, String name) {
     return members(response, name).stream().findFirst().orElse("");
   }
 
@@ -79,7 +79,7 @@ final class Calls {
     return serving.isEmpty() ? region.any(random) : serving.get(random.nextInt(serving.size()));
   }
 
-  void send(ZonedNode process, String operation, String body, Consumer<Answer> reply) {
+  void send(ZonedNode process, String operation, String body, Consumer<ClientResponse> reply) {
     operations.add(operation);
     region.call(
         process,
@@ -94,33 +94,36 @@ final class Calls {
   }
 
   /// Sends one request and runs the simulation until the response arrives.
-  Answer once(ZonedNode process, String operation, String body) {
-    Answer[] response = new Answer[1];
+  ClientResponse once(ZonedNode process, String operation, String body) {
+    ClientResponse[] response = new ClientResponse[1];
     send(process, operation, body, received -> response[0] = received);
     await(operation + " responds", () -> response[0] != null);
     return response[0];
   }
 
   /// Retries on random processes until the request succeeds.
-  Answer ok(String operation, String body) {
-    return until(operation, body, Answer::isOk);
+  ClientResponse ok(String operation, String body) {
+    return until(operation, body, ClientResponse::isOk);
   }
 
   /// Like [#ok], but also accepts an error that indicates an earlier attempt succeeded.
-  Answer okOr(String error, String operation, String body) {
+  ClientResponse okOr(String error, String operation, String body) {
     return until(operation, body, response -> response.isOk() || response.error().equals(error));
   }
 
   /// Retries on random processes until the response satisfies the predicate.
-  Answer until(String operation, String body, Predicate<Answer> wanted) {
+  ClientResponse until(String operation, String body, Predicate<ClientResponse> wanted) {
     return until(this::anyProcess, operation, body, wanted);
   }
 
-  Answer until(
-      Supplier<ZonedNode> process, String operation, String body, Predicate<Answer> wanted) {
-    long deadline = simulator.nowNanos() + PATIENCE;
+  ClientResponse until(
+      Supplier<ZonedNode> process,
+      String operation,
+      String body,
+      Predicate<ClientResponse> wanted) {
+    long deadline = simulator.nowNanos() + TIMEOUT;
     for (long delay = 10 * MILLI; ; delay = Math.min(2 * delay, SECOND / 2)) {
-      Answer response = once(process.get(), operation, body);
+      ClientResponse response = once(process.get(), operation, body);
       if (wanted.test(response)) {
         return response;
       }
@@ -154,7 +157,7 @@ final class Calls {
   }
 
   void await(String what, BooleanSupplier condition) {
-    long deadline = simulator.nowNanos() + PATIENCE;
+    long deadline = simulator.nowNanos() + TIMEOUT;
     simulator.runUntil(
         () -> {
           if (simulator.nowNanos() > deadline) {
@@ -162,7 +165,7 @@ final class Calls {
           }
           return condition.getAsBoolean();
         },
-        2 * PATIENCE);
+        2 * TIMEOUT);
   }
 
   void sleep(long nanos) {

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.control;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.invariant.TableHistory;
 import dev.evenkeel.simulation.invariant.TableHistory.Step;
@@ -107,7 +107,7 @@ final class ContestedTables {
     }
   }
 
-  private static boolean isSettled(Answer response) {
+  private static boolean isSettled(ClientResponse response) {
     return response.isOk() && !response.body().matches(".*Status\":\"(CREAT|UPDAT|DELET)ING\".*");
   }
 }

@@ -1,9 +1,9 @@
 package dev.evenkeel.simulation.control;
 
+import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.wal.LogOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +87,7 @@ public final class ControlPlaneScenario {
     witness.create();
     Operator operator = new Operator(calls, witness);
     ContestedTables tables = new ContestedTables(calls);
-    region.strike("router lags", Calls.SECOND, this::delayRouter);
+    region.injectRepeatedly("router lags", Calls.SECOND, this::delayRouter);
     for (int round = 0; round < ROUNDS; round++) {
       routersLag = true;
       tables.start();

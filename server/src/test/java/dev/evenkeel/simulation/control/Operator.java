@@ -2,12 +2,12 @@ package dev.evenkeel.simulation.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.message.HealthVerdict;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -66,21 +66,21 @@ final class Operator {
 
   /// Fills a node's store. The node notices only when a write fails.
   private void fillStore(ZonedNode node) {
-    node.machine().store().refuses(1);
-    long until = calls.simulator.nowNanos() + FAULT_NANOS;
-    calls.await("a write fails", () -> isStalled(node) || calls.simulator.nowNanos() > until);
-    while (isStalled(node) && calls.simulator.nowNanos() < until) {
+    node.machine().store().writeFailures(1);
+    long deadline = calls.simulator.nowNanos() + FAULT_NANOS;
+    calls.await("a write fails", () -> isStalled(node) || calls.simulator.nowNanos() > deadline);
+    while (isStalled(node) && calls.simulator.nowNanos() < deadline) {
       HealthVerdict verdict = verdict();
       if (verdict.state() == HealthVerdict.State.HEALTHY && isStalled(node)) {
         loseZone(verdict);
       }
     }
-    node.machine().store().refuses(0);
+    node.machine().store().writeFailures(0);
   }
 
   private static boolean isStalled(ZonedNode node) {
     StorageNode storage = node.storage();
-    return storage != null && storage.peers().standing(storage.self()).disks().stalled();
+    return storage != null && storage.peers().status(storage.self()).disks().stalled();
   }
 
   private void restartWhenSafe(ZonedNode node) {
@@ -117,7 +117,7 @@ final class Operator {
   /// Tries to move leadership and replicas. The region may reject any of these requests, for
   /// example if no node has space for the replica.
   private void moveAround(ZonedNode node) {
-    Answer partitions = calls.ok("ListPartitions", Calls.named(Witness.TABLE));
+    ClientResponse partitions = calls.ok("ListPartitions", Calls.named(Witness.TABLE));
     String partition = Calls.member(partitions, "partition");
     int other = anyNode().number();
     tryOnce("TransferPartition", "{'Partition':'%s','To':%d}".formatted(partition, other));
@@ -148,7 +148,7 @@ final class Operator {
   }
 
   HealthVerdict awaitHealthy() {
-    long deadline = calls.simulator.nowNanos() + 2 * Calls.PATIENCE;
+    long deadline = calls.simulator.nowNanos() + 2 * Calls.TIMEOUT;
     while (true) {
       HealthVerdict verdict = verdict();
       if (verdict.state() == HealthVerdict.State.HEALTHY) {

@@ -1,8 +1,8 @@
 package dev.evenkeel.simulation.control;
 
-import dev.evenkeel.environment.Network;
-import dev.evenkeel.model.Limits;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.platform.environment.Network;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +88,8 @@ final class SizeLimits {
     restarted.machine().kill();
     for (ZonedNode process : List.of(lagging, restarted)) {
       for (int i = 0; i < count; i++) {
-        calls.until(() -> process, "DescribeTimeToLive", Calls.named("tagged-" + i), Answer::isOk);
+        calls.until(
+            () -> process, "DescribeTimeToLive", Calls.named("tagged-" + i), ClientResponse::isOk);
       }
     }
   }

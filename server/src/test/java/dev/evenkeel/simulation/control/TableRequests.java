@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.control;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.invariant.TableHistory.Step;
 import java.util.HashMap;
@@ -147,7 +147,7 @@ final class TableRequests {
   }
 
   /// Returns the condition that a rejection implies about the table, or null if it implies nothing.
-  static @Nullable Step rejection(String operation, Answer response) {
+  static @Nullable Step rejection(String operation, ClientResponse response) {
     String message = response.body();
     if (response.error().matches("(Resource|Table)NotFoundException")) {
       // A table that is still being created also rejects PutItem as not found.
@@ -232,7 +232,7 @@ final class TableRequests {
     return all.get(random.nextInt(all.size()));
   }
 
-  void received(Request request, Answer response) {
+  void received(Request request, ClientResponse response) {
     if (request.operation.equals("CreateBackup") && response.isOk()) {
       backup = Calls.member(response, "BackupArn");
     }
@@ -244,20 +244,20 @@ final class TableRequests {
 
   /// Reads the table through one process.
   Map<String, String> observe(Calls calls, ZonedNode process) {
-    BiFunction<String, String, Answer> read =
+    BiFunction<String, String, ClientResponse> read =
         (operation, body) ->
             calls.until(
                 () -> process,
                 operation,
                 body,
                 response -> response.isOk() || response.error().endsWith("NotFoundException"));
-    Answer description = read.apply("DescribeTable", Calls.named(name));
+    ClientResponse description = read.apply("DescribeTable", Calls.named(name));
     Map<String, String> table = new HashMap<>();
     if (!description.isOk()) {
       return table;
     }
     String resource = "{'ResourceArn':'%s'}".formatted(arn);
-    Answer tags = read.apply("ListTagsOfResource", resource);
+    ClientResponse tags = read.apply("ListTagsOfResource", resource);
     List<String> keys = Calls.members(tags, "Key");
     for (int i = 0; i < keys.size(); i++) {
       table.put(keys.get(i), Calls.members(tags, "Value").get(i));
@@ -268,7 +268,7 @@ final class TableRequests {
     if (read.apply("DescribeTimeToLive", Calls.named(name)).body().contains("\"ENABL")) {
       table.put(TTL, ON);
     }
-    Answer backups = read.apply("DescribeContinuousBackups", Calls.named(name));
+    ClientResponse backups = read.apply("DescribeContinuousBackups", Calls.named(name));
     if (Calls.member(backups, "PointInTimeRecoveryStatus").equals("ENABLED")) {
       table.put(RECOVERY, ON);
     }

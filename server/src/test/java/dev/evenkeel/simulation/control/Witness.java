@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,7 +108,7 @@ final class Witness {
               .formatted(arn, shard);
       String iterator = Calls.member(calls.ok("GetShardIterator", request), "ShardIterator");
       while (!iterator.isEmpty()) {
-        Answer page = calls.ok("GetRecords", "{'ShardIterator':'%s'}".formatted(iterator));
+        ClientResponse page = calls.ok("GetRecords", "{'ShardIterator':'%s'}".formatted(iterator));
         found.addAll(page.strings("p"));
         iterator = page.strings("p").isEmpty() ? "" : Calls.member(page, "NextShardIterator");
       }
@@ -118,7 +118,7 @@ final class Witness {
 
   /// Backs up and restores the table, reusing the same names each time.
   void checkBackup() {
-    Answer created =
+    ClientResponse created =
         calls.ok("CreateBackup", "{'TableName':'%s','BackupName':'reused'}".formatted(TABLE));
     String arn = Calls.member(created, "BackupArn");
     String backup = "{'BackupArn':'%s'}".formatted(arn);

@@ -8,7 +8,7 @@ public final class BrokenConnections implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("broken connections");
-    region.strike(
+    region.injectRepeatedly(
         "connections break",
         meanNanos,
         () -> {

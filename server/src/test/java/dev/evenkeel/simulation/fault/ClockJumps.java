@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.simulation.Site;
+import dev.evenkeel.simulation.FaultTarget;
 import java.util.random.RandomGenerator;
 
 /// Moves a node's wall clock by up to a day in either direction.
@@ -8,9 +8,9 @@ public final class ClockJumps implements Fault {
   private static final long DAY_MICROS = 86_400_000_000L;
 
   @Override
-  public void begin(Site site, long meanNanos) {
+  public void begin(FaultTarget site, long meanNanos) {
     RandomGenerator random = site.simulator().stream("clock jumps");
-    site.strike(
+    site.injectRepeatedly(
         "clock jump",
         meanNanos,
         () -> {

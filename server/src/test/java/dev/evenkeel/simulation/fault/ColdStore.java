@@ -1,24 +1,24 @@
 package dev.evenkeel.simulation.fault;
 
 import dev.evenkeel.node.Database;
+import dev.evenkeel.simulation.FaultTarget;
 import dev.evenkeel.simulation.SimulatedNode;
-import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
 /// Makes some of a store's lookups go to disk, and occasionally makes those reads fail.
 public final class ColdStore implements Fault {
-  private static final double FAILURE_CHANCE = 0.02;
+  private static final double FAILURE_PROBABILITY = 0.02;
 
   @Override
-  public void begin(Site site, long meanNanos) {
+  public void begin(FaultTarget site, long meanNanos) {
     RandomGenerator random = site.simulator().stream("cold store");
-    site.strike(
+    site.injectRepeatedly(
         "cold store",
         meanNanos,
         () -> {
           SimulatedNode<Database> node = site.victim(random);
           node.store().cold(random.nextDouble());
-          node.store().readFailures(random.nextInt(4) == 0 ? FAILURE_CHANCE : 0);
+          node.store().readFailures(random.nextInt(4) == 0 ? FAILURE_PROBABILITY : 0);
           site.hit("simulation.cold-store");
         });
   }

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.simulation.Site;
+import dev.evenkeel.simulation.FaultTarget;
 import java.util.random.RandomGenerator;
 
 /// Repeatedly cuts a node's power during recovery, at a random disk operation.
@@ -10,9 +10,9 @@ public final class CrashLoops implements Fault {
   private boolean looping;
 
   @Override
-  public void begin(Site site, long meanNanos) {
+  public void begin(FaultTarget site, long meanNanos) {
     RandomGenerator random = site.simulator().stream("crash loops");
-    site.strike("crash loop", meanNanos, () -> looping = true);
+    site.injectRepeatedly("crash loop", meanNanos, () -> looping = true);
     site.beforeStart(node -> {
       if (looping) {
         node.disk().faults().powerLossAtOperation(1 + random.nextInt(OPERATIONS_MAX));

@@ -3,9 +3,9 @@ package dev.evenkeel.simulation.fault;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.simulation.FaultTarget;
 import dev.evenkeel.simulation.Region;
 import dev.evenkeel.simulation.SimulatedDisk;
-import dev.evenkeel.simulation.Site;
 import java.io.FileNotFoundException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -19,23 +19,23 @@ public final class DamagedLog implements Fault {
   private static final int MARKER_LENGTH = 12;
 
   private final Region region;
-  private boolean struck;
+  private boolean injected;
 
   /// @param region a single-node region, since only there is the log irreplaceable
   public DamagedLog(Region region) {
     this.region = region;
   }
 
-  private record Place(String file, int offset) {}
+  private record Location(String file, int offset) {}
 
   @Override
-  public void begin(Site site, long meanNanos) {
+  public void begin(FaultTarget site, long meanNanos) {
     RandomGenerator random = region.simulator().stream("damaged log");
-    region.strike(
+    region.injectRepeatedly(
         "log damaged",
         3 * meanNanos,
         () -> {
-          if (!struck && region.node().service() != null) {
+          if (!injected && region.node().service() != null) {
             damage(random);
           }
         });
@@ -49,11 +49,11 @@ public final class DamagedLog implements Fault {
       return;
     }
     String marker = candidates.get(random.nextInt(candidates.size()));
-    Place place = onlyPlace(region.node().disk(), marker);
-    if (place == null) {
+    Location location = locate(region.node().disk(), marker);
+    if (location == null) {
       return;
     }
-    struck = true;
+    injected = true;
     region.damaged(old ? Region.Damage.OLD : Region.Damage.LAST);
     region.hit(old ? "simulation.old-record-damaged" : "simulation.last-record-damaged");
     region.node().loss(random.nextBoolean() ? CrashLoss.EVERYTHING : CrashLoss.NOTHING);
@@ -62,7 +62,7 @@ public final class DamagedLog implements Fault {
       region
           .node()
           .disk()
-          .flip(place.file, place.offset + random.nextInt(MARKER_LENGTH), random.nextInt(8));
+          .flip(location.file, location.offset + random.nextInt(MARKER_LENGTH), random.nextInt(8));
     } catch (FileNotFoundException e) {
       throw new UncheckedIOException(e);
     }
@@ -70,8 +70,8 @@ public final class DamagedLog implements Fault {
 
   /// Returns the marker's location in the log, or null unless it occurs in exactly one file and
   /// that file is in use.
-  private static @Nullable Place onlyPlace(SimulatedDisk disk, String marker) {
-    List<Place> places = new ArrayList<>();
+  private static @Nullable Location locate(SimulatedDisk disk, String marker) {
+    List<Location> locations = new ArrayList<>();
     for (String file : disk.files()) {
       String text;
       try {
@@ -80,10 +80,10 @@ public final class DamagedLog implements Fault {
         throw new UncheckedIOException(e);
       }
       for (int at = text.indexOf(marker); at >= 0; at = text.indexOf(marker, at + 1)) {
-        places.add(new Place(file, at));
+        locations.add(new Location(file, at));
       }
     }
-    boolean one = places.stream().map(Place::file).distinct().count() == 1;
-    return one && !places.getFirst().file.contains("spare") ? places.getFirst() : null;
+    boolean one = locations.stream().map(Location::file).distinct().count() == 1;
+    return one && !locations.getFirst().file.contains("spare") ? locations.getFirst() : null;
   }
 }

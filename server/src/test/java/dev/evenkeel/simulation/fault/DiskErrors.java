@@ -2,8 +2,8 @@ package dev.evenkeel.simulation.fault;
 
 import dev.evenkeel.node.Database;
 import dev.evenkeel.simulation.DiskFaults.Operation;
+import dev.evenkeel.simulation.FaultTarget;
 import dev.evenkeel.simulation.SimulatedNode;
-import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
 /// Makes a disk operation fail. The node may lose its log as a result, so it is then restarted as
@@ -12,9 +12,9 @@ public final class DiskErrors implements Fault {
   private static final long UNTIL_RESTART_NANOS_MAX = 200_000_000;
 
   @Override
-  public void begin(Site site, long meanNanos) {
+  public void begin(FaultTarget site, long meanNanos) {
     RandomGenerator random = site.simulator().stream("disk errors");
-    site.strike(
+    site.injectRepeatedly(
         "disk error",
         meanNanos,
         () -> {
@@ -24,20 +24,20 @@ public final class DiskErrors implements Fault {
             Operation operation = operations[random.nextInt(operations.length)];
             node.disk().faults().failNext(operation);
             site.hit("simulation.failing-" + operation);
-            int life = node.lives();
+            int incarnation = node.incarnations();
             boolean machine = random.nextBoolean();
             site.simulator()
                 .after(
                     random.nextLong(UNTIL_RESTART_NANOS_MAX),
                     "operator restarts",
-                    () -> restart(node, life, machine));
+                    () -> restart(node, incarnation, machine));
           }
         });
   }
 
-  private static void restart(SimulatedNode<?> node, int life, boolean machine) {
-    node.disk().faults().forgive();
-    if (node.isUp() && node.lives() == life) {
+  private static void restart(SimulatedNode<?> node, int incarnation, boolean machine) {
+    node.disk().faults().cancelScheduledFailures();
+    if (node.isUp() && node.incarnations() == incarnation) {
       if (machine) {
         node.crash();
       } else {

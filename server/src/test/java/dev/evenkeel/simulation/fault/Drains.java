@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.routing.Zones;
+import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -12,13 +12,13 @@ public final class Drains implements RegionFault {
     RandomGenerator random = region.simulator().stream("drains");
     Zones zones = region.zones();
     List<Integer> nodes = List.copyOf(zones.zones().keySet());
-    region.strike(
+    region.injectRepeatedly(
         "drain",
         meanNanos,
         () -> {
           int node = nodes.get(random.nextInt(nodes.size()));
-          boolean isLeaving = zones.said().leaving().contains(node);
-          zones.learn(zones.said().leaving(node, !isLeaving));
+          boolean isLeaving = zones.published().leaving().contains(node);
+          zones.learn(zones.published().leaving(node, !isLeaving));
           region.hit("simulation.node-drained");
         });
   }

@@ -1,16 +1,16 @@
 package dev.evenkeel.simulation.fault;
 
 import dev.evenkeel.node.Database;
+import dev.evenkeel.simulation.FaultTarget;
 import dev.evenkeel.simulation.SimulatedNode;
-import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
 /// Kills a process. Its unsynced writes remain in the machine's page cache.
 public final class Kills implements Fault {
   @Override
-  public void begin(Site site, long meanNanos) {
+  public void begin(FaultTarget site, long meanNanos) {
     RandomGenerator random = site.simulator().stream("kills");
-    site.strike(
+    site.injectRepeatedly(
         "kill",
         meanNanos,
         () -> {

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.message.NodeMessage;
+import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import java.util.random.RandomGenerator;
@@ -15,32 +15,32 @@ public final class LostDisk implements RegionFault {
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("lost disk");
     ReplicasAgree agreement = new ReplicasAgree(region);
-    region.strike(
+    region.injectRepeatedly(
         "disk lost",
         meanNanos,
         () -> {
-          if (agreement.isWhole()) {
+          if (agreement.isFullyReplicated()) {
             region.any(random).loseDisk();
             region.hit("simulation.disk-lost");
           }
         });
     RandomGenerator damage = region.simulator().stream("damaged pieces");
     region.whenReceived(message -> {
-      if (message instanceof NodeMessage.Piece piece
-          && piece.pairs().length > 0
+      if (message instanceof NodeMessage.SnapshotChunk chunk
+          && chunk.pairs().length > 0
           && damage.nextInt(DAMAGED_ONE_IN) == 0) {
         region.hit("simulation.piece-damaged");
-        return damaged(piece);
+        return damaged(chunk);
       }
       return message;
     });
   }
 
   /// Returns a copy of the chunk with its last byte changed.
-  public static NodeMessage.Piece damaged(NodeMessage.Piece piece) {
-    byte[] pairs = piece.pairs().clone();
+  public static NodeMessage.SnapshotChunk damaged(NodeMessage.SnapshotChunk chunk) {
+    byte[] pairs = chunk.pairs().clone();
     pairs[pairs.length - 1] ^= 1;
-    return new NodeMessage.Piece(
-        piece.problem(), piece.applied(), piece.totals(), pairs, piece.next(), piece.checksum());
+    return new NodeMessage.SnapshotChunk(
+        chunk.problem(), chunk.applied(), chunk.totals(), pairs, chunk.next(), chunk.checksum());
   }
 }

@@ -1,11 +1,11 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.message.NodeMessage;
-import dev.evenkeel.paxos.Configuration;
-import dev.evenkeel.paxos.Member;
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -14,16 +14,16 @@ public final class Moves implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("moves");
-    region.strike("move", meanNanos, () -> strike(region, random));
+    region.injectRepeatedly("move", meanNanos, () -> inject(region, random));
   }
 
-  private static void strike(ZonedRegion region, RandomGenerator random) {
-    StorageNode asked = region.any(random).storage();
+  private static void inject(ZonedRegion region, RandomGenerator random) {
+    StorageNode source = region.any(random).storage();
     StorageNode target = region.any(random).storage();
-    if (asked == null || target == null) {
+    if (source == null || target == null) {
       return;
     }
-    List<StorageReplica> led = asked.replicas().stream().filter(StorageReplica::serves).toList();
+    List<StorageReplica> led = source.replicas().stream().filter(StorageReplica::serves).toList();
     if (led.isEmpty()) {
       return;
     }
@@ -38,10 +38,10 @@ public final class Moves implements RegionFault {
                 .filter(member -> region.zones().of(member).equals(zone))
                 .findFirst()
                 .orElse(0L);
-    asked
+    source
         .peers()
-        .ask(
-            asked.self(),
+        .requestMove(
+            source.self(),
             new NodeMessage.Move(replica.group(), configuration.generation(), from, target.self()));
     region.hit("simulation.move-asked-for");
   }

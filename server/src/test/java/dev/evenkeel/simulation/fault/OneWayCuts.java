@@ -11,7 +11,7 @@ public final class OneWayCuts implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("one-way cuts");
-    region.strike(
+    region.injectRepeatedly(
         "cut one way",
         2 * meanNanos,
         () -> {

@@ -16,7 +16,7 @@ public final class PartialCuts implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("partial cuts");
-    region.strike(
+    region.injectRepeatedly(
         "cut two nodes",
         meanNanos,
         () -> {

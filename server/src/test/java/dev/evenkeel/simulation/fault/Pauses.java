@@ -13,7 +13,7 @@ public final class Pauses implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("pauses");
-    region.strike(
+    region.injectRepeatedly(
         "pause",
         meanNanos,
         () -> {

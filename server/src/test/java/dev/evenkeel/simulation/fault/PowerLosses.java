@@ -2,8 +2,8 @@ package dev.evenkeel.simulation.fault;
 
 import dev.evenkeel.node.Database;
 import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.simulation.FaultTarget;
 import dev.evenkeel.simulation.SimulatedNode;
-import dev.evenkeel.simulation.Site;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -14,9 +14,9 @@ public final class PowerLosses implements Fault {
   private static final int OPERATIONS_MAX = 40;
 
   @Override
-  public void begin(Site site, long meanNanos) {
+  public void begin(FaultTarget site, long meanNanos) {
     RandomGenerator random = site.simulator().stream("power losses");
-    site.strike(
+    site.injectRepeatedly(
         "power loss",
         meanNanos,
         () -> {

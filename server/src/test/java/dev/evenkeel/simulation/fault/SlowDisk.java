@@ -1,8 +1,8 @@
 package dev.evenkeel.simulation.fault;
 
 import dev.evenkeel.node.Database;
+import dev.evenkeel.simulation.FaultTarget;
 import dev.evenkeel.simulation.SimulatedNode;
-import dev.evenkeel.simulation.Site;
 import java.util.random.RandomGenerator;
 
 /// Temporarily makes a node's syncs take hundreds of milliseconds.
@@ -10,9 +10,9 @@ public final class SlowDisk implements Fault {
   private static final long SLOW_NANOS_MAX = 1_000_000_000;
 
   @Override
-  public void begin(Site site, long meanNanos) {
+  public void begin(FaultTarget site, long meanNanos) {
     RandomGenerator random = site.simulator().stream("slow disk");
-    site.strike(
+    site.injectRepeatedly(
         "slow disk",
         4 * meanNanos,
         () -> {

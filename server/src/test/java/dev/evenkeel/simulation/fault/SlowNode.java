@@ -11,7 +11,7 @@ public final class SlowNode implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("slow node");
-    region.strike(
+    region.injectRepeatedly(
         "node slow",
         3 * meanNanos,
         () -> {

@@ -1,9 +1,9 @@
 package dev.evenkeel.simulation.fault;
 
+import dev.evenkeel.engine.storage.MemoryItemStore.Writes;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storage.MemoryItemStore.Writes;
 import java.util.random.RandomGenerator;
 
 /// Either stalls a store's writes for a while, or stops them as if a flush had run out of file
@@ -15,7 +15,7 @@ public final class StoreTrouble implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("store trouble");
-    region.strike(
+    region.injectRepeatedly(
         "store trouble",
         meanNanos,
         () -> {
@@ -37,14 +37,14 @@ public final class StoreTrouble implements RegionFault {
   private static void stop(ZonedRegion region, SimulatedNode<Database> node, long nanos) {
     node.store().writes(Writes.STOPPED);
     region.hit("simulation.store-stopped");
-    int life = node.lives();
+    int incarnation = node.incarnations();
     region
         .simulator()
         .after(
             nanos,
             "the store is opened anew",
             () -> {
-              if (node.isUp() && node.lives() == life) {
+              if (node.isUp() && node.incarnations() == incarnation) {
                 node.kill();
               }
             });

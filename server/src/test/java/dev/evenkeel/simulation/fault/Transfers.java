@@ -1,10 +1,10 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.paxos.Member;
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -13,7 +13,7 @@ public final class Transfers implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("transfers");
-    region.strike(
+    region.injectRepeatedly(
         "transfer",
         meanNanos,
         () -> {

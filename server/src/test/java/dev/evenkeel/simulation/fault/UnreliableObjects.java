@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.environment.ObjectStore;
+import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.simulation.Simulator;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// later, including ones that the caller gave up on.
 public final class UnreliableObjects implements ObjectStore {
   private static final double FAILS = 0.03;
-  private static final double LOSES_ANSWER = 0.03;
+  private static final double LOSES_RESPONSE = 0.03;
   private static final double REPEATS = 0.05;
   private static final int REMEMBERED_MAX = 40;
   private static final double SLOW = 0.01;
@@ -23,7 +23,7 @@ public final class UnreliableObjects implements ObjectStore {
 
   private final ObjectStore objects;
   private final Simulator simulator;
-  private final RandomGenerator chance;
+  private final RandomGenerator random;
   private final Deque<Put> remembered = new ArrayDeque<>();
 
   @SuppressWarnings("ArrayRecordComponent")
@@ -32,17 +32,17 @@ public final class UnreliableObjects implements ObjectStore {
   public UnreliableObjects(ObjectStore objects, Simulator simulator) {
     this.objects = objects;
     this.simulator = simulator;
-    this.chance = simulator.stream("object-store");
+    this.random = simulator.stream("object-store");
   }
 
-  private void mayFail(double share) throws IOException {
-    CompletableFuture<Void> there = new CompletableFuture<>();
+  private void mayFail(double probability) throws IOException {
+    CompletableFuture<Void> elapsed = new CompletableFuture<>();
     simulator.after(
-        chance.nextLong(chance.nextDouble() < SLOW ? SLOW_NANOS : USUAL_NANOS),
+        random.nextLong(random.nextDouble() < SLOW ? SLOW_NANOS : USUAL_NANOS),
         "object store",
-        () -> there.complete(null));
-    there.join();
-    if (chance.nextDouble() < share) {
+        () -> elapsed.complete(null));
+    elapsed.join();
+    if (random.nextDouble() < probability) {
       throw new IOException("the object store does not answer");
     }
   }
@@ -54,11 +54,11 @@ public final class UnreliableObjects implements ObjectStore {
     objects.put(name, content);
     if (remembered.size() > REMEMBERED_MAX) {
       Put old = remembered.removeFirst();
-      if (chance.nextDouble() < REPEATS) {
+      if (random.nextDouble() < REPEATS) {
         objects.put(old.name, old.content);
       }
     }
-    mayFail(LOSES_ANSWER);
+    mayFail(LOSES_RESPONSE);
   }
 
   @Override
@@ -68,20 +68,20 @@ public final class UnreliableObjects implements ObjectStore {
   }
 
   @Override
-  public List<String> list(String folder, String after) throws IOException {
+  public List<String> list(String directory, String after) throws IOException {
     mayFail(FAILS);
-    return objects.list(folder, after);
+    return objects.list(directory, after);
   }
 
   @Override
   public void delete(List<String> names) throws IOException {
     objects.delete(names);
-    mayFail(LOSES_ANSWER);
+    mayFail(LOSES_RESPONSE);
   }
 
   @Override
-  public void deleteAll(String folder) throws IOException {
-    objects.deleteAll(folder);
-    mayFail(LOSES_ANSWER);
+  public void deleteAll(String directory) throws IOException {
+    objects.deleteAll(directory);
+    mayFail(LOSES_RESPONSE);
   }
 }

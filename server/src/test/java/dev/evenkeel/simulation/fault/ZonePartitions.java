@@ -10,7 +10,7 @@ public final class ZonePartitions implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("zone partitions");
-    region.strike(
+    region.injectRepeatedly(
         "zone cut off",
         3 * meanNanos,
         () -> {

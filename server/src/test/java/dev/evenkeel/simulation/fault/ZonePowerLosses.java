@@ -23,21 +23,21 @@ public final class ZonePowerLosses implements RegionFault {
   @Override
   public void begin(ZonedRegion region, long meanNanos) {
     RandomGenerator random = region.simulator().stream("zone power losses");
-    region.strike(
+    region.injectRepeatedly(
         "zone loses power",
         3 * meanNanos,
         () -> {
           int count = ZONES[random.nextInt(ZONES.length)];
           List<String> zones = new ArrayList<>(new TreeSet<>(region.zones().zones().values()));
           Collections.shuffle(zones, Random.from(random));
-          Set<String> dark = Set.copyOf(zones.subList(0, Math.min(count, zones.size())));
+          Set<String> affected = Set.copyOf(zones.subList(0, Math.min(count, zones.size())));
           CrashLoss loss = LOSSES.get(random.nextInt(LOSSES.size()));
           for (ZonedNode node : region.nodes()) {
-            if (dark.contains(region.zones().of(node.number()))) {
+            if (affected.contains(region.zones().of(node.number()))) {
               node.losePower(loss, random.nextLong(OFF_NANOS_MAX));
             }
           }
-          boolean isAll = dark.size() == zones.size();
+          boolean isAll = affected.size() == zones.size();
           region.hit(isAll ? "simulation.region-lost-power" : "simulation.zone-lost-power");
         });
   }

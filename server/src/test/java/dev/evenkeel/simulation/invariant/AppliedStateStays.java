@@ -1,7 +1,7 @@
 package dev.evenkeel.simulation.invariant;
 
 import dev.evenkeel.node.Database;
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.Region;
 import java.util.Map;
 import java.util.TreeMap;

@@ -30,9 +30,9 @@ public final class BoundedGrowth implements Invariant {
     require(region.inFlight(), requestsMax, "requests in flight");
   }
 
-  private static void require(int count, int most, String what) {
-    if (count > most) {
-      throw new AssertionError(count + " " + what + ", at most " + most + " expected");
+  private static void require(int count, int max, String what) {
+    if (count > max) {
+      throw new AssertionError(count + " " + what + ", at most " + max + " expected");
     }
   }
 }

@@ -1,20 +1,20 @@
 package dev.evenkeel.simulation.invariant;
 
-import dev.evenkeel.codec.BinaryItem;
-import dev.evenkeel.codec.PartitionKeys;
-import dev.evenkeel.codec.StoredKeys;
-import dev.evenkeel.message.IndexPosition;
-import dev.evenkeel.message.Total;
-import dev.evenkeel.model.AttributeValue;
-import dev.evenkeel.model.GlobalIndex;
-import dev.evenkeel.model.KeySchema.KeyAttribute;
-import dev.evenkeel.model.LocalIndex;
-import dev.evenkeel.model.Partition;
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.cluster.message.IndexPosition;
+import dev.evenkeel.cluster.message.Total;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.GlobalIndex;
+import dev.evenkeel.data.model.KeySchema.KeyAttribute;
+import dev.evenkeel.data.model.LocalIndex;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storage.Cursor;
-import dev.evenkeel.storagenode.StorageNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,7 +38,7 @@ public final class IndexesMatch {
   }
 
   /// A partition's leader replica and the node that hosts it.
-  private record Led(StorageNode node, StorageReplica replica) {}
+  private record Leader(StorageNode node, StorageReplica replica) {}
 
   /// Describes the first mismatch, or returns an empty string if everything matches.
   public String problem() {
@@ -50,7 +50,7 @@ public final class IndexesMatch {
       for (StorageReplica replica : storage.replicas()) {
         if (replica.serves() && replica.partition().from().length() == 0) {
           for (GlobalIndex index : replica.schema().globalIndexes()) {
-            String problem = problem(new Led(storage, replica), index);
+            String problem = problem(new Leader(storage, replica), index);
             if (!problem.isEmpty()) {
               return "index " + index.name() + " " + problem;
             }
@@ -61,22 +61,22 @@ public final class IndexesMatch {
     return "";
   }
 
-  private @Nullable Led first(long table) {
+  private @Nullable Leader first(long table) {
     return leader(each -> each.table() == table && each.from().length() == 0);
   }
 
   /// Returns the leader of the partition that follows the given one.
-  private @Nullable Led behind(Partition before) {
+  private @Nullable Leader next(Partition before) {
     return leader(each -> each.table() == before.table() && each.from().equals(before.to()));
   }
 
-  private @Nullable Led leader(Predicate<Partition> wanted) {
+  private @Nullable Leader leader(Predicate<Partition> wanted) {
     for (ZonedNode node : region.nodes()) {
       StorageNode storage = node.storage();
       if (storage != null) {
         for (StorageReplica replica : storage.replicas()) {
           if (replica.serves() && wanted.test(replica.partition())) {
-            return new Led(storage, replica);
+            return new Leader(storage, replica);
           }
         }
       }
@@ -87,23 +87,23 @@ public final class IndexesMatch {
   /// Compares a table with one of its indexes, using the leaders of all their partitions.
   ///
   /// @param first the table's first partition
-  private String problem(Led first, GlobalIndex index) {
-    List<Led> table = new ArrayList<>();
-    Led next = first;
+  private String problem(Leader first, GlobalIndex index) {
+    List<Leader> table = new ArrayList<>();
+    Leader next = first;
     while (next != null) {
       table.add(next);
       boolean isLast = next.replica.partition().to().length() == 0;
-      next = isLast ? null : behind(next.replica.partition());
+      next = isLast ? null : next(next.replica.partition());
       if (next == null && !isLast) {
         return "has a table without a leader";
       }
     }
-    List<Led> entries = new ArrayList<>();
-    Led into = first(index.id());
+    List<Leader> entries = new ArrayList<>();
+    Leader into = first(index.id());
     while (into != null) {
       entries.add(into);
       boolean isLast = into.replica.partition().to().length() == 0;
-      into = isLast ? null : behind(into.replica.partition());
+      into = isLast ? null : next(into.replica.partition());
       if (into == null && !isLast) {
         return "has no leader";
       }
@@ -113,9 +113,9 @@ public final class IndexesMatch {
     }
     try {
       List<String> expected = new ArrayList<>();
-      for (Led part : table) {
-        for (Led each : entries) {
-          if (!isFilled(each, part.replica.partition())) {
+      for (Leader part : table) {
+        for (Leader each : entries) {
+          if (!isBackfilled(each, part.replica.partition())) {
             return "is not filled";
           }
         }
@@ -132,13 +132,13 @@ public final class IndexesMatch {
     }
   }
 
-  private static boolean isFilled(Led into, Partition base) throws IOException {
+  private static boolean isBackfilled(Leader into, Partition base) throws IOException {
     byte[] key = StoredKeys.indexPosition(into.replica.group(), base.group());
     byte[] position = into.node.store().get(key);
-    return position != null && IndexPosition.of(BinaryItem.wrap(position)).isFilled(base);
+    return position != null && IndexPosition.of(BinaryItem.wrap(position)).isBackfilled(base);
   }
 
-  private static List<BinaryItem> items(Led led) throws IOException {
+  private static List<BinaryItem> items(Leader led) throws IOException {
     List<BinaryItem> items = new ArrayList<>();
     StoredKeys.Range all = PartitionKeys.items(led.replica.partition());
     try (Cursor cursor = led.node.store().scan(all.from(), all.to(), false)) {
@@ -161,11 +161,11 @@ public final class IndexesMatch {
     return projected;
   }
 
-  private static String compare(List<String> expected, List<Led> entries) throws IOException {
+  private static String compare(List<String> expected, List<Leader> entries) throws IOException {
     List<String> found = new ArrayList<>();
     long bytes = 0;
     Total counted = Total.NONE;
-    for (Led part : entries) {
+    for (Leader part : entries) {
       for (BinaryItem entry : items(part)) {
         found.add(new TreeMap<>(entry.toMap()).toString());
         bytes += entry.size();

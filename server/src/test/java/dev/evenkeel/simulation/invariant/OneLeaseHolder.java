@@ -1,9 +1,9 @@
 package dev.evenkeel.simulation.invariant;
 
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageNode;
 
 /// Checks that at any moment at most one replica of a group considers itself the leaseholder.
 public final class OneLeaseHolder implements Invariant {

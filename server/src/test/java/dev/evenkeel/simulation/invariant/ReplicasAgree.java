@@ -1,16 +1,16 @@
 package dev.evenkeel.simulation.invariant;
 
-import dev.evenkeel.codec.PartitionKeys;
-import dev.evenkeel.codec.StoredKeys;
-import dev.evenkeel.message.Total;
-import dev.evenkeel.paxos.Configuration;
-import dev.evenkeel.paxos.Member;
-import dev.evenkeel.replica.ReplicaState;
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.cluster.message.Total;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.replication.replica.ReplicaState;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storage.Cursor;
-import dev.evenkeel.storagenode.StorageNode;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -33,13 +33,13 @@ public final class ReplicasAgree {
 
   /// Whether every known group is fully replicated, has a leader, and has applied the same slot on
   /// all replicas.
-  public boolean isAtRest() {
+  public boolean isQuiescent() {
     return problem().isEmpty();
   }
 
   /// Whether every group has three serving storage replicas, regardless of lag. A split parent must
   /// also still have three replicas.
-  public boolean isWhole() {
+  public boolean isFullyReplicated() {
     return problem(Long.MAX_VALUE).isEmpty()
         && endedReplicas().values().stream().allMatch(n -> n > 2);
   }
@@ -51,14 +51,14 @@ public final class ReplicasAgree {
       StorageNode storage = node.storage();
       if (storage != null) {
         storage.replicas().stream()
-            .filter(replica -> replica.state().hasEnded())
+            .filter(replica -> replica.state().isSplit())
             .forEach(replica -> replicas.merge(replica.group(), 1, Integer::sum));
       }
     }
     return replicas;
   }
 
-  /// Describes why [#isAtRest] is false, or returns an empty string if it is true.
+  /// Describes why [#isQuiescent] is false, or returns an empty string if it is true.
   public String problem() {
     return problem(0);
   }
@@ -74,7 +74,7 @@ public final class ReplicasAgree {
       }
       for (StorageReplica replica : storage.replicas()) {
         // A split parent has no serving leader. Its children are checked instead.
-        if (!replica.state().hasEnded()) {
+        if (!replica.state().isSplit()) {
           groups.put(replica.group(), replica);
         }
         if (replica.serves()) {

@@ -1,9 +1,9 @@
 package dev.evenkeel.simulation.invariant;
 
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.Map;
 import java.util.WeakHashMap;
 

@@ -16,12 +16,12 @@ class SerializabilityTest {
     order.appended(element, returned);
   }
 
-  private void refused(String why) {
+  private void assertRejected(String why) {
     assertThatThrownBy(order::check).isInstanceOf(AssertionError.class).hasMessageContaining(why);
   }
 
   @Test
-  void anOrderThatExistsIsFound() {
+  void acceptsSerializableHistory() {
     append("a", 1, 5);
     append("b", 2, 6);
     order.read(Map.of("x", List.of("b"), "y", List.of("b")), 3, 4);
@@ -30,57 +30,57 @@ class SerializabilityTest {
   }
 
   @Test
-  void halfOfATransactionIsRefused() {
+  void rejectsPartiallyVisibleTransaction() {
     append("a", 1, 2);
     append("b", 3, 9);
     order.read(Map.of("x", List.of("a", "b"), "y", List.of("a")), 4, 5);
     order.read(Map.of("x", List.of("a", "b"), "y", List.of("a", "b")), 10, 11);
-    refused("a cycle");
+    assertRejected("a cycle");
   }
 
   @Test
-  void appendsInDifferentOrdersAreRefused() {
+  void rejectsAppendsInDifferentOrders() {
     append("a", 1, 5);
     append("b", 1, 5);
     order.read(Map.of("x", List.of("a", "b"), "y", List.of("b", "a")), 6, 7);
-    refused("a cycle");
+    assertRejected("a cycle");
   }
 
   @Test
-  void readsThatSeeDifferentOrdersAreRefused() {
+  void rejectsReadsThatSeeDifferentOrders() {
     append("a", 1, 9);
     append("b", 1, 9);
     order.read(Map.of("x", List.of("a"), "y", List.of()), 2, 8);
     order.read(Map.of("x", List.of(), "y", List.of("b")), 2, 8);
     order.read(Map.of("x", List.of("a"), "y", List.of("b")), 10, 11);
-    refused("a cycle");
+    assertRejected("a cycle");
   }
 
   @Test
-  void whatWasAcknowledgedAndIsNotSeenIsRefused() {
+  void rejectsInvisibleAcknowledgedWrite() {
     append("a", 1, 2);
     order.read(Map.of("x", List.of()), 3, 4);
     order.read(Map.of("x", List.of("a")), 5, 6);
-    refused("a cycle");
+    assertRejected("a cycle");
   }
 
   @Test
-  void whatWasRefusedAndIsSeenIsRefused() {
+  void rejectsVisibleAbortedWrite() {
     order.append("a", 1);
     order.notAppended("a");
     order.read(Map.of("x", List.of("a")), 3, 4);
-    refused("appended by nobody");
+    assertRejected("appended by nobody");
   }
 
   @Test
-  void whatIsThereTwiceIsRefused() {
+  void rejectsDuplicateElement() {
     append("a", 1, 2);
     order.read(Map.of("x", List.of("a", "a")), 3, 4);
-    refused("twice");
+    assertRejected("twice");
   }
 
   @Test
-  void aListThatLosesAnElementIsRefused() {
+  void rejectsLostElement() {
     append("a", 1, 2);
     append("b", 3, 4);
     order.read(Map.of("x", List.of("a")), 5, 6);

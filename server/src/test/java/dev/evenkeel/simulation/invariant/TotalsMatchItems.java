@@ -1,20 +1,20 @@
 package dev.evenkeel.simulation.invariant;
 
-import dev.evenkeel.codec.BinaryItem;
-import dev.evenkeel.codec.PartitionKeys;
-import dev.evenkeel.codec.StoredKeys;
-import dev.evenkeel.expression.Condition;
-import dev.evenkeel.expression.Function;
-import dev.evenkeel.expression.Operand;
-import dev.evenkeel.expression.Path;
-import dev.evenkeel.message.Page;
-import dev.evenkeel.message.PageOutcome;
-import dev.evenkeel.message.PageRead;
-import dev.evenkeel.message.Total;
-import dev.evenkeel.model.AttributeValue;
+import dev.evenkeel.cluster.message.Page;
+import dev.evenkeel.cluster.message.PageOutcome;
+import dev.evenkeel.cluster.message.PageRead;
+import dev.evenkeel.cluster.message.Total;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.expression.Condition;
+import dev.evenkeel.data.expression.Function;
+import dev.evenkeel.data.expression.Operand;
+import dev.evenkeel.data.expression.Path;
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.node.Database;
-import dev.evenkeel.replica.ReplicaState;
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.replication.replica.ReplicaState;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.Region;
 import java.io.IOException;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class TotalsMatchItems implements Invariant {
       return;
     }
     for (StorageReplica replica : database.storage().replicas()) {
-      if (replica.partition().table() == table && !replica.state().hasEnded()) {
+      if (replica.partition().table() == table && !replica.state().isSplit()) {
         check(replica);
       }
     }

@@ -1,17 +1,17 @@
 package dev.evenkeel.simulation.invariant;
 
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageNode;
 
 /// Checks that in a quiescent cluster no partition has transaction locks or commit markers left.
 public final class TransactionsEnd {
   /// The polling interval. Each poll may schedule an event on the replica.
-  private static final long LOOK_NANOS = 5_000_000;
+  private static final long POLL_NANOS = 5_000_000;
 
   private final ZonedRegion region;
-  private long nextLook;
+  private long nextPollNanos;
 
   public TransactionsEnd(ZonedRegion region) {
     this.region = region;
@@ -22,10 +22,10 @@ public final class TransactionsEnd {
   ///
   /// @param groups the groups that must have a leader
   public boolean isSettled(long... groups) {
-    if (region.simulator().nowNanos() < nextLook) {
+    if (region.simulator().nowNanos() < nextPollNanos) {
       return false;
     }
-    nextLook = region.simulator().nowNanos() + LOOK_NANOS;
+    nextPollNanos = region.simulator().nowNanos() + POLL_NANOS;
     for (long group : groups) {
       if (region.leader(group) == null) {
         return false;
@@ -45,7 +45,7 @@ public final class TransactionsEnd {
   private static boolean hasNothing(StorageReplica replica) {
     boolean[] nothing = {!replica.serves()};
     if (replica.serves()) {
-      replica.unsettled(Long.MAX_VALUE, left -> nothing[0] = left.isEmpty());
+      replica.pendingTransactions(Long.MAX_VALUE, left -> nothing[0] = left.isEmpty());
     }
     return nothing[0];
   }

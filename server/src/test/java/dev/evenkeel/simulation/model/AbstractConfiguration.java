@@ -57,17 +57,17 @@ public record AbstractConfiguration(Set<Long> storage, Set<Long> logs) {
   /// Whether a single entry may change this configuration to `next`: one member is added, removed,
   /// replaced, or converted to the other kind of replica.
   boolean isOneApart(AbstractConfiguration next) {
-    Set<Long> gone = members();
-    gone.removeAll(next.members());
-    Set<Long> come = next.members();
-    come.removeAll(members());
+    Set<Long> removed = members();
+    removed.removeAll(next.members());
+    Set<Long> added = next.members();
+    added.removeAll(members());
     long changed =
         members().stream()
             .filter(next::contains)
             .filter(node -> storage.contains(node) != next.storage.contains(node))
             .count();
-    boolean swapped = gone.size() <= 1 && come.size() <= 1 && changed == 0;
-    boolean converted = gone.isEmpty() && come.isEmpty() && changed == 1;
+    boolean swapped = removed.size() <= 1 && added.size() <= 1 && changed == 0;
+    boolean converted = removed.isEmpty() && added.isEmpty() && changed == 1;
     return !equals(next) && (swapped || converted);
   }
 

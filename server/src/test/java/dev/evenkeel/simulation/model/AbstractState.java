@@ -82,12 +82,12 @@ public final class AbstractState {
 
   /// Whether the node currently supports the other node.
   public boolean supports(long node, long to) {
-    return supports.stands(node, to);
+    return supports.isActive(node, to);
   }
 
   /// Returns the nodes that the node currently supports.
   public List<Long> supported(long node) {
-    return supports.standing(node);
+    return supports.active(node);
   }
 
   /// Returns the latest epoch in which the node supported the other node, or 0 if it never has.

@@ -50,7 +50,7 @@ class AbstractStateTest {
     }
   }
 
-  private void refuses(AbstractAction action, String why) {
+  private void assertRejects(AbstractAction action, String why) {
     assertThatThrownBy(() -> state.step(action))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(action.getClass().getSimpleName())
@@ -91,7 +91,7 @@ class AbstractStateTest {
     elect();
     run(new Propose(ONE, 1, 71), new Propose(ONE, 2, 72));
     run(new Accept(1, ONE, 2, 72, 0), new Accept(3, ONE, 2, 72, 0));
-    refuses(new Choose(ONE, 2), "the slot before it is not applied");
+    assertRejects(new Choose(ONE, 2), "the slot before it is not applied");
     run(new Accept(1, ONE, 1, 71, 0), new Accept(3, ONE, 1, 71, 0));
     run(new Choose(ONE, 1), new Choose(ONE, 2));
   }
@@ -109,22 +109,22 @@ class AbstractStateTest {
   }
 
   @Test
-  void aNewLeaderDecidesAgainWhatItsPhaseOneReports() {
+  void newLeaderReproposesEntriesReportedInPhaseOne() {
     elect();
     run(new Propose(ONE, 1, 71), new Accept(3, ONE, 1, 71, 0), new SupportLapses(3, 1));
     run(new Prepare(TWO, 1), new Promise(3, TWO, 0, 0));
-    refuses(new Propose(TWO, 1, 72), "no phase-1 quorum");
+    assertRejects(new Propose(TWO, 1, 72), "no phase-1 quorum");
     write(TWO, 1, 71, 3);
   }
 
   @Test
-  void aReportedSlotKeepsTheLeaseAwayUntilItIsApplied() {
+  void reportedSlotBlocksTheLeaseUntilApplied() {
     elect();
     run(new Propose(ONE, 1, 71), new Propose(ONE, 2, 72));
     run(new Accept(3, ONE, 1, 71, 0), new Accept(3, ONE, 2, 72, 0), new SupportLapses(3, 1));
     run(new GrantSupport(3, 2, 1), new Prepare(TWO, 1), new Promise(3, TWO, 0, 1));
     write(TWO, 1, 71, 3);
-    refuses(new HoldLease(TWO, Set.of(2L, 3L)), "R2");
+    assertRejects(new HoldLease(TWO, Set.of(2L, 3L)), "R2");
     write(TWO, 2, 72, 3);
     run(new HoldLease(TWO, Set.of(2L, 3L)), new ConsistentRead(TWO, 2, 2));
   }
@@ -134,7 +134,7 @@ class AbstractStateTest {
     elect();
     run(new Propose(ONE, 1, 71), new SupportLapses(3, 1));
     run(new Prepare(TWO, 1), new Promise(3, TWO, 0, 0));
-    refuses(new Accept(3, ONE, 1, 71, 0), "below its promise");
+    assertRejects(new Accept(3, ONE, 1, 71, 0), "below its promise");
   }
 
   @Test
@@ -142,55 +142,55 @@ class AbstractStateTest {
     elect();
     run(new SupportLapses(3, 1), new Prepare(TWO, 1), new Promise(3, TWO, 0, 0));
     run(new Crash(3), new Restart(3, 0), new Propose(ONE, 1, 71));
-    refuses(new Accept(3, ONE, 1, 71, 0), "below its promise");
+    assertRejects(new Accept(3, ONE, 1, 71, 0), "below its promise");
   }
 
   @Test
   void aBallotIsUsedOnce() {
     elect();
     run(new Crash(1), new Restart(1, 0));
-    refuses(new Propose(ONE, 1, 71), "does not lead");
-    refuses(new Prepare(ONE, 1), "used before");
+    assertRejects(new Propose(ONE, 1, 71), "does not lead");
+    assertRejects(new Prepare(ONE, 1), "used before");
   }
 
   @Test
   void aLeaderProposesOneEntryForASlotAndLeavesNoHole() {
     elect();
     run(new Propose(ONE, 1, 71));
-    refuses(new Propose(ONE, 1, 72), "two entries");
-    refuses(new Propose(ONE, 3, 73), "hole in slot 2");
+    assertRejects(new Propose(ONE, 1, 72), "two entries");
+    assertRejects(new Propose(ONE, 3, 73), "hole in slot 2");
   }
 
   @Test
   void nobodyVotesForWhatWasNotProposed() {
     elect();
-    refuses(new Accept(3, ONE, 1, 71, 0), "proposed was null");
-    refuses(new Accept(3, TWO, 1, 71, 0), "nobody campaigns");
+    assertRejects(new Accept(3, ONE, 1, 71, 0), "proposed was null");
+    assertRejects(new Accept(3, TWO, 1, 71, 0), "nobody campaigns");
   }
 
   @Test
   void onlyAQuorumOfMembersChooses() {
     elect();
     run(new Propose(ONE, 1, 71), new Accept(1, ONE, 1, 71, 0), new Accept(4, ONE, 1, 71, 0));
-    refuses(new Choose(ONE, 1), "no quorum");
+    assertRejects(new Choose(ONE, 1), "no quorum");
   }
 
   @Test
   void aFollowerAppliesWhatWasChosenAndNothingElse() {
     elect();
     run(new Propose(ONE, 1, 71), new Accept(3, ONE, 1, 71, 0));
-    refuses(new Learn(3, 1, 71), "nobody has counted");
+    assertRejects(new Learn(3, 1, 71), "nobody has counted");
     run(new Accept(1, ONE, 1, 71, 0), new Choose(ONE, 1));
-    refuses(new Learn(2, 1, 99), "another entry was chosen");
+    assertRejects(new Learn(2, 1, 99), "another entry was chosen");
   }
 
   @Test
   void supportForALeaderForbidsAnothersBallot() {
     lead();
     run(new Prepare(TWO, 1));
-    refuses(new Promise(3, TWO, 0, 0), "R1");
+    assertRejects(new Promise(3, TWO, 0, 0), "R1");
     run(new Crash(3), new Restart(3, 0));
-    refuses(new Promise(3, TWO, 0, 0), "R1");
+    assertRejects(new Promise(3, TWO, 0, 0), "R1");
   }
 
   @Test
@@ -199,21 +199,21 @@ class AbstractStateTest {
     run(new GrantSupport(4, 1, 1), new Affirm(4, ONE, 1));
     run(new HoldLease(ONE, Set.of(1L, 4L)), new SupportLapses(3, 1));
     run(new Prepare(TWO, 1), new Promise(3, TWO, 0, 0), new Propose(TWO, 1, CHANGE));
-    refuses(new Accept(4, TWO, 1, CHANGE, 0), "R1");
+    assertRejects(new Accept(4, TWO, 1, CHANGE, 0), "R1");
   }
 
   @Test
-  void supportInAnEpochThatWasNotNamedBindsNobody() {
+  void supportInAnUnreportedEpochIsNotBinding() {
     elect();
     run(new SupportLapses(3, 1), new GrantSupport(3, 1, 2));
     run(new Prepare(TWO, 1), new Promise(3, TWO, 0, 0));
-    refuses(new HoldLease(ONE, Set.of(1L, 3L)), "in the epoch in which it took the ballot");
+    assertRejects(new HoldLease(ONE, Set.of(1L, 3L)), "in the epoch in which it took the ballot");
   }
 
   @Test
   void supportOutlastsTheLeaseThatCountsIt() {
     lead();
-    refuses(new SupportLapses(3, 1), "clocks drift");
+    assertRejects(new SupportLapses(3, 1), "clocks drift");
     run(new ReleaseLease(1), new SupportLapses(3, 1));
   }
 
@@ -221,9 +221,9 @@ class AbstractStateTest {
   void aLapsedEpochIsNeverRevived() {
     elect();
     run(new GrantSupport(3, 1, 1), new SupportLapses(3, 1));
-    refuses(new GrantSupport(3, 1, 1), "revives epoch 1");
+    assertRejects(new GrantSupport(3, 1, 1), "revives epoch 1");
     run(new Crash(3), new Restart(3, 0));
-    refuses(new GrantSupport(3, 1, 1), "revives epoch 1");
+    assertRejects(new GrantSupport(3, 1, 1), "revives epoch 1");
     run(new GrantSupport(3, 1, 2));
   }
 
@@ -231,33 +231,33 @@ class AbstractStateTest {
   void aLeaseCountsOnlyEpochsInWhichTheBallotWasTaken() {
     elect();
     run(new SupportLapses(3, 1), new GrantSupport(3, 1, 2));
-    refuses(new HoldLease(ONE, Set.of(1L, 3L)), "in the epoch in which it took the ballot");
+    assertRejects(new HoldLease(ONE, Set.of(1L, 3L)), "in the epoch in which it took the ballot");
     run(new Propose(ONE, 1, 71), new Accept(3, ONE, 1, 71, 2));
     run(new HoldLease(ONE, Set.of(1L, 3L)));
   }
 
   @Test
-  void aVoteNamesNoEpochThatNeverWas() {
+  void voteCannotNameAnUnknownEpoch() {
     elect();
     run(new Propose(ONE, 1, 71));
-    refuses(new Accept(3, ONE, 1, 71, 5), "epoch that never was");
+    assertRejects(new Accept(3, ONE, 1, 71, 5), "epoch that never was");
   }
 
   @Test
-  void aLeaderTakesNoOtherBallotWhileItsLeaseStands() {
+  void leaderAdoptsNoOtherBallotDuringItsLease() {
     lead();
     run(new Prepare(TWO, 1));
-    refuses(new Promise(1, TWO, 0, 0), "its own lease");
+    assertRejects(new Promise(1, TWO, 0, 0), "its own lease");
   }
 
   @Test
   void aReadNeedsALeaseAndSeesWhatWasAcknowledged() {
     elect();
-    refuses(new ConsistentRead(ONE, 0, 0), "without a lease");
+    assertRejects(new ConsistentRead(ONE, 0, 0), "without a lease");
     run(new HoldLease(ONE, Set.of(1L, 3L)));
     write(ONE, 1, 71, 3);
-    refuses(new ConsistentRead(ONE, 0, state.acknowledged()), "stale");
-    refuses(new ConsistentRead(ONE, 2, 1), "not applied");
+    assertRejects(new ConsistentRead(ONE, 0, state.acknowledged()), "stale");
+    assertRejects(new ConsistentRead(ONE, 2, 1), "not applied");
   }
 
   @Test
@@ -265,8 +265,8 @@ class AbstractStateTest {
     lead();
     write(ONE, 1, 71, 3);
     run(new Transfer(ONE));
-    refuses(new ConsistentRead(ONE, 1, 1), "without a lease");
-    refuses(new HoldLease(ONE, Set.of(1L, 3L)), "does not lead");
+    assertRejects(new ConsistentRead(ONE, 1, 1), "without a lease");
+    assertRejects(new HoldLease(ONE, Set.of(1L, 3L)), "does not lead");
     run(new GrantSupport(3, 2, 1), new Prepare(TWO, 1), new Promise(3, TWO, 0, 1));
     write(TWO, 1, 71, 3);
     run(new HoldLease(TWO, Set.of(2L, 3L)), new ConsistentRead(TWO, 1, 1));
@@ -289,38 +289,38 @@ class AbstractStateTest {
   }
 
   @Test
-  void aLeaseIsJudgedAnewByTheNewConfiguration() {
+  void leaseIsReevaluatedUnderANewConfiguration() {
     swap();
-    refuses(new ConsistentRead(ONE, 1, 1), "without a lease");
-    refuses(new HoldLease(ONE, Set.of(1L, 3L)), "R3");
+    assertRejects(new ConsistentRead(ONE, 1, 1), "without a lease");
+    assertRejects(new HoldLease(ONE, Set.of(1L, 3L)), "R3");
   }
 
   @Test
   void aMemberThatJoinsPromisesBeforeItIsProposed() {
     elect();
-    refuses(new Reconfigure(ONE, 1, CHANGE, SWAPPED), "R8");
+    assertRejects(new Reconfigure(ONE, 1, CHANGE, SWAPPED), "R8");
     run(new Promise(4, ONE, 0, 0), new Reconfigure(ONE, 1, CHANGE, SWAPPED));
   }
 
   /// If node 2 did not have to step down, nodes 2 and 4 would be a quorum of the new configuration
   /// in ballot 2.
   @Test
-  void whoLeadsLearnsNothingThatAHigherBallotCounted() {
+  void leaderMustStepDownBeforeLearningFromAHigherBallot() {
     elect();
     run(new SupportLapses(3, 1), new Prepare(TWO, 1), new Promise(3, TWO, 0, 0));
-    refuses(new StandDown(2), "no higher ballot");
+    assertRejects(new StandDown(2), "no higher ballot");
     run(new Prepare(THREE, 1), new Promise(3, THREE, 0, 0), new Promise(4, THREE, 0, 0));
     run(new Reconfigure(THREE, 1, CHANGE, SWAPPED), new Accept(1, THREE, 1, CHANGE, 0));
     run(new Accept(3, THREE, 1, CHANGE, 0), new Choose(THREE, 1));
-    refuses(new Learn(2, 1, CHANGE), "R8");
+    assertRejects(new Learn(2, 1, CHANGE), "R8");
     run(new StandDown(2), new Learn(2, 1, CHANGE));
-    refuses(new Propose(TWO, 2, 72), "does not lead");
+    assertRejects(new Propose(TWO, 2, 72), "does not lead");
   }
 
   /// Entries that a node accepted before it joined were never chosen, because it was not a member
   /// then.
   @Test
-  void aLeaderThatHasSettledOnceIsSettledOverItsOwnChanges() {
+  void leaderStaysSettledAcrossItsOwnReconfigurations() {
     elect();
     run(new SupportLapses(3, 1), new Prepare(TWO, 1), new Promise(3, TWO, 0, 0));
     run(new Propose(TWO, 1, 71), new Propose(TWO, 2, 72), new Accept(4, TWO, 2, 72, 0));
@@ -335,7 +335,7 @@ class AbstractStateTest {
   void aMemberThatJoinsIsCountedInTheEpochInWhichItTookTheBallot() {
     swap();
     run(new GrantSupport(4, 1, 1));
-    refuses(new HoldLease(ONE, Set.of(1L, 4L)), "in the epoch in which it took the ballot");
+    assertRejects(new HoldLease(ONE, Set.of(1L, 4L)), "in the epoch in which it took the ballot");
   }
 
   @Test
@@ -343,7 +343,7 @@ class AbstractStateTest {
     swap();
     run(new Promise(2, ONE, 0, 0), new Propose(ONE, 2, 72));
     run(new Accept(1, ONE, 2, 72, 0), new Accept(3, ONE, 2, 72, 0));
-    refuses(new Choose(ONE, 2), "no quorum");
+    assertRejects(new Choose(ONE, 2), "no quorum");
     run(new Accept(2, ONE, 2, 72, 0), new Choose(ONE, 2));
   }
 
@@ -351,24 +351,24 @@ class AbstractStateTest {
   void nothingIsProposedBeyondAnUnchosenConfiguration() {
     elect();
     run(new Promise(4, ONE, 0, 0), new Reconfigure(ONE, 1, CHANGE, SWAPPED));
-    refuses(new Propose(ONE, 2, 72), "R6");
-    refuses(new Reconfigure(ONE, 2, CHANGE + 1, SWAPPED), "R6");
+    assertRejects(new Propose(ONE, 2, 72), "R6");
+    assertRejects(new Reconfigure(ONE, 2, CHANGE + 1, SWAPPED), "R6");
   }
 
   @Test
   void aConfigurationIsProposedOnlyWhenAllBelowIsChosen() {
     elect();
     run(new Propose(ONE, 1, 71));
-    refuses(new Reconfigure(ONE, 2, CHANGE, SWAPPED), "R7");
+    assertRejects(new Reconfigure(ONE, 2, CHANGE, SWAPPED), "R7");
   }
 
   @Test
   void aConfigurationChangesOneMember() {
     elect();
-    refuses(
+    assertRejects(
         new Reconfigure(ONE, 1, CHANGE, new AbstractConfiguration(Set.of(1L, 4L), Set.of(5L))),
         "more than one member");
-    refuses(
+    assertRejects(
         new Reconfigure(ONE, 1, CHANGE, new AbstractConfiguration(Set.of(2L, 3L), Set.of())),
         "removes its leader");
   }
@@ -379,7 +379,7 @@ class AbstractStateTest {
     run(new Promise(4, ONE, 0, 0), new Reconfigure(ONE, 1, CHANGE, SWAPPED));
     run(new Accept(3, ONE, 1, CHANGE, 0));
     run(new SupportLapses(3, 1), new Prepare(TWO, 1), new Promise(3, TWO, 0, 0));
-    refuses(new Propose(TWO, 1, 71), "no phase-1 quorum");
+    assertRejects(new Propose(TWO, 1, 71), "no phase-1 quorum");
     write(TWO, 1, CHANGE, 3);
     assertThat(state.configuration()).isEqualTo(SWAPPED);
   }
@@ -388,7 +388,7 @@ class AbstractStateTest {
   void aLogReplicaNeverLeads() {
     swap();
     run(new Learn(4, 1, CHANGE));
-    refuses(new Prepare(new AbstractBallot(9, 4), 1), "never leads");
+    assertRejects(new Prepare(new AbstractBallot(9, 4), 1), "never leads");
   }
 
   @Test
@@ -397,9 +397,9 @@ class AbstractStateTest {
     write(ONE, 1, 71, 3);
     run(new Archive(1, 1, 71), new Learn(3, 1, 71), new Truncate(3, 1));
     run(new SupportLapses(3, 1), new Prepare(TWO, 1));
-    refuses(new Promise(3, TWO, 0, 0), "R4");
+    assertRejects(new Promise(3, TWO, 0, 0), "R4");
     run(new Promise(3, TWO, 1, 0));
-    refuses(new Propose(TWO, 1, 72), "no phase-1 quorum");
+    assertRejects(new Propose(TWO, 1, 72), "no phase-1 quorum");
     run(new Learn(2, 1, 71));
     write(TWO, 2, 72, 3);
   }
@@ -409,9 +409,9 @@ class AbstractStateTest {
     elect();
     write(ONE, 1, 71, 3);
     run(new Learn(3, 1, 71));
-    refuses(new Truncate(3, 1), "neither archived nor in the store");
+    assertRejects(new Truncate(3, 1), "neither archived nor in the store");
     run(new Flush(1, 1), new Truncate(1, 1));
-    refuses(new Truncate(3, 1), "neither archived nor in the store");
+    assertRejects(new Truncate(3, 1), "neither archived nor in the store");
     run(new Flush(3, 1), new Truncate(3, 1));
   }
 
@@ -420,7 +420,7 @@ class AbstractStateTest {
     swap();
     run(new Promise(2, ONE, 0, 0), new Learn(4, 1, CHANGE));
     run(new Flush(1, 1));
-    refuses(new Truncate(4, 1), "neither archived nor in the store");
+    assertRejects(new Truncate(4, 1), "neither archived nor in the store");
     run(new Learn(2, 1, CHANGE), new Flush(2, 1), new Truncate(4, 1));
   }
 
@@ -428,16 +428,16 @@ class AbstractStateTest {
   void theArchiveTakesChosenEntriesInOrder() {
     elect();
     write(ONE, 1, 71, 3);
-    refuses(new Archive(1, 2, 72), "not the next slot");
-    refuses(new Archive(2, 1, 71), "not applied");
-    refuses(new Archive(1, 1, 99), "another entry");
+    assertRejects(new Archive(1, 2, 72), "not the next slot");
+    assertRejects(new Archive(2, 1, 71), "not applied");
+    assertRejects(new Archive(1, 1, 99), "another entry");
   }
 
   @Test
-  void aSnapshotStandsForChosenSlots() {
+  void snapshotCoversOnlyChosenSlots() {
     elect();
     write(ONE, 1, 71, 3);
-    refuses(new Install(2, 2), "nobody has counted");
+    assertRejects(new Install(2, 2), "nobody has counted");
     run(new Install(2, 1));
     write(ONE, 2, 72, 3);
     run(new Learn(2, 2, 72));
@@ -447,37 +447,37 @@ class AbstractStateTest {
   void aLostDiskNeverVotesAgainUnderItsIdentity() {
     elect();
     run(new Propose(ONE, 1, 71), new DiskLoss(3));
-    refuses(new Accept(3, ONE, 1, 71, 0), "R5");
-    refuses(new Restart(3, 0), "R5");
+    assertRejects(new Accept(3, ONE, 1, 71, 0), "R5");
+    assertRejects(new Restart(3, 0), "R5");
   }
 
   @Test
   void aRemovedMemberKeepsItsLogUntilOthersHaveIt() {
     swap();
-    refuses(new Retire(3), "its log may be needed");
-    refuses(new Retire(2), "still a member");
+    assertRejects(new Retire(3), "its log may be needed");
+    assertRejects(new Retire(2), "still a member");
     run(new Learn(4, 1, CHANGE), new Retire(3));
   }
 
   @Test
-  void aDeposedLeaderCountsNoMore() {
+  void deposedLeaderCannotChoose() {
     elect();
     run(new Propose(ONE, 1, 71), new Accept(1, ONE, 1, 71, 0), new Accept(3, ONE, 1, 71, 0));
     run(new SupportLapses(3, 1), new Prepare(TWO, 1), new Promise(1, TWO, 0, 0));
-    refuses(new Choose(ONE, 1), "does not lead");
+    assertRejects(new Choose(ONE, 1), "does not lead");
   }
 
   @Test
-  void aRefusedActionChangesNothing() {
+  void rejectedActionChangesNothing() {
     lead();
     run(new Prepare(TWO, 1));
-    refuses(new Promise(3, TWO, 0, 0), "R1");
+    assertRejects(new Promise(3, TWO, 0, 0), "R1");
     write(ONE, 1, 71, 3);
     run(new ConsistentRead(ONE, 1, 1));
   }
 
   @Test
-  void whatAllMembersKnowIsCompacted() {
+  void slotsKnownToAllMembersAreCompacted() {
     elect();
     for (long slot = 1; slot <= 10_000; slot++) {
       write(ONE, slot, slot * 7, 3);
@@ -487,6 +487,6 @@ class AbstractStateTest {
     run(new SupportLapses(3, 1), new Prepare(TWO, 10_001), new Promise(3, TWO, 0, 0));
     write(TWO, 10_001, 5, 3);
     run(new SupportLapses(3, 1), new Prepare(THREE, 10_001), new Promise(3, THREE, 0, 0));
-    refuses(new Propose(THREE, 10_001, 6), "no phase-1 quorum");
+    assertRejects(new Propose(THREE, 10_001, 6), "no phase-1 quorum");
   }
 }

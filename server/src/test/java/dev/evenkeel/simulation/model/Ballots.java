@@ -63,13 +63,13 @@ final class Ballots {
     /// Whether some quorum reported no vote for the slot, so that any entry may be proposed.
     boolean isFree(AbstractConfiguration configuration, long slot) {
       return configuration.quorums().stream()
-          .anyMatch(quorum -> answers(quorum, slot) && highest(quorum, slot) == null);
+          .anyMatch(quorum -> allReported(quorum, slot) && highest(quorum, slot) == null);
     }
 
     /// Whether some quorum's reports require this entry to be proposed again.
     boolean isReported(AbstractConfiguration configuration, long slot, long digest) {
       return configuration.quorums().stream()
-          .filter(quorum -> answers(quorum, slot))
+          .filter(quorum -> allReported(quorum, slot))
           .map(quorum -> highest(quorum, slot))
           .anyMatch(vote -> vote != null && vote.digest() == digest);
     }
@@ -92,7 +92,7 @@ final class Ballots {
 
     /// Whether every member of the quorum reported on the slot. A truncated log does not count as a
     /// report (R4).
-    private boolean answers(Set<Long> quorum, long slot) {
+    private boolean allReported(Set<Long> quorum, long slot) {
       return quorum.stream()
           .map(reports::get)
           .allMatch(report -> report != null && report.truncated() < slot);
@@ -144,8 +144,8 @@ final class Ballots {
   }
 
   /// Ends the node's leadership, unless the ballot it adopted is its own.
-  void stepDown(long node, AbstractBallot taken) {
-    if (taken.node() != node) {
+  void stepDown(long node, AbstractBallot adopted) {
+    if (adopted.node() != node) {
       leading.remove(node);
     }
   }

@@ -73,8 +73,8 @@ class RandomTracesTest {
           state.step(action);
           happened.merge(action.getClass(), 1, Integer::sum);
           note(action);
-        } catch (AssertionError refused) {
-          assertThat(refused.getMessage())
+        } catch (AssertionError rejected) {
+          assertThat(rejected.getMessage())
               .as("seed %d, step %d", seed, step)
               .doesNotContain(Rules.BROKEN)
               .doesNotContain("stale");

@@ -51,12 +51,12 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
     require(configuration.contains(node), prepare, "not a member, as far as it knows");
     require(
         prepare.from() <= log.known(node) + 1, prepare, "skips slots it does not know as chosen");
-    mayTake(prepare, node, ballot);
+    mayAdopt(prepare, node, ballot);
     require(!acceptors.promised(node).equals(ballot), prepare, "the ballot was used before");
   }
 
   void mayPromise(Promise promise) {
-    mayTake(promise, promise.node(), promise.ballot());
+    mayAdopt(promise, promise.node(), promise.ballot());
     require(
         promise.truncated() == acceptors.truncated(promise.node()),
         promise,
@@ -66,7 +66,7 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
 
   /// Checks that a node may adopt a ballot: it must not be lower than the node's promise, or be
   /// blocked by the node's support or its own lease.
-  private void mayTake(AbstractAction action, long node, AbstractBallot ballot) {
+  private void mayAdopt(AbstractAction action, long node, AbstractBallot ballot) {
     AbstractBallot promised = acceptors.promised(node);
     require(acceptors.isUp(node), action, "the node is down, or its identity ended (R5)");
     require(!ballot.isBelow(promised), action, "below its promise of " + promised);
@@ -182,7 +182,7 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
         accept,
         "proposed was " + proposed);
     require(accept.slot() > acceptors.truncated(accept.node()), accept, "its log begins behind it");
-    mayTake(accept, accept.node(), accept.ballot());
+    mayAdopt(accept, accept.node(), accept.ballot());
   }
 
   /// Checks that the slot may be chosen, and returns the digest of its entry.
@@ -268,11 +268,11 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
     require(acceptors.isUp(grant.node()), grant, "the node is down");
     require(
         grant.epoch() > last
-            || (grant.epoch() == last && supports.stands(grant.node(), grant.to())),
+            || (grant.epoch() == last && supports.isActive(grant.node(), grant.to())),
         grant,
         "revives epoch " + last);
     require(
-        grant.epoch() == last || !supports.stands(grant.node(), grant.to()),
+        grant.epoch() == last || !supports.isActive(grant.node(), grant.to()),
         grant,
         "epoch " + last + " has not lapsed");
   }
@@ -338,15 +338,15 @@ record Rules(Acceptors acceptors, Ballots ballots, Supports supports, ChosenLog 
         "its log may be needed: no quorum that replaced it has everything up to slot " + removal);
   }
 
-  private static void require(boolean holds, AbstractAction action, String otherwise) {
+  private static void require(boolean holds, AbstractAction action, String message) {
     if (!holds) {
-      throw new AssertionError(action + ": " + otherwise);
+      throw new AssertionError(action + ": " + message);
     }
   }
 
   /// Checks a safety property that the guards together should guarantee. A failure means that this
   /// model is missing a guard.
-  private static void invariant(boolean holds, AbstractAction action, String otherwise) {
-    require(holds, action, BROKEN + otherwise);
+  private static void invariant(boolean holds, AbstractAction action, String message) {
+    require(holds, action, BROKEN + message);
   }
 }

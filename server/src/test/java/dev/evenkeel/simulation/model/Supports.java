@@ -15,10 +15,10 @@ final class Supports {
 
   /// Maps each node to the nodes it currently supports. Kept separately because it is read far more
   /// often than it changes.
-  private final Map<Long, List<Long>> standing = new HashMap<>();
+  private final Map<Long, List<Long>> active = new HashMap<>();
 
   /// The support epoch in which each node last adopted each ballot.
-  private final Map<Taken, Long> stamps = new HashMap<>();
+  private final Map<Adoption, Long> stamps = new HashMap<>();
 
   /// The leases by leader.
   private final Map<Long, Held> leases = new HashMap<>();
@@ -35,9 +35,9 @@ final class Supports {
 
   private record Pair(long node, long to) {}
 
-  private record Taken(AbstractBallot ballot, long node) {}
+  private record Adoption(AbstractBallot ballot, long node) {}
 
-  private record Grant(long epoch, boolean stands) {
+  private record Grant(long epoch, boolean isActive) {
     static final Grant NONE = new Grant(0, false);
   }
 
@@ -48,13 +48,13 @@ final class Supports {
     return grants.getOrDefault(new Pair(node, to), Grant.NONE);
   }
 
-  boolean stands(long node, long to) {
-    return standing(node).contains(to);
+  boolean isActive(long node, long to) {
+    return active(node).contains(to);
   }
 
   /// Returns the nodes that the node currently supports.
-  List<Long> standing(long node) {
-    return standing.getOrDefault(node, List.of());
+  List<Long> active(long node) {
+    return active.getOrDefault(node, List.of());
   }
 
   /// Returns the latest epoch in which the node supported the other node, or 0 if it never has.
@@ -64,23 +64,23 @@ final class Supports {
 
   void grant(long node, long to, long epoch) {
     grants.put(new Pair(node, to), new Grant(epoch, true));
-    if (!stands(node, to)) {
-      List<Long> more = new ArrayList<>(standing(node));
+    if (!isActive(node, to)) {
+      List<Long> more = new ArrayList<>(active(node));
       more.add(to);
-      standing.put(node, List.copyOf(more));
+      active.put(node, List.copyOf(more));
     }
   }
 
   void lapse(long node, long to) {
     grants.put(new Pair(node, to), new Grant(epoch(node, to), false));
-    standing.put(node, standing(node).stream().filter(each -> each != to).toList());
+    active.put(node, active(node).stream().filter(each -> each != to).toList());
   }
 
   void restart(long node) {
     waiting.add(node);
-    standing.remove(node);
+    active.remove(node);
     grants.replaceAll((pair, grant) -> {
-      if (pair.node() != node || !grant.stands()) {
+      if (pair.node() != node || !grant.isActive()) {
         return grant;
       }
       former.computeIfAbsent(pair, _ -> new HashSet<>()).add(grant.epoch());
@@ -104,14 +104,14 @@ final class Supports {
   }
 
   private boolean isFormer(AbstractBallot ballot, long node) {
-    long taken = stamps.getOrDefault(new Taken(ballot, node), 0L);
-    return former.getOrDefault(new Pair(node, ballot.node()), Set.of()).contains(taken);
+    long epoch = stamps.getOrDefault(new Adoption(ballot, node), 0L);
+    return former.getOrDefault(new Pair(node, ballot.node()), Set.of()).contains(epoch);
   }
 
   /// Records that the node adopted the ballot in the given epoch.
   void stamp(AbstractBallot ballot, long node, long epoch) {
     if (epoch != 0) {
-      stamps.put(new Taken(ballot, node), epoch);
+      stamps.put(new Adoption(ballot, node), epoch);
     }
   }
 
@@ -120,8 +120,8 @@ final class Supports {
   boolean counts(AbstractBallot ballot, long node) {
     long leader = ballot.node();
     return node == leader
-        || (stands(node, leader)
-            && stamps.getOrDefault(new Taken(ballot, node), 0L) == epoch(node, leader))
+        || (isActive(node, leader)
+            && stamps.getOrDefault(new Adoption(ballot, node), 0L) == epoch(node, leader))
         || isFormer(ballot, node);
   }
 

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +62,8 @@ public final class Bank implements Workload {
         .call(
             "TransactWriteItems",
             body,
-            answer -> {
-              open = answer.isOk();
+            response -> {
+              open = response.isOk();
               if (!open) {
                 session.region().simulator().after(50_000_000, "open again", this::openAccounts);
               }
@@ -102,15 +102,15 @@ public final class Bank implements Workload {
     return "{\"TransactItems\":[" + String.join(",", gets) + "]}";
   }
 
-  private void checkTotal(Answer answer) {
-    if (answer.isOk()) {
+  private void checkTotal(ClientResponse response) {
+    if (response.isOk()) {
       int sum = 0;
-      Matcher numbers = NUMBER.matcher(answer.body());
+      Matcher numbers = NUMBER.matcher(response.body());
       while (numbers.find()) {
         sum += Integer.parseInt(numbers.group(1));
       }
       if (sum != ACCOUNTS * BALANCE) {
-        throw new AssertionError("the bank has " + sum + ": " + answer.body());
+        throw new AssertionError("the bank has " + sum + ": " + response.body());
       }
       totals++;
       session.region().hit("simulation.bank-total");
@@ -165,15 +165,15 @@ public final class Bank implements Workload {
         .call(
             "TransactWriteItems",
             body,
-            answer -> {
-              session.answered("TransactWriteItems", answer);
+            response -> {
+              session.checkResponse("TransactWriteItems", response);
               boolean open =
-                  answer.isUnknown() || answer.error().equals("TransactionInProgressException");
-              if (answer.isOk()) {
+                  response.isUnknown() || response.error().equals("TransactionInProgressException");
+              if (response.isOk()) {
                 transfers.put(token, true);
                 session.region().hit("simulation.money-moved");
               }
-              boolean again = open || (answer.isOk() && client.random().nextInt(4) == 0);
+              boolean again = open || (response.isOk() && client.random().nextInt(4) == 0);
               if (again && attempt < ATTEMPTS_MAX) {
                 session
                     .region()
@@ -183,7 +183,7 @@ public final class Bank implements Workload {
                         "send again",
                         () -> send(client, token, body, attempt + 1));
               } else {
-                client.again();
+                client.scheduleNext();
               }
             });
   }
@@ -197,18 +197,19 @@ public final class Bank implements Workload {
             "GetItem",
             "{\"TableName\":\"%s\",\"ConsistentRead\":true,\"Key\":{%s}}"
                 .formatted(counters.get(token), counterKey(token)),
-            answer -> checkCounter(token, happened, answer)));
+            response -> checkCounter(token, happened, response)));
   }
 
-  private void call(String operation, String body, java.util.function.Consumer<Answer> check) {
+  private void call(
+      String operation, String body, java.util.function.Consumer<ClientResponse> check) {
     session
         .region()
         .call(
             operation,
             body,
-            answer -> {
-              if (answer.isOk()) {
-                check.accept(answer);
+            response -> {
+              if (response.isOk()) {
+                check.accept(response);
                 left--;
               } else {
                 session
@@ -219,8 +220,8 @@ public final class Bank implements Workload {
             });
   }
 
-  private static void checkCounter(String token, boolean happened, Answer answer) {
-    Matcher count = COUNT.matcher(answer.body());
+  private static void checkCounter(String token, boolean happened, ClientResponse response) {
+    Matcher count = COUNT.matcher(response.body());
     int hits = count.find() ? Integer.parseInt(count.group(1)) : 0;
     if (hits > 1 || (happened && hits == 0)) {
       throw new AssertionError(

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Service;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -43,7 +43,7 @@ final class Client {
   }
 
   /// Schedules the next action, for workloads that do not use [#call].
-  void again() {
+  void scheduleNext() {
     next(random.nextLong(THINK_NANOS_MAX));
   }
 
@@ -52,18 +52,18 @@ final class Client {
   }
 
   /// @param settled receives the response before the client continues
-  void call(String operation, String body, Consumer<Answer> settled) {
+  void call(String operation, String body, Consumer<ClientResponse> settled) {
     region().call(operation, body, reply(operation, settled));
   }
 
   /// Returns a response callback that also schedules the next action, for workloads that call a
   /// specific node.
-  Consumer<Answer> reply(String operation, Consumer<Answer> settled) {
-    return answer -> {
-      settled.accept(answer);
-      session.answered(operation, answer);
-      boolean refused = !answer.isOk() && !answer.isConditionFailed();
-      next(random.nextLong(THINK_NANOS_MAX) + (refused ? BACK_OFF_NANOS : 0));
+  Consumer<ClientResponse> reply(String operation, Consumer<ClientResponse> settled) {
+    return response -> {
+      settled.accept(response);
+      session.checkResponse(operation, response);
+      boolean rejected = !response.isOk() && !response.isConditionFailed();
+      next(random.nextLong(THINK_NANOS_MAX) + (rejected ? BACK_OFF_NANOS : 0));
     };
   }
 }

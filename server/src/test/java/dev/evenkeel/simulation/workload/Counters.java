@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.invariant.History;
 import dev.evenkeel.simulation.invariant.Operation;
 import org.jspecify.annotations.Nullable;
@@ -37,16 +37,16 @@ public final class Counters implements Workload {
 
   private void read(Client client, History history) {
     Operation read = history.invoke("read", session.histories().now(), state -> state);
-    client.call("GetItem", get(history), answer -> settleRead(history, read, answer));
+    client.call("GetItem", get(history), response -> settleRead(history, read, response));
   }
 
   /// Records the outcome of a read. Returns the value read, or null if the read failed.
-  private @Nullable String settleRead(History history, Operation read, Answer answer) {
-    if (!answer.isOk()) {
+  private @Nullable String settleRead(History history, Operation read, ClientResponse response) {
+    if (!response.isOk()) {
       history.forget(read);
       return null;
     }
-    String number = answer.number("n");
+    String number = response.number("n");
     String seen = number == null ? ABSENT : number;
     read.returned(session.histories().now(), state -> state.equals(seen) ? state : null);
     return seen;
@@ -65,15 +65,15 @@ public final class Counters implements Workload {
     client.call(
         "UpdateItem",
         body,
-        answer -> {
-          if (answer.isOk()) {
+        response -> {
+          if (response.isOk()) {
             session.acknowledged(marker);
-            String result = String.valueOf(answer.number("n"));
+            String result = String.valueOf(response.number("n"));
             add.returned(
                 session.histories().now(),
                 state -> increased(state).equals(result) ? result : null);
           } else {
-            settleFailure(history, add, answer);
+            settleFailure(history, add, response);
           }
         });
   }
@@ -85,8 +85,8 @@ public final class Counters implements Workload {
         .call(
             "GetItem",
             get(history),
-            answer -> {
-              String seen = settleRead(history, read, answer);
+            response -> {
+              String seen = settleRead(history, read, response);
               advance(client, history, seen == null ? ABSENT : seen);
             });
   }
@@ -116,27 +116,27 @@ public final class Counters implements Workload {
     client.call(
         "UpdateItem",
         body,
-        answer -> {
-          if (answer.isOk()) {
+        response -> {
+          if (response.isOk()) {
             session.acknowledged(marker);
             advance.returned(
                 session.histories().now(),
                 state -> state.equals(expected) ? increased(state) : null);
-          } else if (answer.isConditionFailed()) {
+          } else if (response.isConditionFailed()) {
             client.region().hit("simulation.condition-failed");
-            String number = answer.number("n");
+            String number = response.number("n");
             String seen = number == null ? ABSENT : number;
             advance.returned(
                 session.histories().now(),
                 state -> state.equals(seen) && !seen.equals(expected) ? state : null);
           } else {
-            settleFailure(history, advance, answer);
+            settleFailure(history, advance, response);
           }
         });
   }
 
-  static void settleFailure(History history, Operation operation, Answer answer) {
-    if (answer.isUnknown()) {
+  static void settleFailure(History history, Operation operation, ClientResponse response) {
+    if (response.isUnknown()) {
       operation.unknown();
     } else {
       history.forget(operation);

@@ -1,10 +1,10 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.node.RegionReplicas;
-import dev.evenkeel.replica.StorageReplica;
+import dev.evenkeel.control.membership.RegionReplicas;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.storagenode.StorageNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,17 +37,17 @@ public final class EventualReads implements Workload {
   @Override
   public void start() {
     for (int i = 0; i < clients; i++) {
-      Raised own = new Raised(i);
+      MonotonicCounter own = new MonotonicCounter(i);
       new Client(session, "eventual/" + i, client -> act(client, own)).start();
     }
   }
 
-  private void act(Client client, Raised own) {
+  private void act(Client client, MonotonicCounter own) {
     int key = client.random().nextInt(KEYS);
     switch (client.random().nextInt(5)) {
       case 0 -> put(client, key);
       case 1 -> own.raise(client);
-      case 2, 3 -> own.lookAgain(client, client.random().nextInt(clients));
+      case 2, 3 -> own.readMonotonic(client, client.random().nextInt(clients));
       default -> read(client, key);
     }
   }
@@ -61,8 +61,8 @@ public final class EventualReads implements Workload {
     client.call(
         "PutItem",
         body,
-        answer -> {
-          if (answer.isOk()) {
+        response -> {
+          if (response.isOk()) {
             session.acknowledged(marker);
           }
         });
@@ -75,8 +75,8 @@ public final class EventualReads implements Workload {
     client.call(
         "GetItem",
         body,
-        answer -> {
-          String value = answer.string("v");
+        response -> {
+          String value = response.string("v");
           if (value != null && !written.get(key).contains(value)) {
             throw new AssertionError("a read of e" + key + " saw " + value + ", never put there");
           }
@@ -84,7 +84,7 @@ public final class EventualReads implements Workload {
   }
 
   /// One client's increasing counter, and the values that the client has read from each replica.
-  private final class Raised {
+  private final class MonotonicCounter {
     private final int client;
     private long number;
 
@@ -92,7 +92,7 @@ public final class EventualReads implements Workload {
     /// starts afresh.
     private final Map<StorageReplica, Map<Integer, Long>> seen = new WeakHashMap<>();
 
-    Raised(int client) {
+    MonotonicCounter(int client) {
       this.client = client;
     }
 
@@ -109,29 +109,31 @@ public final class EventualReads implements Workload {
       by.call(
           "UpdateItem",
           body,
-          answer -> {
-            if (answer.isOk()) {
+          response -> {
+            if (response.isOk()) {
               session.acknowledged(marker);
             }
           });
     }
 
-    void lookAgain(Client by, int of) {
+    void readMonotonic(Client by, int of) {
       String body =
           "{\"TableName\":\"%s\",\"ConsistentRead\":false,\"Key\":{%s}}"
               .formatted(Session.TABLE, Keys.json("m" + of));
       ZonedNode node = region.any(by.random());
       byte[] key = Keys.stored(Session.TABLE_NUMBER, "m" + of);
-      Answering before = Answering.at(node, key);
+      ServingReplica before = ServingReplica.at(node, key);
       region.call(
           node,
           "GetItem",
           body,
           by.reply(
               "GetItem",
-              answer -> {
-                if (answer.isOk() && before != null && before.equals(Answering.at(node, key))) {
-                  String found = answer.number("n");
+              response -> {
+                if (response.isOk()
+                    && before != null
+                    && before.equals(ServingReplica.at(node, key))) {
+                  String found = response.number("n");
                   saw(before.replica, of, found == null ? 0 : Long.parseLong(found));
                 }
               }));
@@ -151,10 +153,10 @@ public final class EventualReads implements Workload {
   /// after a read, it served that read, unless the read was sent to another replica instead.
   ///
   /// @param restoredBytes reveals whether the replica was rebuilt in between
-  private record Answering(StorageReplica replica, long restoredBytes) {
-    static @Nullable Answering at(ZonedNode node, byte[] key) {
+  private record ServingReplica(StorageReplica replica, long restoredBytes) {
+    static @Nullable ServingReplica at(ZonedNode node, byte[] key) {
       StorageNode storage = node.storage();
-      StorageReplica replica = storage == null ? null : ZonedRegion.keeper(storage, key);
+      StorageReplica replica = storage == null ? null : ZonedRegion.replicaFor(storage, key);
       if (storage == null || replica == null) {
         return null;
       }
@@ -162,7 +164,7 @@ public final class EventualReads implements Workload {
       // A node that has only a log replica, or is not a member, forwards reads to other nodes.
       List<Long> nodes = new RegionReplicas(List.of(storage)).nodes(group, false);
       return !nodes.isEmpty() && nodes.getFirst() == storage.self()
-          ? new Answering(replica, replica.restoredBytes())
+          ? new ServingReplica(replica, replica.restoredBytes())
           : null;
     }
   }

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,31 +50,31 @@ public final class Expiring implements Workload {
   }
 
   private void act(Client client) {
-    int place = client.random().nextInt(keys.size());
+    int index = client.random().nextInt(keys.size());
     switch (client.random().nextInt(4)) {
-      case 0, 1 -> put(client, place, PAST);
-      case 2 -> put(client, place, FUTURE);
-      default -> read(client, keys.get(place));
+      case 0, 1 -> put(client, index, PAST);
+      case 2 -> put(client, index, FUTURE);
+      default -> read(client, keys.get(index));
     }
   }
 
-  private void put(Client client, int place, long until) {
-    Key key = keys.get(place);
+  private void put(Client client, int index, long expiry) {
+    Key key = keys.get(index);
     String marker = client.region().markers().create();
     key.kept = null;
     String body =
         "{\"TableName\":\"%s\",\"Item\":{%s,\"v\":{\"S\":\"%s\"},\"%s\":{\"N\":\"%d\"}}}"
-            .formatted(Session.TABLE, Keys.json(key.name), marker, ATTRIBUTE, until);
+            .formatted(Session.TABLE, Keys.json(key.name), marker, ATTRIBUTE, expiry);
     client.call(
         "PutItem",
         body,
-        answer -> {
-          if (answer.isOk()) {
+        response -> {
+          if (response.isOk()) {
             session.acknowledged(marker);
-            key.kept = until == FUTURE ? marker : null;
-          } else if (answer.kind() != Answer.Kind.NEVER_SENT) {
+            key.kept = expiry == FUTURE ? marker : null;
+          } else if (response.kind() != ClientResponse.Kind.NEVER_SENT) {
             // The write may still take effect later, so switch to a new key.
-            keys.set(place, fresh());
+            keys.set(index, fresh());
           }
         });
   }
@@ -86,11 +86,11 @@ public final class Expiring implements Workload {
     client.call(
         "GetItem",
         body,
-        answer -> {
-          if (answer.isOk() && key.kept != null && !key.kept.equals(answer.string("v"))) {
+        response -> {
+          if (response.isOk() && key.kept != null && !key.kept.equals(response.string("v"))) {
             throw new AssertionError(
                 "item %s was renewed with %s, and then read as %s"
-                    .formatted(key.name, key.kept, answer.body()));
+                    .formatted(key.name, key.kept, response.body()));
           }
         });
   }

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import java.util.random.RandomGenerator;
 
 /// Writes items so that they enter, move within and leave global indexes: it puts, updates and
@@ -14,7 +14,7 @@ public final class IndexedItems implements Workload {
 
   private static final int COLLECTIONS = 6;
   private static final int ITEMS = 12;
-  private static final int PLACES = 4;
+  private static final int INDEX_KEYS = 4;
   private static final int LARGE_ONE_IN = 3;
   private static final int PADDING_MAX = 6_000;
 
@@ -92,8 +92,8 @@ public final class IndexedItems implements Workload {
         .call(
             "UpdateTable",
             body,
-            answer -> {
-              if (answer.isOk() || answer.body().contains("already exists")) {
+            response -> {
+              if (response.isOk() || response.body().contains("already exists")) {
                 session.region().hit("simulation.index-added");
               } else {
                 session.region().simulator().after(50_000_000, "ask again", this::addIndex);
@@ -116,9 +116,9 @@ public final class IndexedItems implements Workload {
         .call(
             "UpdateTable",
             body,
-            answer -> {
-              int index = answer.body().indexOf("\"IndexName\":\"byH\"");
-              if (index < 0 || answer.body().indexOf("\"IndexStatus\":\"ACTIVE\"", index) < 0) {
+            response -> {
+              int index = response.body().indexOf("\"IndexName\":\"byH\"");
+              if (index < 0 || response.body().indexOf("\"IndexStatus\":\"ACTIVE\"", index) < 0) {
                 long pause = random.nextLong(CHANGED_WITHIN_NANOS);
                 session
                     .region()
@@ -134,8 +134,8 @@ public final class IndexedItems implements Workload {
         "\"pk\":{\"S\":\"i%d\"},\"sk\":{\"S\":\"%d\"}"
             .formatted(random.nextInt(COLLECTIONS), random.nextInt(ITEMS));
     String marker = client.region().markers().create();
-    String g = "{\"S\":\"g" + random.nextInt(PLACES) + "\"}";
-    String h = "{\"S\":\"h" + random.nextInt(PLACES) + "\"}";
+    String g = "{\"S\":\"g" + random.nextInt(INDEX_KEYS) + "\"}";
+    String h = "{\"S\":\"h" + random.nextInt(INDEX_KEYS) + "\"}";
     switch (random.nextInt(8)) {
       case 0, 1, 2 -> {
         String keys =
@@ -162,7 +162,7 @@ public final class IndexedItems implements Workload {
     String body =
         "{\"TableName\":\"%s\",\"Item\":{%s,\"v\":{\"S\":\"%s\"},\"filler\":{\"S\":\"%s\"}}}"
             .formatted(TABLE, attributes, marker, "p".repeat(length));
-    client.call("PutItem", body, answer -> settle(answer, marker));
+    client.call("PutItem", body, response -> settle(response, marker));
   }
 
   private void update(Client client, String key, String update, String value, String marker) {
@@ -172,11 +172,11 @@ public final class IndexedItems implements Workload {
         "ExpressionAttributeValues":{":v":{"S":"%s"}%s}}\
         """
             .formatted(TABLE, key, update, marker, value);
-    client.call("UpdateItem", body, answer -> settle(answer, marker));
+    client.call("UpdateItem", body, response -> settle(response, marker));
   }
 
-  private void settle(Answer answer, String marker) {
-    if (answer.isOk()) {
+  private void settle(ClientResponse response, String marker) {
+    if (response.isOk()) {
       session.requireDurable(marker);
     }
   }

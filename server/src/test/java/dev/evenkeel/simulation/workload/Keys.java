@@ -1,7 +1,7 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.codec.StoredKeys;
-import dev.evenkeel.model.AttributeValue;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.simulation.invariant.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ final class Keys {
   private final Session session;
   private final String prefix;
   private final String initial;
-  private final List<History> present = new ArrayList<>();
+  private final List<History> current = new ArrayList<>();
   private int created;
 
   Keys(Session session, String prefix, int count, String initial) {
@@ -20,16 +20,16 @@ final class Keys {
     this.prefix = prefix;
     this.initial = initial;
     for (int i = 0; i < count; i++) {
-      present.add(fresh());
+      current.add(fresh());
     }
   }
 
   History any(RandomGenerator random) {
-    int number = random.nextInt(present.size());
-    if (present.get(number).isFull()) {
-      present.set(number, fresh());
+    int number = random.nextInt(current.size());
+    if (current.get(number).isFull()) {
+      current.set(number, fresh());
     }
-    return present.get(number);
+    return current.get(number);
   }
 
   /// Returns up to `count` distinct keys.

@@ -50,15 +50,15 @@ public final class Lists implements Workload {
     client.call(
         "UpdateItem",
         body,
-        answer -> {
-          if (answer.isOk()) {
+        response -> {
+          if (response.isOk()) {
             session.acknowledged(marker);
-            String seen = elements(answer.body());
+            String seen = elements(response.body());
             append.returned(
                 session.histories().now(),
                 state -> (state + marker + ",").equals(seen) ? seen : null);
           } else {
-            Counters.settleFailure(history, append, answer);
+            Counters.settleFailure(history, append, response);
           }
         });
   }
@@ -71,9 +71,9 @@ public final class Lists implements Workload {
     client.call(
         "GetItem",
         body,
-        answer -> {
-          if (answer.isOk()) {
-            String seen = elements(answer.body());
+        response -> {
+          if (response.isOk()) {
+            String seen = elements(response.body());
             read.returned(session.histories().now(), state -> state.equals(seen) ? state : null);
           } else {
             history.forget(read);

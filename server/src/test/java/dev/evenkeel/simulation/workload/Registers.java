@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.invariant.History;
 import dev.evenkeel.simulation.invariant.Operation;
 import java.util.ArrayList;
@@ -48,14 +48,14 @@ public final class Registers implements Workload {
     client.call(
         "GetItem",
         body,
-        answer -> {
-          String value = answer.string("v");
-          settleRead(history, read, answer, value == null ? ABSENT : value);
+        response -> {
+          String value = response.string("v");
+          settleRead(history, read, response, value == null ? ABSENT : value);
         });
   }
 
-  private void settleRead(History history, Operation read, Answer answer, String seen) {
-    if (answer.isOk()) {
+  private void settleRead(History history, Operation read, ClientResponse response, String seen) {
+    if (response.isOk()) {
       returned(read, state -> state.equals(seen) ? state : null);
     } else {
       history.forget(read);
@@ -74,14 +74,14 @@ public final class Registers implements Workload {
     client.call(
         "PutItem",
         body,
-        answer -> {
-          if (answer.isOk()) {
+        response -> {
+          if (response.isOk()) {
             session.acknowledged(marker);
             returned(put, write);
-          } else if (answer.isConditionFailed()) {
+          } else if (response.isConditionFailed()) {
             returned(put, state -> state.equals(ABSENT) ? null : state);
           } else {
-            Counters.settleFailure(history, put, answer);
+            Counters.settleFailure(history, put, response);
           }
         });
   }
@@ -94,13 +94,13 @@ public final class Registers implements Workload {
     client.call(
         "DeleteItem",
         body,
-        answer -> {
-          String value = answer.string("v");
+        response -> {
+          String value = response.string("v");
           String seen = value == null ? ABSENT : value;
-          if (answer.isOk()) {
+          if (response.isOk()) {
             returned(delete, state -> state.equals(seen) ? ABSENT : null);
           } else {
-            Counters.settleFailure(history, delete, answer);
+            Counters.settleFailure(history, delete, response);
           }
         });
   }
@@ -117,14 +117,15 @@ public final class Registers implements Workload {
       requests.append("{\"PutRequest\":{\"Item\":{").append(item(history, marker)).append("}}}");
     }
     String body = "{\"RequestItems\":{\"%s\":[%s]}}".formatted(Session.TABLE, requests);
-    client.call("BatchWriteItem", body, answer -> puts.forEach(put -> settleBatch(put, answer)));
+    client.call(
+        "BatchWriteItem", body, response -> puts.forEach(put -> settleBatch(put, response)));
   }
 
   /// Records the outcome of one put in a batch. It may have been applied even if the batch failed.
-  private void settleBatch(Put put, Answer answer) {
-    if (answer.kind() == Answer.Kind.NEVER_SENT) {
+  private void settleBatch(Put put, ClientResponse response) {
+    if (response.kind() == ClientResponse.Kind.NEVER_SENT) {
       put.history.forget(put.operation);
-    } else if (!answer.isOk() || answer.body().contains(put.marker)) {
+    } else if (!response.isOk() || response.body().contains(put.marker)) {
       put.operation.unknown();
     } else {
       session.acknowledged(put.marker);
@@ -147,14 +148,15 @@ public final class Registers implements Workload {
     client.call(
         "BatchGetItem",
         body,
-        answer -> {
-          boolean whole = answer.isOk() && answer.body().endsWith("\"UnprocessedKeys\":{}}");
-          List<String> found = answer.strings("sk");
-          List<String> values = answer.strings("v");
+        response -> {
+          boolean whole = response.isOk() && response.body().endsWith("\"UnprocessedKeys\":{}}");
+          List<String> found = response.strings("sk");
+          List<String> values = response.strings("v");
           for (int i = 0; i < reads.size(); i++) {
             int at = found.indexOf(histories.get(i).key());
             if (whole) {
-              settleRead(histories.get(i), reads.get(i), answer, at < 0 ? ABSENT : values.get(at));
+              settleRead(
+                  histories.get(i), reads.get(i), response, at < 0 ? ABSENT : values.get(at));
             } else {
               histories.get(i).forget(reads.get(i));
             }

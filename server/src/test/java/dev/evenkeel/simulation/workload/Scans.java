@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,7 +38,8 @@ public final class Scans implements Workload {
           "GetItem",
           "{\"TableName\":\"%s\",\"ConsistentRead\":true,\"Key\":{%s}}"
               .formatted(Session.TABLE, Keys.json(key + "s")),
-          answer -> require(!answer.isOk() || answer.body().contains("pk"), key + " is gone"));
+          response ->
+              require(!response.isOk() || response.body().contains("pk"), key + " is gone"));
       return;
     }
     String body =
@@ -47,8 +48,8 @@ public final class Scans implements Workload {
     client.call(
         "PutItem",
         body,
-        answer -> {
-          if (answer.isOk()) {
+        response -> {
+          if (response.isOk()) {
             stable.add(key);
           }
         });
@@ -75,9 +76,9 @@ public final class Scans implements Workload {
     }
 
     /// Records a page and returns whether another one follows.
-    boolean take(Answer answer) {
-      seen.addAll(answer.strings("sk"));
-      Matcher last = LAST.matcher(answer.body());
+    boolean take(ClientResponse response) {
+      seen.addAll(response.strings("sk"));
+      Matcher last = LAST.matcher(response.body());
       if (last.find()) {
         seen.remove(seen.size() - 1);
         from = ",\"ExclusiveStartKey\":" + last.group(1);
@@ -106,18 +107,18 @@ public final class Scans implements Workload {
         .call(
             walk.operation,
             walk.body(1 + client.random().nextInt(20)),
-            answer -> {
-              boolean more = !answer.isOk() || walk.take(answer);
+            response -> {
+              boolean more = !response.isOk() || walk.take(response);
               if (!session.isRunning()) {
                 return;
               }
-              session.answered(walk.operation, answer);
+              session.checkResponse(walk.operation, response);
               if (more) {
                 client.region().simulator().after(1_000_000, "page", () -> page(client, walk));
               } else {
                 walk.check();
                 client.region().hit("simulation.walk-completed");
-                client.again();
+                client.scheduleNext();
               }
             });
   }

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Service;
 import dev.evenkeel.simulation.invariant.Histories;
 import java.util.HashSet;
@@ -37,7 +37,7 @@ public final class Session {
   private final boolean quiet;
   private final Set<String> acknowledged = new HashSet<>();
   private boolean running = true;
-  private long answers;
+  private long responses;
 
   /// @param paddingMax the maximum padding occasionally added to an item, in bytes
   /// @param quiet whether the run has no faults, in which case no request may fail
@@ -67,8 +67,8 @@ public final class Session {
   }
 
   /// Returns the number of responses so far.
-  public long answers() {
-    return answers;
+  public long responses() {
+    return responses;
   }
 
   /// Returns random-length padding, usually short.
@@ -91,37 +91,37 @@ public final class Session {
   }
 
   /// Counts a response to an item request on the main table, and fails on an unexpected error.
-  void answered(String operation, Answer answer) {
-    counted(operation, answer);
-    if (!EXPECTED_ERRORS.contains(answer.error())) {
-      throw new AssertionError(operation + " was answered " + answer);
+  void checkResponse(String operation, ClientResponse response) {
+    countResponse(operation, response);
+    if (!EXPECTED_ERRORS.contains(response.error())) {
+      throw new AssertionError(operation + " was answered " + response);
     }
   }
 
-  void counted(String operation, Answer answer) {
-    answers++;
+  void countResponse(String operation, ClientResponse response) {
+    responses++;
     boolean bug =
-        answer.error().equals("ValidationException")
-            || answer.body().contains("because of an unknown error")
-            || (quiet && (answer.isUnknown() || answer.error().equals(UNAVAILABLE)));
+        response.error().equals("ValidationException")
+            || response.body().contains("because of an unknown error")
+            || (quiet && (response.isUnknown() || response.error().equals(UNAVAILABLE)));
     if (bug) {
-      throw new AssertionError(operation + " was answered " + answer);
+      throw new AssertionError(operation + " was answered " + response);
     }
   }
 
   /// Returns the CreateTable request body for a table with a local index and a stream.
-  public static String followedCreation(String name) {
+  public static String streamedCreation(String name) {
     String plain = creation(name);
     return plain.substring(0, plain.lastIndexOf('}'))
         + ",\"StreamSpecification\":{\"StreamEnabled\":true,"
         + "\"StreamViewType\":\"NEW_AND_OLD_IMAGES\"}}";
   }
 
-  /// Like [#followedCreation], but adds a global index on the attribute that holds the write
+  /// Like [#streamedCreation], but adds a global index on the attribute that holds the write
   /// markers.
   public static String indexedCreation(String name) {
-    String followed = followedCreation(name);
-    return followed.substring(0, followed.lastIndexOf('}'))
+    String streamed = streamedCreation(name);
+    return streamed.substring(0, streamed.lastIndexOf('}'))
         + ",\"GlobalSecondaryIndexes\":[{\"IndexName\":\"global\",\"KeySchema\":["
         + "{\"AttributeName\":\"v\",\"KeyType\":\"HASH\"}],"
         + "\"Projection\":{\"ProjectionType\":\"ALL\"}}]}";

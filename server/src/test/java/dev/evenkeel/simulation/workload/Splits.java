@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Service;
 import java.util.HexFormat;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class Splits implements Workload {
 
   @Override
   public void start() {
-    later();
+    scheduleNext();
   }
 
   /// Returns the number of successful splits.
@@ -37,7 +37,7 @@ public final class Splits implements Workload {
     return splits;
   }
 
-  private void later() {
+  private void scheduleNext() {
     Service region = session.region();
     region
         .simulator()
@@ -46,7 +46,7 @@ public final class Splits implements Workload {
             "split",
             () -> {
               if (session.isRunning() && splits < splitsMax) {
-                region.call("SplitPartition", body(), this::answered);
+                region.call("SplitPartition", body(), this::onResponse);
               }
             });
   }
@@ -61,11 +61,11 @@ public final class Splits implements Workload {
     return "{%s,\"At\":\"%s\"}".formatted(target, HexFormat.of().formatHex(at));
   }
 
-  private void answered(Answer answer) {
-    if (answer.isOk()) {
+  private void onResponse(ClientResponse response) {
+    if (response.isOk()) {
       splits++;
       session.region().hit("simulation.split");
     }
-    later();
+    scheduleNext();
   }
 }

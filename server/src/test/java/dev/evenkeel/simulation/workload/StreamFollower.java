@@ -1,8 +1,8 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.model.TableStreams;
+import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.node.Database;
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.SimulatedNode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ public final class StreamFollower implements Workload {
   private static final Pattern STRING = Pattern.compile("\"S\":\"([^\"]*)\"");
   private static final Pattern UNTIL =
       Pattern.compile("\"" + Expiring.ATTRIBUTE + "\":\\{\"N\":\"([0-9]*)\"");
-  private static final long LOOK_NANOS = 5_000_000;
+  private static final long POLL_NANOS = 5_000_000;
   private static final int PAGE_MAX = 100;
   private static final int NEW_ITERATOR_ONE_IN = 8;
   private static final int DESCRIBED_ONE_IN = 10;
@@ -70,7 +70,7 @@ public final class StreamFollower implements Workload {
     private String last = "";
 
     /// Whether the next page starts by repeating the last record.
-    private boolean again;
+    private boolean repeatsLast;
 
     /// Whether the last page was empty.
     private boolean drained;
@@ -90,7 +90,7 @@ public final class StreamFollower implements Workload {
   /// Whether the median clock has since advanced by more than the stream's retention period.
   private boolean hasDayPassed;
 
-  private long lookedAtNanos;
+  private long polledAtNanos;
 
   public StreamFollower(Session session, List<SimulatedNode<Database>> machines) {
     this.machines = machines;
@@ -100,7 +100,7 @@ public final class StreamFollower implements Workload {
 
   @Override
   public void start() {
-    session.region().simulator().afterEachStep(this::lookAtClocks);
+    session.region().simulator().afterEachStep(this::pollClocks);
     new Client(session, "follower", this::act).start();
   }
 
@@ -114,9 +114,9 @@ public final class StreamFollower implements Workload {
         .call(
             step.operation,
             step.body,
-            answer -> {
-              take(step, answer);
-              client.again();
+            response -> {
+              take(step, response);
+              client.scheduleNext();
             });
   }
 
@@ -133,9 +133,9 @@ public final class StreamFollower implements Workload {
         .toList();
   }
 
-  /// @param anew whether to request a new iterator
+  /// @param newIterator whether to request a new iterator
   /// @param at whether that iterator starts at the last record instead of after it
-  private Step next(boolean anew, boolean at) {
+  private Step next(boolean newIterator, boolean at) {
     if (arn.isEmpty()) {
       return new Step("DescribeTable", "{\"TableName\":\"" + Session.TABLE + "\"}", null);
     }
@@ -143,7 +143,9 @@ public final class StreamFollower implements Workload {
     return open.isEmpty() || random.nextInt(DESCRIBED_ONE_IN) == 0
         ? describe()
         : next(
-            open.size() == 1 ? open.getFirst() : open.get(random.nextInt(open.size())), anew, at);
+            open.size() == 1 ? open.getFirst() : open.get(random.nextInt(open.size())),
+            newIterator,
+            at);
   }
 
   private Step describe() {
@@ -152,10 +154,10 @@ public final class StreamFollower implements Workload {
     return new Step("DescribeStream", "{\"StreamArn\":\"" + arn + "\"" + from + "}", null);
   }
 
-  private Step next(Shard shard, boolean anew, boolean at) {
+  private Step next(Shard shard, boolean newIterator, boolean at) {
     String last = shard.last;
-    if (shard.iterator == null || (anew && !last.isEmpty())) {
-      shard.again = !last.isEmpty() && at;
+    if (shard.iterator == null || (newIterator && !last.isEmpty())) {
+      shard.repeatsLast = !last.isEmpty() && at;
       String type =
           last.isEmpty() ? "TRIM_HORIZON" : at ? "AT_SEQUENCE_NUMBER" : "AFTER_SEQUENCE_NUMBER";
       String number = last.isEmpty() ? "" : ",\"SequenceNumber\":\"" + last + "\"";
@@ -172,33 +174,33 @@ public final class StreamFollower implements Workload {
         shard);
   }
 
-  private void lookAtClocks() {
+  private void pollClocks() {
     long now = session.region().simulator().nowNanos();
-    if (now - lookedAtNanos < LOOK_NANOS) {
+    if (now - polledAtNanos < POLL_NANOS) {
       return;
     }
-    lookedAtNanos = now;
+    polledAtNanos = now;
     long[] all =
         machines.stream()
             .flatMapToLong(machine -> machine.wallMicros().stream())
             .sorted()
             .toArray();
     if (all.length > 0) {
-      long middle = all[(all.length - 1) / 2];
-      earliestMicros = Math.min(earliestMicros, middle);
+      long median = all[(all.length - 1) / 2];
+      earliestMicros = Math.min(earliestMicros, median);
       hasDayPassed |=
-          middle - earliestMicros > TimeUnit.MICROSECONDS.convert(TableStreams.RETENTION);
+          median - earliestMicros > TimeUnit.MICROSECONDS.convert(TableStreams.RETENTION);
     }
   }
 
-  private void take(Step step, Answer answer) {
+  private void take(Step step, ClientResponse response) {
     // A TRIM_HORIZON iterator skips trimmed records without an error.
     trimmed |= hasDayPassed && step.body.contains("TRIM_HORIZON");
-    if (!answer.isOk()) {
-      refused(step, answer);
+    if (!response.isOk()) {
+      onError(step, response);
       return;
     }
-    String body = answer.body();
+    String body = response.body();
     Shard shard = step.shard;
     if (shard == null) {
       if (step.operation.equals("DescribeTable")) {
@@ -231,22 +233,22 @@ public final class StreamFollower implements Workload {
   }
 
   /// Handles an error. After a clock jump, iterators can expire and records can be trimmed early.
-  private void refused(Step step, Answer answer) {
+  private void onError(Step step, ClientResponse response) {
     if (step.shard != null) {
       step.shard.iterator = null;
     }
-    switch (answer.error()) {
+    switch (response.error()) {
       case "", "ServiceUnavailable", "InternalServerError" -> {}
       case "ExpiredIteratorException" -> session.region().hit("simulation.iterator-expired");
       case "TrimmedDataAccessException" -> trimmed = true;
-      default -> throw new AssertionError(step + " was answered " + answer);
+      default -> throw new AssertionError(step + " was answered " + response);
     }
   }
 
   private void take(Shard shard, String record) {
     String number = found(NUMBER, record);
-    if (shard.again) {
-      shard.again = false;
+    if (shard.repeatsLast) {
+      shard.repeatsLast = false;
       require(number.equals(shard.last), "begins elsewhere than at " + shard.last, record);
       return;
     }
@@ -277,9 +279,9 @@ public final class StreamFollower implements Workload {
     return until.find() && Long.parseLong(until.group(1)) <= Expiring.PAST;
   }
 
-  private static void require(boolean holds, String otherwise, String record) {
+  private static void require(boolean holds, String message, String record) {
     if (!holds) {
-      throw new AssertionError("a record of the stream " + otherwise + ": " + record);
+      throw new AssertionError("a record of the stream " + message + ": " + record);
     }
   }
 
@@ -298,12 +300,12 @@ public final class StreamFollower implements Workload {
         .call(
             step.operation,
             step.body,
-            answer -> {
-              take(step, answer);
+            response -> {
+              take(step, response);
               Optional<Shard> open = open().stream().filter(shard -> !shard.drained).findFirst();
               boolean isDescribed =
                   step.operation.equals("DescribeStream")
-                      && answer.isOk()
+                      && response.isOk()
                       && describedUpTo.isEmpty();
               if (trimmed || (open.isEmpty() && !shards.isEmpty() && isDescribed)) {
                 done.run();

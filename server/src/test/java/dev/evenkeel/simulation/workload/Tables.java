@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,7 +39,7 @@ public final class Tables implements Workload {
     call(client, "CreateTable", followed + Session.creation(NAME).substring(1), this::awaitActive);
   }
 
-  private void awaitActive(Client client, Answer answer) {
+  private void awaitActive(Client client, ClientResponse response) {
     call(
         client,
         "DescribeTable",
@@ -62,9 +62,9 @@ public final class Tables implements Workload {
         client,
         "Scan",
         scan,
-        (same, answer) -> {
-          Matcher count = COUNT.matcher(answer.body());
-          if (answer.isOk() && count.find()) {
+        (same, response) -> {
+          Matcher count = COUNT.matcher(response.body());
+          if (response.isOk() && count.find()) {
             int found = Integer.parseInt(count.group(1));
             if (found < acknowledged || found > attempted) {
               throw new AssertionError(
@@ -92,15 +92,15 @@ public final class Tables implements Workload {
         client,
         "PutItem",
         body,
-        (same, answer) -> {
-          acknowledged += answer.isOk() ? 1 : 0;
+        (same, response) -> {
+          acknowledged += response.isOk() ? 1 : 0;
           count(same);
         });
   }
 
   private void delete(Client client) {
     String body = "{\"TableName\":\"" + NAME + "\"}";
-    call(client, "DeleteTable", body, (same, answer) -> awaitGone(same));
+    call(client, "DeleteTable", body, (same, response) -> awaitGone(same));
   }
 
   private void awaitGone(Client client) {
@@ -123,7 +123,7 @@ public final class Tables implements Workload {
 
   /// The client's next step after a response.
   private interface Next {
-    void go(Client client, Answer answer);
+    void go(Client client, ClientResponse response);
   }
 
   private void call(Client client, String operation, String body, Next next) {
@@ -132,13 +132,13 @@ public final class Tables implements Workload {
         .call(
             operation,
             body,
-            answer -> {
-              session.counted(operation, answer);
+            response -> {
+              session.countResponse(operation, response);
               if (session.isRunning()) {
                 client
                     .region()
                     .simulator()
-                    .after(1_000_000, "think", () -> next.go(client, answer));
+                    .after(1_000_000, "think", () -> next.go(client, response));
               }
             });
   }

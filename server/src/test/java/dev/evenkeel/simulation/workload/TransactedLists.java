@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.workload;
 
-import dev.evenkeel.simulation.Answer;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.invariant.Serializability;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,9 +49,9 @@ public final class TransactedLists implements Workload {
       client.call(
           "TransactGetItems",
           readBody(lists),
-          answer -> {
-            if (answer.isOk()) {
-              order.read(lists(lists, answer), invoked, now());
+          response -> {
+            if (response.isOk()) {
+              order.read(lists(lists, response), invoked, now());
               session.region().hit("simulation.lists-read");
             }
           });
@@ -94,11 +94,11 @@ public final class TransactedLists implements Workload {
     client.call(
         "TransactWriteItems",
         "{\"TransactItems\":[" + String.join(",", updates) + "]}",
-        answer -> {
-          if (answer.isOk()) {
+        response -> {
+          if (response.isOk()) {
             order.appended(element, now());
             session.region().hit("simulation.lists-appended");
-          } else if (!answer.isUnknown()) {
+          } else if (!response.isUnknown()) {
             order.notAppended(element);
           }
         });
@@ -110,10 +110,10 @@ public final class TransactedLists implements Workload {
     return "{\"TransactItems\":[" + String.join(",", gets) + "]}";
   }
 
-  private static Map<String, List<String>> lists(List<Integer> lists, Answer answer) {
+  private static Map<String, List<String>> lists(List<Integer> lists, ClientResponse response) {
     Map<String, List<String>> found = new LinkedHashMap<>();
     lists.forEach(list -> found.put("list" + list, List.of()));
-    Matcher items = LIST.matcher(answer.body());
+    Matcher items = LIST.matcher(response.body());
     while (items.find()) {
       List<String> elements = new ArrayList<>();
       Matcher matcher = ELEMENT.matcher(items.group(1));
@@ -137,9 +137,9 @@ public final class TransactedLists implements Workload {
         .call(
             "TransactGetItems",
             readBody(all),
-            answer -> {
-              if (answer.isOk()) {
-                order.read(lists(all, answer), invoked, now());
+            response -> {
+              if (response.isOk()) {
+                order.read(lists(all, response), invoked, now());
                 readAtEnd = true;
               } else {
                 session.region().simulator().after(50_000_000, "audit again", this::audit);

@@ -1,0 +1,54 @@
+package dev.evenkeel.suite;
+
+import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.bench.Workload;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Compares the end-to-end cost of GetItem in this checkout with another commit. Both servers run
+/// at the same time and are measured alternately. They are restarted several times, because JIT
+/// compilation varies between starts by more than most code changes cost.
+final class CommitComparison {
+  private static final int STARTS = 7;
+  private static final int PAIRS_EACH = 3;
+  private static final double COST_MAX = 1.05;
+  private static final String TABLE = "few";
+
+  private CommitComparison() {}
+
+  static List<Figure> measure(Plan plan, String commit) throws IOException, BenchFailure {
+    Rounds all = new Rounds(new ArrayList<>(), new ArrayList<>());
+    try (Checkout checkout = Checkout.of(plan, commit)) {
+      for (int start = 0; start < STARTS; start++) {
+        try (Server other = Server.start(plan.in(checkout.root()), "there-" + start);
+            Server current = Server.start(plan, "here-" + start)) {
+          load(plan, other, Workload.LOAD).prepare();
+          load(plan, current, Workload.LOAD).prepare();
+          Rounds rounds =
+              Rounds.of(
+                  plan.withRounds(PAIRS_EACH),
+                  load(plan, other, Workload.GET),
+                  load(plan, current, Workload.GET));
+          all.first().addAll(rounds.first());
+          all.second().addAll(rounds.second());
+        }
+      }
+    }
+    return List.of(figure(all, commit));
+  }
+
+  private static Figure figure(Rounds rounds, String commit) {
+    double ratio = rounds.cpuRatio();
+    return new Figure(
+        "CPU per consistent GetItem, against " + commit,
+        Text.of("%.3f ×", ratio),
+        Text.of("≤ %.2f ×", COST_MAX),
+        ratio <= COST_MAX,
+        Text.of("%d starts, %s; %s", STARTS, rounds.cpuSpread(), rounds.cpuDetail(commit, "here")));
+  }
+
+  private static Load load(Plan plan, Server server, Workload workload) {
+    return Load.of(server.process(), server.port(), workload, TABLE, plan.fewItems());
+  }
+}

@@ -1,0 +1,35 @@
+package dev.evenkeel.chaos;
+
+import java.util.Map;
+
+/// A complete HTTP response.
+record Response(int status, String body) {
+  boolean isSuccess() {
+    return status == 200;
+  }
+
+  /// Whether the status is 5xx, in which case a write may or may not have been applied.
+  boolean isServerError() {
+    return status >= 500;
+  }
+
+  boolean isConditionFailed() {
+    return status == 400 && body.contains("ConditionalCheckFailedException");
+  }
+
+  /// Fails the test unless this is a server error.
+  void assertServerError() {
+    if (!isServerError()) {
+      throw new AssertionError("refused for no reason: " + this);
+    }
+  }
+
+  /// Whether this is an error with the given name.
+  boolean isError(String name) {
+    return status >= 400 && body.contains("#" + name + "\"");
+  }
+
+  Map<?, ?> json() {
+    return Json.object(body);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.evenkeel.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+
+/// Wraps a workload with a client that repeatedly splits the largest partition of the table or its
+/// index.
+final class SplittingLoad implements Workload {
+  private static final Duration PAUSE = Duration.ofMillis(500);
+
+  /// The maximum number of splits, since each one adds a replication group.
+  static final int SPLITS_MAX = 100;
+
+  private static final int SPLITS_MIN = 3;
+
+  private final Workload load;
+  private final List<String> targets;
+  private final ClientThreads threads = new ClientThreads();
+  private final Random random;
+
+  /// @param targets request bodies that name the table or index to split
+  SplittingLoad(long seed, Workload load, List<String> targets) {
+    this.load = load;
+    this.targets = targets;
+    this.random = new Random(seed);
+  }
+
+  @Override
+  public void prepare(Connection connection) throws Exception {
+    load.prepare(connection);
+  }
+
+  @Override
+  public void start(RegionProcesses region) {
+    load.start(region);
+    threads.start("splits", () -> split(region));
+  }
+
+  private void split(RegionProcesses region) {
+    while (!threads.isStopped() && counts().splits.get() < SPLITS_MAX) {
+      int node = random.nextInt(region.count());
+      try (Session session = new Session(() -> region.connect(node))) {
+        Response response =
+            session.isOpen()
+                ? session.call("SplitPartition", targets.get(random.nextInt(targets.size())))
+                : null;
+        if (response != null && response.isSuccess()) {
+          counts().splits.incrementAndGet();
+        }
+      }
+      Await.sleep(PAUSE);
+    }
+  }
+
+  @Override
+  public RegionCounts counts() {
+    return load.counts();
+  }
+
+  @Override
+  public void stop() throws Exception {
+    threads.stop();
+    load.stop();
+  }
+
+  @Override
+  public void verify(RegionProcesses region) throws Exception {
+    counts().report("%d splits", counts().splits.get());
+    assertThat(counts().splits.get()).as("splits").isGreaterThanOrEqualTo(SPLITS_MIN);
+    load.verify(region);
+  }
+}

@@ -1,6 +1,0 @@
-/// DynamoDB Streams operations. On AWS this is a separate service; Evenkeel serves it on the same
-/// endpoint.
-@NullMarked
-package dev.evenkeel.api.stream;
-
-import org.jspecify.annotations.NullMarked;

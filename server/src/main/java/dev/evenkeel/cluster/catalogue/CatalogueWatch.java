@@ -1,0 +1,62 @@
+package dev.evenkeel.cluster.catalogue;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Routine;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/// Refreshes the catalogue's view when another node has changed the catalogue.
+public final class CatalogueWatch implements AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /// A node without a replica of the system partition refreshes once per this many polls.
+  private static final int POLLS_WITHOUT_REPLICA = 20;
+
+  private final LongSupplier applied;
+  private final Catalogue catalogue;
+  private final Routine routine;
+
+  /// The slot that the view reflects. This field and the next are accessed only by the background
+  /// task.
+  private long seen = -1;
+
+  private int polls;
+
+  /// Creates the watcher.
+  ///
+  /// @param applied the applied slot of the local system partition replica, or −1 if there is none
+  public CatalogueWatch(Tasks tasks, LongSupplier applied, Catalogue catalogue) {
+    this.applied = applied;
+    this.catalogue = catalogue;
+    this.routine = new Routine(tasks, "catalogue-watch", POLL_INTERVAL, this::runOnce);
+  }
+
+  public void start() {
+    routine.start();
+  }
+
+  @Override
+  public void close() {
+    routine.close();
+  }
+
+  private void runOnce() {
+    long now = applied.getAsLong();
+    boolean due = now >= 0 ? now != seen : polls % POLLS_WITHOUT_REPLICA == 0;
+    polls++;
+    if (due && refresh()) {
+      seen = now;
+    }
+  }
+
+  private boolean refresh() {
+    try {
+      catalogue.refresh();
+      return true;
+    } catch (ApiException _) {
+      // The system partition has no leader. Retry on the next poll.
+      return false;
+    }
+  }
+}

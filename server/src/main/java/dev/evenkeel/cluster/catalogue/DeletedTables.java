@@ -1,0 +1,95 @@
+package dev.evenkeel.cluster.catalogue;
+
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.DerivedState;
+import dev.evenkeel.data.model.StreamSettings;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Tracks deleted tables whose streams are still readable. Each stream has a system item
+/// `deleted/<table>/<label>` with a copy of the table's catalogue entry. A stream can therefore be
+/// found from its ARN with one read, even if the table name has been reused. All methods block.
+public final class DeletedTables {
+  /// Returned by [#retain] if the table has no streams to retain.
+  public static final long NO_STREAMS = -1;
+
+  private static final String PREFIX = "deleted/";
+
+  private final SystemTable items;
+  private final PrefixCache cache;
+
+  public DeletedTables(SystemTable items) {
+    this.items = items;
+    this.cache = new PrefixCache(items, PREFIX);
+  }
+
+  static boolean isKey(String key) {
+    return key.startsWith(PREFIX);
+  }
+
+  /// Ends a table's streams at the given time and stores the metadata needed to read them.
+  /// Idempotent.
+  ///
+  /// @return the time of the first such call, or [#NO_STREAMS] if the table has no streams
+  public long retain(Table table, long nowMillis) {
+    Table ended = table.withDerivedState(derivation -> withoutFollowers(derivation, nowMillis));
+    List<StreamSettings> streams = ended.derivedState().streams().all(nowMillis);
+    for (StreamSettings stream : streams) {
+      Map<String, AttributeValue> item = new LinkedHashMap<>(TableItem.of(ended, 1).toMap());
+      item.put(SystemTable.KEY, new AttributeValue.S(key(table.name(), stream.label())));
+      items.putIf(BinaryItem.of(item), null);
+    }
+    @Nullable Table kept = streams.isEmpty() ? null : find(table.name(), streams.getLast().label());
+    return kept == null ? NO_STREAMS : deletedMillis(kept);
+  }
+
+  /// Returns when a table was deleted, in wall-clock milliseconds since the epoch.
+  public static long deletedMillis(Table kept) {
+    return kept.derivedState().streams().ended().getLast().endedMillis();
+  }
+
+  private static DerivedState withoutFollowers(DerivedState derivation, long nowMillis) {
+    DerivedState next = derivation.withStreams(derivation.streams().with(null, nowMillis));
+    for (TableIndex index : derivation.globalIndexes()) {
+      next = next.without(index.id());
+    }
+    return next.configured(next.generation());
+  }
+
+  /// Returns the deleted table that had the given stream, or null.
+  public @Nullable Table find(String table, String label) {
+    @Nullable BinaryItem item = items.get(key(table, label));
+    return item == null ? null : TableItem.table(item);
+  }
+
+  /// Returns all retained tables, without duplicates.
+  public List<Table> all() {
+    Map<Long, Table> tables = new TreeMap<>();
+    cache
+        .all()
+        .forEach(item -> {
+          Table table = TableItem.table(item);
+          tables.put(table.id(), table);
+        });
+    return List.copyOf(tables.values());
+  }
+
+  /// Removes the records of a table and its streams.
+  public void remove(Table table) {
+    for (BinaryItem item : cache.all()) {
+      if (TableItem.table(item).id() == table.id()) {
+        items.deleteIf(item);
+      }
+    }
+  }
+
+  private static String key(String table, String label) {
+    return PREFIX + table + "/" + label;
+  }
+}

@@ -1,0 +1,60 @@
+package dev.evenkeel.cluster.catalogue;
+
+/// A long-running change to the region.
+///
+/// @param number a unique ID that is never reused
+/// @param done progress out of `total`: bytes for a partition move, replicas for a job on a node
+/// @param sinceMillis wall-clock time at which the job was requested
+/// @param reason why the job was started, or why it is not progressing
+public record Job(
+    long number,
+    Kind kind,
+    Subject subject,
+    State state,
+    long done,
+    long total,
+    long sinceMillis,
+    String reason) {
+  /// The type of job.
+  public enum Kind {
+    /// Moves a partition's replica from one node to another.
+    MOVE,
+    /// Moves all replicas off a node.
+    DRAIN,
+    /// Replaces the replicas of a lost node.
+    REPAIR
+  }
+
+  /// The status of a job.
+  public enum State {
+    /// The job cannot make progress at the moment.
+    WAITING,
+    RUNNING,
+    DONE,
+    FAILED;
+
+    public boolean isOpen() {
+      return this == WAITING || this == RUNNING;
+    }
+  }
+
+  /// The target of a job.
+  ///
+  /// @param table the table name; empty for a job on a node
+  /// @param partition the partition's group; 0 for a job on a node
+  /// @param from the source node's number, or 0 if there is none
+  /// @param to the destination node's number, or 0 if there is none
+  public record Subject(String table, long partition, int from, int to) {
+    public static Subject node(int number) {
+      return new Subject("", 0, number, 0);
+    }
+  }
+
+  public Job with(State next, long nowDone, String reason) {
+    return new Job(number, kind, subject, next, nowDone, total, sinceMillis, reason);
+  }
+
+  public Job ended(State finalState, String reason) {
+    return with(finalState, finalState == State.DONE ? total : done, reason);
+  }
+}

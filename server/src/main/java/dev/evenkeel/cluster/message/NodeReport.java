@@ -1,0 +1,107 @@
+package dev.evenkeel.cluster.message;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The status that a node reports in each heartbeat.
+///
+/// @param zone the node's zone
+/// @param replicas the number of replicas on the node
+/// @param bytes the size of the items in those replicas, as of a few seconds ago
+/// @param busy client throughput of the busiest partitions, in half units per second by group
+/// @param shed the tables that the node is throttling, by ID, with the share of requests that it
+///   serves in thousandths
+/// @param map the node's role in distributing the partition map
+/// @param admits whether the node is a global admission control server
+/// @param archiveReport null if the node does not archive
+/// @param version the message version that the node understands; it closes the connection on a
+///   message that it does not know
+/// @param lossy whether the node's network is losing packets, so that other nodes should lead
+public record NodeReport(
+    String zone,
+    int replicas,
+    long bytes,
+    SortedMap<Long, Long> busy,
+    SortedMap<Long, Long> shed,
+    Map map,
+    boolean admits,
+    @Nullable ArchiveReport archiveReport,
+    int version,
+    boolean lossy) {
+  /// The message version of this release. Version 1 added usage reports, grants and bulk-load
+  /// writes; 2 added preloads; 3 added hot keys and archive reports; 4 added replica inventories,
+  /// the health verdict and forwarded requests.
+  public static final int VERSION = 4;
+
+  /// The value in `shed` that represents 100 %.
+  public static final long WHOLE_SHARE = 1_000;
+
+  /// The placeholder for a node that has not reported yet.
+  public static final NodeReport EMPTY =
+      new NodeReport("", 0, 0, new TreeMap<>(), new TreeMap<>(), Map.TOLD, false, null, 0);
+
+  /// Creates a report for a node without packet loss.
+  public NodeReport(
+      String zone,
+      int replicas,
+      long bytes,
+      SortedMap<Long, Long> busy,
+      SortedMap<Long, Long> shed,
+      Map map,
+      boolean admits,
+      @Nullable ArchiveReport archiveReport,
+      int version) {
+    this(zone, replicas, bytes, busy, shed, map, admits, archiveReport, version, false);
+  }
+
+  /// Whether the node understands every message that this release sends.
+  public boolean isCurrent() {
+    return version >= VERSION;
+  }
+
+  /// Whether the node accepts usage reports.
+  public boolean supportsUsageReports() {
+    return version >= 1;
+  }
+
+  /// Whether the node preloads replicas from the archive and reads Zstandard objects.
+  public boolean supportsPreloads() {
+    return version >= 2;
+  }
+
+  /// Whether the node reports its hot keys and whether it has an archive.
+  public boolean reportsKeysAndArchive() {
+    return version >= 3;
+  }
+
+  /// How a node learns where partitions are. The numbers are the wire values.
+  public enum Map {
+    /// Receives routes from leaders but cannot be queried. Nodes of releases before MemDS work this
+    /// way.
+    TOLD(0),
+    /// Receives routes from leaders and serves queries from other nodes.
+    KEEPS(1),
+    /// Queries the nodes that keep the map.
+    ASKS(2);
+
+    private final int number;
+
+    Map(int number) {
+      this.number = number;
+    }
+
+    int number() {
+      return number;
+    }
+
+    /// Decodes a wire value. Unknown values map to [#TOLD].
+    static Map of(int number) {
+      return switch (number) {
+        case 1 -> KEEPS;
+        case 2 -> ASKS;
+        default -> TOLD;
+      };
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.evenkeel.cluster.message;
+
+import dev.evenkeel.data.codec.WireReader;
+import dev.evenkeel.data.codec.WireWriter;
+import dev.evenkeel.data.model.Limits;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Encodes transaction IDs, actions and commit markers. The package documentation describes the
+/// format.
+public final class TransactionCodec {
+  private static final int BYTES_TYPICAL = 256;
+
+  private TransactionCodec() {}
+
+  /// Returns a canonical encoding of just the writes. Transactions with equal bytes request the
+  /// same changes.
+  public static byte[] canonical(List<TransactionAction> actions) {
+    WireWriter out = new WireWriter(BYTES_TYPICAL * actions.size()).varint(actions.size());
+    actions.forEach(action -> RequestCodec.write(action.write(), out));
+    return out.finish();
+  }
+
+  public static void write(List<TransactionAction> actions, WireWriter out) {
+    out.varint(actions.size());
+    for (TransactionAction action : actions) {
+      RequestCodec.write(action.write(), out.bool(action.returnsItem()));
+    }
+  }
+
+  static List<TransactionAction> actions(WireReader in) throws IOException {
+    List<TransactionAction> actions = new ArrayList<>();
+    for (int left = in.count(Limits.TRANSACTION_ACTIONS_MAX); left > 0; left--) {
+      boolean returnsItem = in.bool();
+      actions.add(new TransactionAction(RequestCodec.itemWrite(in), returnsItem));
+    }
+    return actions;
+  }
+
+  public static WireWriter write(Transaction transaction, WireWriter out) {
+    return write(transaction.id(), out).text(transaction.ledgerKey());
+  }
+
+  public static Transaction transaction(WireReader in) throws IOException {
+    return new Transaction(id(in), in.text());
+  }
+
+  public static WireWriter write(CommitMarker marker, WireWriter out) {
+    return write(marker.transaction(), out).int64(marker.epoch());
+  }
+
+  static CommitMarker marker(WireReader in) throws IOException {
+    return new CommitMarker(transaction(in), in.int64());
+  }
+
+  public static WireWriter write(TransactionId id, WireWriter out) {
+    return out.int64(id.startedMillis()).int64(id.random());
+  }
+
+  static TransactionId id(WireReader in) throws IOException {
+    return new TransactionId(in.int64(), in.int64());
+  }
+
+  static List<TransactionId> ids(WireReader in) throws IOException {
+    List<TransactionId> ids = new ArrayList<>();
+    for (int left = in.count(); left > 0; left--) {
+      ids.add(id(in));
+    }
+    return ids;
+  }
+
+  static void writeKeys(List<byte[]> keys, WireWriter out) {
+    out.varint(keys.size());
+    keys.forEach(out::bytes);
+  }
+
+  static List<byte[]> keys(WireReader in) throws IOException {
+    List<byte[]> keys = new ArrayList<>();
+    for (int left = in.count(Limits.TRANSACTION_ACTIONS_MAX); left > 0; left--) {
+      keys.add(in.bytes());
+    }
+    return keys;
+  }
+}

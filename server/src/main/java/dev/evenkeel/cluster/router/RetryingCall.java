@@ -1,0 +1,179 @@
+package dev.evenkeel.cluster.router;
+
+import dev.evenkeel.cluster.message.LocalReplica;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.NotLeader;
+import dev.evenkeel.cluster.message.Outcome;
+import dev.evenkeel.cluster.message.ReadFailed;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.engine.rpc.CallOutcome;
+import dev.evenkeel.platform.environment.Environment;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Delivers one request to a replica that can serve it. Follows leader hints, tries other replicas,
+/// and backs off while the group has no leader, all within the request's deadline.
+///
+/// @param <O> the request's outcome type
+final class RetryingCall<O extends Outcome> {
+  static final String NO_REPLICA_RESPONDS = "no replica of the table's partition is responding";
+
+  private static final Duration BACKOFF_INITIAL = Duration.ofMillis(2);
+  private static final Duration BACKOFF_MAX = Duration.ofMillis(50);
+
+  /// Maximum number of leader hints followed without backing off.
+  private static final int HOPS_MAX = 2;
+
+  private final Environment environment;
+  private final ReplicaLocator replicas;
+  private final Class<O> kind;
+  private final Consumer<O> done;
+  private final long deadline;
+
+  /// The current form of the request. It is retargeted if its partition has been split.
+  private Request request;
+
+  private Duration backoff = BACKOFF_INITIAL;
+  private int hops;
+  private int tried;
+
+  /// The node that the request was last sent to.
+  private long lastNode;
+
+  /// @param kind the outcome type expected for this request
+  /// @param deadline the deadline, on the node's monotonic clock
+  RetryingCall(
+      Environment environment,
+      ReplicaLocator replicas,
+      Request request,
+      Class<O> kind,
+      long deadline,
+      Consumer<O> done) {
+    this.environment = environment;
+    this.replicas = replicas;
+    this.request = request;
+    this.kind = kind;
+    this.deadline = deadline;
+    this.done = done;
+  }
+
+  /// @param skipFirst whether to start with the second candidate because the first is already being
+  ///   tried
+  void start(boolean skipFirst) {
+    tried = skipFirst ? 1 : 0;
+    start();
+  }
+
+  void start() {
+    send(0);
+  }
+
+  /// @param hint the node to try, or 0 for the next candidate
+  private void send(long hint) {
+    if (!tryRedirect()) {
+      return;
+    }
+    long group = request.group();
+    List<Long> nodes = replicas.nodes(group, request.consistent());
+    if (nodes.isEmpty()) {
+      retryLater();
+      return;
+    }
+    long node = hint != 0 ? hint : nodes.get(tried++ % nodes.size());
+    lastNode = node;
+    LocalReplica replica = replicas.local(node, group);
+    if (replica != null) {
+      replica.handle(request, deadline, this::onOutcome);
+    } else {
+      Duration remaining = Duration.ofNanos(deadline - environment.clock().monotonicNanos());
+      replicas.call(node, new NodeMessage.ReplicaRequest(request), remaining, this::onResponse);
+    }
+  }
+
+  /// Redirects the request to a child if its partition has been split.
+  ///
+  /// @return false if the request cannot be redirected, in which case it has been completed
+  private boolean tryRedirect() {
+    List<Partition> children = replicas.children(request.group());
+    while (!children.isEmpty() && !SplitRedirects.isServedByParent(request)) {
+      Request next = SplitRedirects.redirected(request, children);
+      if (next == null) {
+        done.accept(kind.cast(new NotLeader(0, children)));
+        return false;
+      }
+      request = next;
+      children = replicas.children(request.group());
+    }
+    return true;
+  }
+
+  private void onResponse(CallOutcome<NodeMessage> response) {
+    switch (response) {
+      case CallOutcome.Responded<NodeMessage>(var message) -> {
+        if (message instanceof NodeMessage.ReplicaResponse(var outcome)) {
+          onOutcome(outcome);
+        } else {
+          fail(true, "unexpected response type");
+        }
+      }
+      case CallOutcome.Failed<NodeMessage>(var reason) -> {
+        if (reason.isTooLarge()) {
+          fail(reason.isUnknown(), "a message between nodes exceeds the size limit");
+        } else if (reason.isUnknown() && request instanceof Request.Change) {
+          // Only reads may be retried when the outcome is unknown.
+          fail(true, "the leader did not respond");
+        } else {
+          retryLater();
+        }
+      }
+    }
+  }
+
+  private void onOutcome(Outcome outcome) {
+    if (!(outcome instanceof NotLeader(var hint, var children))) {
+      if (kind.isInstance(outcome)) {
+        done.accept(kind.cast(outcome));
+      } else {
+        fail(true, "unexpected response type");
+      }
+      return;
+    }
+    if (!children.isEmpty()) {
+      replicas.onSplit(request.group(), children);
+      send(0);
+      return;
+    }
+    replicas.routes().invalidate(request.group(), lastNode);
+    if (hint > 0 && hops < HOPS_MAX) {
+      hops++;
+      send(hint);
+    } else {
+      retryLater();
+    }
+  }
+
+  /// @param unknown whether the request may have been executed
+  private void fail(boolean unknown, String reason) {
+    Outcome outcome;
+    if (request instanceof Request.Change) {
+      outcome = unknown ? new WriteOutcome.Unknown(reason) : new WriteOutcome.Unavailable(reason);
+    } else {
+      outcome = new ReadFailed(reason);
+    }
+    done.accept(kind.cast(outcome));
+  }
+
+  private void retryLater() {
+    if (environment.clock().monotonicNanos() + backoff.toNanos() - deadline >= 0) {
+      fail(false, NO_REPLICA_RESPONDS);
+      return;
+    }
+    hops = 0;
+    environment.tasks().after(backoff, () -> send(0));
+    backoff =
+        backoff.multipliedBy(2).compareTo(BACKOFF_MAX) > 0 ? BACKOFF_MAX : backoff.multipliedBy(2);
+  }
+}

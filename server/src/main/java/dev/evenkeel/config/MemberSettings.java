@@ -1,0 +1,232 @@
+package dev.evenkeel.config;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The settings of a process that is one node of a multi-node cluster.
+///
+/// @param number this node's number
+/// @param nodes all nodes by number, including this one; only this node if it joins a cluster
+/// @param joins the addresses of some nodes of the cluster to join; empty if all nodes are listed
+/// @param tls the TLS files for connections between nodes, or null for plaintext
+/// @param roles this node's roles
+/// @param listen the unresolved address that the node port binds to; null to bind to this node's
+///   address in `nodes`
+public record MemberSettings(
+    int number,
+    SortedMap<Integer, Peer> nodes,
+    List<InetSocketAddress> joins,
+    @Nullable Tls tls,
+    Roles roles,
+    @Nullable InetSocketAddress listen) {
+  /// Node numbers are limited because they are embedded in IDs.
+  private static final int NUMBER_MAX = 65_535;
+
+  private static final int PORT_MAX = 65_535;
+
+  /// Routers without a configured number get a random number starting at this value.
+  private static final int RANDOM_NUMBER_MIN = 32_768;
+
+  private static final Pattern ZONE = Pattern.compile("[a-z0-9][a-z0-9-]{0,30}");
+  private static final String FORM = "1=a@host:port,2=b@host:port,…";
+  private static final Pattern PEER =
+      Pattern.compile(
+          "([1-9][0-9]{0,4})=([a-z0-9][a-z0-9-]{0,30})@(\\[[0-9a-fA-F:.]+]|[^:@\\s]+):([0-9]{1,5})");
+
+  private static final Pattern ADDRESS =
+      Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:@\\s]+):([0-9]{1,5})");
+
+  /// Every spelling of `0.0.0.0` and `::`.
+  private static final Pattern WILDCARD = Pattern.compile("[0.:]+");
+
+  /// The valid combinations of node roles.
+  public enum Roles {
+    /// Routes requests and stores no data. Other nodes never connect to it.
+    ROUTER("router"),
+    /// Routes requests and hosts replicas.
+    STORAGE("router,storage"),
+    /// Routes requests, hosts replicas and serves the partition map (MemDS) to other nodes.
+    MEMDS("router,storage,memds"),
+    /// Routes requests, hosts replicas and distributes table throughput among the routers.
+    ADMISSION("router,storage,admission"),
+    /// Has all roles.
+    ALL("router,storage,memds,admission");
+
+    private final String text;
+
+    Roles(String text) {
+      this.text = text;
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+
+    /// @param text comma-separated roles in any order
+    /// @param source the source of the value, for error messages
+    static Roles parse(String text, String source) throws CommandException {
+      Set<String> wanted = new TreeSet<>(List.of(text.replace(" ", "").split(",", -1)));
+      for (Roles each : values()) {
+        if (wanted.equals(new TreeSet<>(List.of(each.text.split(",", -1))))) {
+          return each;
+        }
+      }
+      throw CommandException.usage(
+          source
+              + ": '"
+              + text
+              + "' is not a valid set of roles; use router (stores no data) or router,storage, optionally with memds and admission");
+    }
+  }
+
+  /// A node's zone and address, as known to all nodes of the cluster.
+  ///
+  /// @param zone the node's availability zone
+  /// @param host the host at which other nodes reach it
+  public record Peer(String zone, String host, int port) {
+    /// Rejects a wildcard address, with which every node would connect to its own machine.
+    void requireConnectable(String source, String fix) throws CommandException {
+      if (WILDCARD.matcher(host).matches()) {
+        throw CommandException.usage(
+            source + ": cannot publish the wildcard address " + this + "; " + fix);
+      }
+    }
+
+    @Override
+    public String toString() {
+      return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+  }
+
+  /// The PEM files for TLS between nodes.
+  ///
+  /// @param authority the CA that issues the nodes' certificates
+  public record Tls(Path certificate, Path key, Path authority) {}
+
+  /// Creates the settings of a node that has all roles.
+  public MemberSettings(
+      int number,
+      SortedMap<Integer, Peer> nodes,
+      List<InetSocketAddress> joins,
+      @Nullable Tls tls) {
+    this(number, nodes, joins, tls, Roles.ALL, null);
+  }
+
+  public MemberSettings {
+    nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+    joins = List.copyOf(joins);
+  }
+
+  public boolean isRouterOnly() {
+    return roles == Roles.ROUTER;
+  }
+
+  /// Whether this node serves the partition map (MemDS).
+  public boolean hasMemdsRole() {
+    return roles == Roles.ALL || roles == Roles.MEMDS;
+  }
+
+  /// Whether this node is a global admission control server.
+  public boolean hasAdmissionRole() {
+    return roles == Roles.ALL || roles == Roles.ADMISSION;
+  }
+
+  /// Whether the cluster includes other processes.
+  public boolean isMultiNode() {
+    return nodes.size() > 1 || !joins.isEmpty();
+  }
+
+  public Peer self() {
+    return peer(number);
+  }
+
+  /// The resolved address that the node port binds to; null for a router, which has no node port.
+  public @Nullable InetSocketAddress bindAddress() {
+    if (isRouterOnly()) {
+      return null;
+    }
+    return listen == null
+        ? new InetSocketAddress(self().host(), self().port())
+        : new InetSocketAddress(listen.getHostString(), listen.getPort());
+  }
+
+  public Peer peer(int node) {
+    @Nullable Peer peer = nodes.get(node);
+    if (peer == null) {
+      throw new IllegalArgumentException("no node " + node + " among " + nodes.keySet());
+    }
+    return peer;
+  }
+
+  /// Creates the settings of a router-only node.
+  ///
+  /// @param number the node number, or 0 to pick one at random
+  /// @param zone the zone setting
+  static MemberSettings router(
+      int number, SettingValue zone, List<InetSocketAddress> joins, @Nullable Tls tls)
+      throws CommandException {
+    int own = number == 0 ? new SecureRandom().nextInt(RANDOM_NUMBER_MIN, NUMBER_MAX + 1) : number;
+    Peer self =
+        new Peer(zone.matching(ZONE, "a valid zone name (lowercase letters and digits)"), "", 0);
+    return new MemberSettings(
+        own, new TreeMap<>(Map.of(own, self)), joins, tls, Roles.ROUTER, null);
+  }
+
+  /// @param text comma-separated addresses
+  /// @param source the source of the value, for error messages
+  /// @return the unresolved addresses
+  static List<InetSocketAddress> addresses(String text, String source) throws CommandException {
+    List<InetSocketAddress> addresses = new ArrayList<>();
+    for (String each : text.split(",", -1)) {
+      addresses.add(address(each, source));
+    }
+    return addresses;
+  }
+
+  /// Parses `host:port` without resolving the host.
+  static InetSocketAddress address(String text, String source) throws CommandException {
+    Matcher matcher = ADDRESS.matcher(text.strip());
+    if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > PORT_MAX) {
+      throw CommandException.usage(
+          source + ": '" + text.strip() + "' is not a valid address (host:port)");
+    }
+    String host = matcher.group(1).replace("[", "").replace("]", "");
+    return InetSocketAddress.createUnresolved(host, Integer.parseInt(matcher.group(2)));
+  }
+
+  /// @param text comma-separated nodes
+  /// @param source the source of the value, for error messages
+  static SortedMap<Integer, Peer> parse(String text, String source) throws CommandException {
+    SortedMap<Integer, Peer> nodes = new TreeMap<>();
+    for (String each : text.split(",", -1)) {
+      Matcher matcher = PEER.matcher(each.strip());
+      if (!matcher.matches()
+          || Integer.parseInt(matcher.group(1)) > NUMBER_MAX
+          || Integer.parseInt(matcher.group(4)) > PORT_MAX) {
+        throw CommandException.usage(
+            source + ": '" + each.strip() + "' is not a valid node (" + FORM + ")");
+      }
+      String host = matcher.group(3).replace("[", "").replace("]", "");
+      Peer peer = new Peer(matcher.group(2), host, Integer.parseInt(matcher.group(4)));
+      if (nodes.containsValue(peer)
+          || nodes.put(Integer.parseInt(matcher.group(1)), peer) != null) {
+        throw CommandException.usage(
+            source + " contains a duplicate node number or address: " + each.strip());
+      }
+    }
+    return nodes;
+  }
+}

@@ -1,0 +1,121 @@
+package dev.evenkeel.config;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// A setting's raw value together with its source, which error messages name.
+public record SettingValue(String source, String value) {
+  /// A Windows path: one with a drive letter, or a UNC path.
+  static final Pattern WINDOWS_PATH =
+      Pattern.compile("([A-Za-z]):[\\\\/]+(.*)|\\\\\\\\[^\\\\].*", Pattern.DOTALL);
+
+  /// The start of a path that a shell would have expanded.
+  private static final Pattern UNEXPANDED = Pattern.compile("~|\\$[{A-Za-z_]|%\\w+%");
+
+  private static final Pattern SIZE =
+      Pattern.compile("([0-9]{1,18}) ?([KMGT]?)(?:i?B)?", Pattern.CASE_INSENSITIVE);
+
+  String nonEmpty() throws CommandException {
+    if (value.isEmpty()) {
+      throw CommandException.usage(source + " is empty");
+    }
+    return value;
+  }
+
+  int integer(int max) throws CommandException {
+    @Nullable Integer number = value.matches("[0-9]{1,9}") ? Integer.valueOf(value) : null;
+    if (number == null || number > max) {
+      throw invalid("a number from 0 to " + max);
+    }
+    return number;
+  }
+
+  /// Parses a size such as `10GB`, `500 mb`, `1g` or a plain number of bytes.
+  long bytes() throws CommandException {
+    Matcher size = SIZE.matcher(value.strip());
+    if (!size.matches()) {
+      throw invalid("a size such as 10GB or 500MB");
+    }
+    int shift = 10 * " KMGT".indexOf((size.group(2) + " ").toUpperCase(Locale.ROOT).charAt(0));
+    long number = Long.parseLong(size.group(1));
+    if (number > Long.MAX_VALUE >> shift) {
+      throw invalid("a supported size (too large)");
+    }
+    return number << shift;
+  }
+
+  boolean bool() throws CommandException {
+    return switch (value.toLowerCase(Locale.ROOT)) {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw invalid("true or false");
+    };
+  }
+
+  String matching(Pattern form, String expected) throws CommandException {
+    if (!form.matcher(value).matches()) {
+      throw invalid(expected);
+    }
+    return value;
+  }
+
+  /// Returns the value as a path, with a leading `~` expanded to the home directory.
+  public Path path() throws CommandException {
+    Matcher windowsPath = WINDOWS_PATH.matcher(nonEmpty());
+    if (File.separatorChar == '/' && windowsPath.matches()) {
+      throw invalid("a valid path on this system (it is a Windows path)" + wslHint(windowsPath));
+    }
+    try {
+      return UNEXPANDED.matcher(value).lookingAt() ? expanded() : Path.of(value);
+    } catch (InvalidPathException e) {
+      throw invalid("a valid path (" + e.getReason() + ")");
+    }
+  }
+
+  /// No shell expands a configuration file or `--flag=~/x`. Taken literally, such a value would
+  /// create a directory named `~` or `$HOME`.
+  private Path expanded() throws CommandException {
+    String literal = "write ./" + value + " for a path with exactly this name";
+    if (!value.equals("~") && !value.startsWith("~/")) {
+      throw CommandException.usage(
+          source + ": cannot expand '" + value + "'; use an absolute path or ~/, or " + literal);
+    }
+    // Earlier releases did not expand the value, so the user's data may be at the literal path.
+    if (Files.exists(Path.of(value))) {
+      throw CommandException.usage(
+          source
+              + ": '"
+              + value
+              + "' also exists under a directory named ~ in the working directory;"
+              + " move it to your home directory, or "
+              + literal);
+    }
+    String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+    if (!Path.of(home).isAbsolute()) {
+      throw CommandException.usage(
+          source + ": cannot expand '" + value + "' because HOME is not set");
+    }
+    return Path.of(home, value.substring(1));
+  }
+
+  /// Returns a hint with the equivalent path under WSL.
+  private static String wslHint(Matcher windowsPath) {
+    String drive = windowsPath.group(1);
+    return drive == null
+        ? ""
+        : "; under WSL, use /mnt/"
+            + drive.toLowerCase(Locale.ROOT)
+            + "/"
+            + windowsPath.group(2).replaceAll("[\\\\/]+", "/");
+  }
+
+  private CommandException invalid(String expected) {
+    return CommandException.usage(source + ": '" + value + "' is not " + expected);
+  }
+}

@@ -1,0 +1,132 @@
+package dev.evenkeel.config;
+
+import dev.evenkeel.data.model.CapacityMode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The startup settings of a node.
+///
+/// @param bind the address or host name to listen on
+/// @param port the port to listen on; 0 picks a free port
+/// @param dataDirectory the directory for data and access keys; with `inMemory`, only the access
+///   keys are read from it
+/// @param inMemory whether all data is kept in memory and lost when the process exits
+/// @param region the region name used in ARNs and signatures
+/// @param zones the number of availability zones, each a storage node in this process; ignored in a
+///   multi-node cluster
+/// @param indexWait the maximum time that a global index read waits for earlier writes to reach the
+///   index
+/// @param partitions the minimum number of partitions of new tables and global indexes
+/// @param partitionBytesMax the size at which a partition is split; 0 for no limit
+/// @param copiedPerSecond the maximum bytes per second that each node fetches to rebuild replicas
+/// @param capacity whether table throughput limits are enforced
+/// @param archive where backups are stored
+/// @param archiveLimits the archive's size limits
+/// @param tls the TLS files for client connections, or null for plain HTTP
+/// @param member this node's settings in a multi-node cluster, or null for a single-process cluster
+/// @param corsOrigins origins besides loopback that may use a server without access keys, or `*`
+public record Settings(
+    String bind,
+    int port,
+    Path dataDirectory,
+    boolean inMemory,
+    String region,
+    int zones,
+    Duration indexWait,
+    int partitions,
+    long partitionBytesMax,
+    long copiedPerSecond,
+    CapacityMode capacity,
+    ArchiveLocation archive,
+    ArchiveLimits archiveLimits,
+    @Nullable ServerTls tls,
+    @Nullable MemberSettings member,
+    Set<String> corsOrigins) {
+  /// The default maximum wait of a global index read in a single-process cluster.
+  public static final Duration INDEX_WAIT = Duration.ofMillis(100);
+
+  /// The default size at which a partition is split.
+  public static final long PARTITION_BYTES_MAX = 10L << 30;
+
+  /// The default bytes per second that a node fetches to rebuild replicas. It leaves about 90% of
+  /// the machine for requests.
+  public static final long COPIED_PER_SECOND =
+      (4L << 20) * Runtime.getRuntime().availableProcessors();
+
+  /// The archive's subdirectory within the data directory of a single-process cluster.
+  private static final String ARCHIVE = "archive";
+
+  /// Allows no origins besides loopback.
+  public Settings(
+      String bind,
+      int port,
+      Path dataDirectory,
+      boolean inMemory,
+      String region,
+      int zones,
+      Duration indexWait,
+      int partitions,
+      long partitionBytesMax,
+      long copiedPerSecond,
+      CapacityMode capacity,
+      ArchiveLocation archive,
+      ArchiveLimits archiveLimits,
+      @Nullable ServerTls tls,
+      @Nullable MemberSettings member) {
+    this(
+        bind,
+        port,
+        dataDirectory,
+        inMemory,
+        region,
+        zones,
+        indexWait,
+        partitions,
+        partitionBytesMax,
+        copiedPerSecond,
+        capacity,
+        archive,
+        archiveLimits,
+        tls,
+        member,
+        Set.of());
+  }
+
+  /// Creates the settings of a single-process cluster.
+  public Settings(
+      String bind, int port, Path dataDirectory, boolean inMemory, String region, int zones) {
+    this(
+        bind,
+        port,
+        dataDirectory,
+        inMemory,
+        region,
+        zones,
+        INDEX_WAIT,
+        1,
+        PARTITION_BYTES_MAX,
+        COPIED_PER_SECOND,
+        CapacityMode.AS_FOUNDED,
+        defaultArchive(inMemory ? null : dataDirectory),
+        ArchiveLimits.DEFAULT,
+        null,
+        null);
+  }
+
+  /// Returns the default archive location of a single-process cluster.
+  ///
+  /// @param dataDirectory the data directory, or null for an in-memory cluster
+  static ArchiveLocation defaultArchive(@Nullable Path dataDirectory) {
+    return dataDirectory == null
+        ? new ArchiveLocation.Memory()
+        : new ArchiveLocation.Directory(dataDirectory.resolve(ARCHIVE).toAbsolutePath());
+  }
+
+  /// Whether the archive location was configured explicitly.
+  public boolean isArchiveConfigured() {
+    return !archive.equals(new ArchiveLocation.None())
+        && !archive.equals(defaultArchive(inMemory ? null : dataDirectory));
+  }
+}

@@ -1,0 +1,230 @@
+package dev.evenkeel.control.autoadmin;
+
+import dev.evenkeel.cluster.catalogue.BackupStore;
+import dev.evenkeel.cluster.catalogue.DeletedTables;
+import dev.evenkeel.cluster.catalogue.JobStore;
+import dev.evenkeel.cluster.catalogue.ScalingStore;
+import dev.evenkeel.cluster.catalogue.SystemTable;
+import dev.evenkeel.cluster.catalogue.Tombstones;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.control.autoadmin.balance.Rebalancer;
+import dev.evenkeel.control.autoadmin.scaling.ScalingLoop;
+import dev.evenkeel.control.autoadmin.scaling.WarmThroughputRecorder;
+import dev.evenkeel.control.autoadmin.split.LoadSplitter;
+import dev.evenkeel.control.autoadmin.split.PreSplitter;
+import dev.evenkeel.control.autoadmin.split.SizeSplitter;
+import dev.evenkeel.control.autoadmin.split.SplitCoordinator;
+import dev.evenkeel.control.autoadmin.split.SplitParentCleaner;
+import dev.evenkeel.control.autoadmin.table.DeletedTableCleaner;
+import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
+import dev.evenkeel.control.autoadmin.table.OrphanReplicaCleaner;
+import dev.evenkeel.control.autoadmin.table.Problems;
+import dev.evenkeel.control.autoadmin.table.RegionPartitionAdmin;
+import dev.evenkeel.control.autoadmin.table.TableLifecycle;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.control.membership.Surveyor;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Assembles and starts the autoadmin loops. They run only in processes that store replicas.
+public final class Autoadmin implements AutoCloseable {
+  private final Setup setup;
+  private final DeletedTables deleted;
+  private final BackupStore backups;
+  private final ScalingStore scalingStore;
+  private final RegionPartitionAdmin partitions;
+  private final SplitCoordinator splits;
+  private final JobStore jobs;
+  private final Surveyor surveyor;
+
+  /// Actions that stop the started loops.
+  private final List<Runnable> closers = new ArrayList<>();
+
+  /// The dependencies of the loops.
+  ///
+  /// @param ledger the partitioning of the transaction ledger
+  /// @param partitionBytesMax the size above which a partition is split; 0 for no limit
+  /// @param rebalances whether to rebalance across nodes; false if all nodes share one process
+  /// @param archive waits briefly for a table that is being deleted to be fully archived, and
+  ///   returns false while a restore needs more of its log; null if there is no archive
+  public record Setup(
+      Environment environment,
+      RegionView region,
+      RequestRouter router,
+      SystemTable items,
+      Tombstones tombstones,
+      Partitioning ledger,
+      long partitionBytesMax,
+      boolean rebalances,
+      @Nullable BiPredicate<Table, Long> archive,
+      Problems problems) {}
+
+  public Autoadmin(Setup setup) {
+    this.setup = setup;
+    this.deleted = new DeletedTables(setup.items);
+    this.backups = new BackupStore(setup.items);
+    this.scalingStore = new ScalingStore(setup.items);
+    this.partitions =
+        new RegionPartitionAdmin(
+            setup.region.localNodes(),
+            setup.router,
+            setup.items,
+            setup.tombstones,
+            setup.region.zones(),
+            setup.environment.tasks());
+    this.splits =
+        new SplitCoordinator(
+            setup.environment.tasks(),
+            setup.region.peers().time(),
+            setup.region.catalogue(),
+            partitions,
+            setup.tombstones,
+            setup.problems);
+    this.jobs = new JobStore(setup.items, setup.environment.clock());
+    this.surveyor = new Surveyor(setup.region, deleted, setup.tombstones, setup.ledger);
+  }
+
+  /// Whether deleting the table must wait for a backup or for the archive. Starts a final backup if
+  /// the table has point-in-time recovery.
+  private boolean isBeingBackedUp(Table table) {
+    @Nullable BiPredicate<Table, Long> archive = setup.archive;
+    if (archive == null) {
+      return false;
+    }
+    long neededMicros =
+        backupsInProgress(table)
+            .map(Backup::moment)
+            .filter(Objects::nonNull)
+            .mapToLong(Backup.Moment::micros)
+            .max()
+            .orElse(0);
+    if (!archive.test(table, neededMicros)) {
+      return true;
+    }
+    if (table.settings().recovery() != null && table.restoreState() == null) {
+      backups.addFinalBackup(table, setup.region.peers().time().wallMillis());
+    }
+    return backupsInProgress(table).anyMatch(each -> each.moment() == null);
+  }
+
+  /// Includes the backups that point-in-time restores build from the archived log.
+  private Stream<Backup> backupsInProgress(Table table) {
+    return backups.all().stream()
+        .filter(each -> each.state() == Backup.State.CREATING)
+        .filter(each -> each.table().identity().uuid().equals(table.identity().uuid()));
+  }
+
+  public BackupStore backups() {
+    return backups;
+  }
+
+  /// Returns the store of auto scaling settings.
+  public ScalingStore scalingStore() {
+    return scalingStore;
+  }
+
+  public RegionPartitionAdmin partitions() {
+    return partitions;
+  }
+
+  public DeletedTables deleted() {
+    return deleted;
+  }
+
+  public SplitCoordinator splits() {
+    return splits;
+  }
+
+  public Surveyor surveyor() {
+    return surveyor;
+  }
+
+  public JobStore jobs() {
+    return jobs;
+  }
+
+  /// Starts the loops.
+  ///
+  /// @param dropConditions conditions that must all hold before a split parent is dropped
+  public void start(List<Predicate<StorageReplica>> dropConditions) {
+    Environment environment = setup.environment;
+    RegionView region = setup.region;
+    closers.add(
+        TableLifecycle.start(
+                environment.tasks(),
+                region.peers().time(),
+                region.catalogue(),
+                deleted,
+                partitions,
+                setup.problems,
+                this::isBeingBackedUp)
+            ::close);
+    DeletedTableCleaner deletedTableCleaner =
+        new DeletedTableCleaner(environment.tasks(), region.peers().time(), deleted, partitions);
+    closers.add(deletedTableCleaner::close);
+    deletedTableCleaner.start();
+    LedgerBootstrap ledger =
+        new LedgerBootstrap(region, partitions, setup.ledger, environment.tasks());
+    closers.add(ledger::close);
+    ledger.start();
+    OrphanReplicaCleaner orphanCleaner =
+        new OrphanReplicaCleaner(region.localNodes(), setup.tombstones, environment.tasks());
+    closers.add(orphanCleaner::close);
+    orphanCleaner.start();
+    closers.add(splits::close);
+    splits.start();
+    SizeSplitter sizeSplitter =
+        new SizeSplitter(
+            region.localNodes(),
+            region.catalogue(),
+            setup.router,
+            splits,
+            setup.partitionBytesMax,
+            environment.tasks());
+    closers.add(sizeSplitter::close);
+    sizeSplitter.start();
+    LoadSplitter loadSplitter =
+        new LoadSplitter(
+            region.localNodes(),
+            region.catalogue(),
+            splits,
+            environment.clock(),
+            environment.tasks());
+    closers.add(loadSplitter::close);
+    loadSplitter.start();
+    PreSplitter preSplitter = new PreSplitter(region, splits, environment.tasks());
+    closers.add(preSplitter::close);
+    preSplitter.start();
+    WarmThroughputRecorder warmRecorder =
+        new WarmThroughputRecorder(region.localNodes(), region.catalogue(), environment.tasks());
+    closers.add(warmRecorder::close);
+    warmRecorder.start();
+    ScalingLoop scaling = new ScalingLoop(environment, region, scalingStore, setup.tombstones);
+    closers.add(scaling::close);
+    scaling.start();
+    SplitParentCleaner parentCleaner =
+        new SplitParentCleaner(region.localNodes(), splits, dropConditions, environment.tasks());
+    closers.add(parentCleaner::close);
+    parentCleaner.start();
+    Rebalancer rebalancer =
+        new Rebalancer(environment, region, setup.router, jobs, surveyor, setup.rebalances);
+    closers.add(rebalancer::close);
+    rebalancer.start();
+  }
+
+  /// Stops the loops after their current steps.
+  @Override
+  public void close() {
+    closers.forEach(Runnable::run);
+  }
+}

@@ -1,0 +1,232 @@
+package dev.evenkeel.control.autoadmin.balance;
+
+import dev.evenkeel.cluster.catalogue.Job;
+import dev.evenkeel.cluster.catalogue.Job.Kind;
+import dev.evenkeel.cluster.catalogue.Job.State;
+import dev.evenkeel.cluster.catalogue.Job.Subject;
+import dev.evenkeel.cluster.catalogue.JobStore;
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.control.membership.Surveyor;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.paxos.PeerDisks;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.replication.storagenode.Peers;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
+
+/// Runs region-wide maintenance on the system leader: advances jobs, creates repair jobs for lost
+/// nodes and rebalances the remaining nodes. Holds no state that the next system leader would need.
+public final class Rebalancer implements AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /// Maximum number of concurrent rebalancing moves.
+  private static final int MOVES_MAX = 16;
+
+  private static final int TRANSFERS_MAX = 16;
+
+  /// A node unreachable for longer than this is being replaced, which is tracked as a repair job.
+  private static final long LOST_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /// Forces a full check after this many idle polls, because sizes change even when routes do not.
+  private static final int IDLE_POLLS_MAX = 30;
+
+  private static final String REBALANCE_REASON = "rebalancing the zone";
+
+  private final RegionView region;
+  private final JobStore jobs;
+  private final Surveyor surveyor;
+  private final RequestRouter router;
+  private final boolean rebalances;
+  private final Clock clock;
+  private final Routine routine;
+
+  /// When each unreachable group member was first missed, by node number. Accessed only by the
+  /// background task.
+  private final Map<Integer, Long> missingSince = new HashMap<>();
+
+  /// The state at the previous poll. This and the following fields are accessed only by the
+  /// background task.
+  private Seen seen = new Seen(-1, new TreeSet<>());
+
+  private final SmoothedLoad smoothedLoad = new SmoothedLoad();
+  private int polls;
+
+  /// A summary of the region's state, used to skip polls when nothing has changed.
+  ///
+  /// @param changes the change counter of the routes
+  private record Seen(long changes, Set<Long> steady) {}
+
+  public Rebalancer(
+      Environment environment,
+      RegionView region,
+      RequestRouter router,
+      JobStore jobs,
+      Surveyor surveyor,
+      boolean rebalances) {
+    this.rebalances = rebalances;
+    this.region = region;
+    this.jobs = jobs;
+    this.surveyor = surveyor;
+    this.router = router;
+    this.clock = environment.clock();
+    this.routine = new Routine(environment.tasks(), "upkeep", POLL_INTERVAL, this::runOnce);
+  }
+
+  public void start() {
+    routine.start();
+  }
+
+  @Override
+  public void close() {
+    routine.close();
+  }
+
+  private void runOnce() {
+    if (!region.isSystemLeader()) {
+      missingSince.clear();
+      seen = new Seen(-1, new TreeSet<>());
+      return;
+    }
+    if (region.localNodes().getFirst().routeService().keepMap()) {
+      // This node has just started keeping the partition map. Wait for the other nodes to report
+      // their groups.
+      return;
+    }
+    try {
+      List<Job> now = jobs.all();
+      if (hasChanged() || now.stream().anyMatch(job -> job.state().isOpen())) {
+        reconcile();
+      }
+    } catch (ApiException _) {
+      // The system partition has no leader. Retry on the next poll.
+    }
+  }
+
+  private boolean hasChanged() {
+    Seen now =
+        new Seen(
+            region.localNodes().getFirst().routes().changes(),
+            new TreeSet<>(region.peers().stable().keySet()));
+    boolean isSame = now.equals(seen) && missingSince.isEmpty();
+    seen = now;
+    return !isSame || ++polls % IDLE_POLLS_MAX == 0;
+  }
+
+  private void reconcile() {
+    SortedMap<Long, Route> routes = region.routes();
+    jobs.step(new JobExecutor(region, routes, surveyor)::step);
+    addRepairJobs(routes);
+    boolean isBusy =
+        jobs.latest().stream()
+            .anyMatch(job -> job.state() == State.RUNNING && job.kind() != Kind.MOVE);
+    if (rebalances && !isBusy && missingSince.isEmpty() && areFullyReplicated(routes)) {
+      rebalance(routes);
+    }
+  }
+
+  private void addRepairJobs(SortedMap<Long, Route> routes) {
+    Set<Long> connected = region.connected();
+    Map<Integer, Long> missing = new TreeMap<>();
+    for (Route route : routes.values()) {
+      for (Member member : route.configuration().members()) {
+        if (!connected.contains(member.node())) {
+          missing.merge(NodeIdentity.node(member.node()), 1L, Long::sum);
+        }
+      }
+    }
+    missingSince.keySet().retainAll(missing.keySet());
+    long now = clock.monotonicNanos();
+    missing.forEach((node, replicas) -> {
+      if (now - missingSince.computeIfAbsent(node, _ -> now) >= LOST_NANOS) {
+        jobs.add(Kind.REPAIR, Subject.node(node), replicas, "the node is unreachable");
+      }
+    });
+  }
+
+  private static boolean areFullyReplicated(SortedMap<Long, Route> routes) {
+    return routes.values().stream()
+        .map(Route::configuration)
+        .map(Configuration::members)
+        .flatMap(List::stream)
+        .noneMatch(member -> member.kind() == Member.Kind.LOG);
+  }
+
+  private void rebalance(SortedMap<Long, Route> routes) {
+    SortedMap<Long, Peers.NodeStatus> steady = region.peers().stable();
+    SortedMap<Integer, String> zones = new TreeMap<>();
+    Map<Integer, Long> bytes = new HashMap<>();
+    Set<Integer> eligible = new HashSet<>();
+    steady.forEach((identity, status) -> {
+      int node = NodeIdentity.node(identity);
+      String zone = region.zones().of(identity);
+      if (!zone.isEmpty() && !region.zones().isLeaving(identity)) {
+        zones.put(node, zone);
+        bytes.put(node, status.report().bytes());
+        if (status.disks().equals(PeerDisks.State.HEALTHY) && !status.report().lossy()) {
+          eligible.add(node);
+        }
+      }
+    });
+    Map<Long, Long> used = new HashMap<>();
+    steady
+        .values()
+        .forEach(status ->
+            status.report().busy().forEach((group, units) -> used.merge(group, units, Long::sum)));
+    BalancePlanner planner =
+        new BalancePlanner(
+            routes, zones, bytes, tables(), router::bytes, smoothedLoad.update(used));
+    List<BalancePlanner.Move> inProgress =
+        jobs.latest().stream()
+            .filter(job -> job.kind() == Kind.MOVE && job.state().isOpen())
+            .map(Job::subject)
+            .map(each -> new BalancePlanner.Move(each.partition(), each.from(), each.to()))
+            .toList();
+    for (BalancePlanner.Move move : planner.moves(inProgress, MOVES_MAX)) {
+      jobs.add(
+          Kind.MOVE,
+          new Subject(region.table(move.group()), move.group(), move.from(), move.to()),
+          router.bytes(move.group()),
+          REBALANCE_REASON);
+    }
+    Set<Long> moving = new TreeSet<>();
+    jobs.latest().stream()
+        .filter(job -> job.state().isOpen())
+        .forEach(job -> moving.add(job.subject().partition()));
+    for (BalancePlanner.Handover handover : planner.handovers(eligible, moving, TRANSFERS_MAX)) {
+      Route route = routes.get(handover.group());
+      if (route != null) {
+        long to = RegionView.member(route.configuration(), handover.to());
+        region.requestMove(handover.group(), route, 0, to);
+      }
+    }
+  }
+
+  /// Returns a function from a group to the ID of its table or index.
+  private LongUnaryOperator tables() {
+    Map<Long, Long> tables = new HashMap<>();
+    for (Table table : region.catalogue().tables()) {
+      for (Partitioning each : table.partitionings()) {
+        each.groups().forEach(group -> tables.put(group, each.table()));
+      }
+    }
+    return group -> tables.getOrDefault(group, Math.min(group, ReservedGroups.LEDGER));
+  }
+}

@@ -1,0 +1,103 @@
+package dev.evenkeel.control.autoadmin.split;
+
+import dev.evenkeel.cluster.admission.PartitionLimiter;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableCapacity.Warm;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Routine;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+
+/// Splits partitions in advance when the warm throughput of a table or index increases, until each
+/// partition can serve its share of evenly distributed traffic. Runs on the system leader.
+public final class PreSplitter implements AutoCloseable {
+  private static final System.Logger LOGGER = System.getLogger(PreSplitter.class.getName());
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+  /// Maximum number of partitions that throughput alone can require.
+  private static final int PARTS_MAX = 100;
+
+  /// Maximum number of concurrent splits per table or index.
+  private static final int CONCURRENT_SPLITS_MAX = 4;
+
+  /// Size of the hash space, using the first four bytes of each hash.
+  private static final long HASHES = 1L << Integer.SIZE;
+
+  private final RegionView region;
+  private final SplitCoordinator splits;
+  private final Routine routine;
+
+  public PreSplitter(RegionView region, SplitCoordinator splits, Tasks tasks) {
+    this.region = region;
+    this.splits = splits;
+    this.routine = new Routine(tasks, "splits-ahead", POLL_INTERVAL, this::runOnce);
+  }
+
+  public void start() {
+    routine.start();
+  }
+
+  @Override
+  public void close() {
+    routine.close();
+  }
+
+  private void runOnce() {
+    if (!region.isSystemLeader() || !region.localNodes().getFirst().limits().enforces()) {
+      return;
+    }
+    for (Table table : region.catalogue().tables()) {
+      try {
+        runOnce(table, table.schema().partitioning(), table.settings().capacity().warm());
+        for (TableIndex index : table.derivedState().globalIndexes()) {
+          if (index.serves()) {
+            runOnce(table, index.definition().partitioning(), index.capacity().warm());
+          }
+        }
+      } catch (ApiException e) {
+        LOGGER.log(
+            System.Logger.Level.WARNING,
+            "table " + table.name() + " cannot be split right now: " + e.getMessage());
+      }
+    }
+  }
+
+  /// Plans the splits that the given warm throughput requires. The default for on-demand tables
+  /// requires none, as at table creation.
+  private void runOnce(Table table, Partitioning partitioning, Warm warm) {
+    if (!table.servesItems()
+        || warm.equals(Warm.ON_DEMAND)
+        || partitioning.splits().size() >= Partitioning.SPLITS_MAX) {
+      return;
+    }
+    long parts =
+        Math.max(
+            Math.ceilDiv(Capacity.HALVES * warm.readUnits(), PartitionLimiter.READS),
+            Math.ceilDiv(Capacity.HALVES * warm.writeUnits(), PartitionLimiter.WRITES));
+    // Allow for rounding of the partition bounds.
+    long widest = HASHES / Math.clamp(parts, 1, PARTS_MAX) + 2;
+    int budget = CONCURRENT_SPLITS_MAX - partitioning.planned().size();
+    for (Partition partition : partitioning.all()) {
+      long from = hash(partition.from());
+      long to = partition.to().length() == 0 ? HASHES : hash(partition.to());
+      if (to - from > widest && budget > 0 && partitioning.end(partition.group()) == null) {
+        budget--;
+        byte[] middle = ByteBuffer.allocate(Long.BYTES).putInt((int) ((from + to) / 2)).array();
+        splits.plan(table, partitioning.table(), partition.group(), new Bytes(middle));
+      }
+    }
+  }
+
+  private static long hash(Bytes bound) {
+    return Integer.toUnsignedLong(
+        ByteBuffer.wrap(Arrays.copyOf(bound.array(), Integer.BYTES)).getInt());
+  }
+}

@@ -1,0 +1,118 @@
+package dev.evenkeel.control.autoadmin.table;
+
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.rpc.CallOutcome;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/// Creates the system partition, which is the first group of a new region.
+///
+/// The lowest-numbered node creates it once all nodes are connected and none of them has, or may
+/// have lost, a replica of it. Nodes that join an existing region are added by healing.
+public final class Bootstrap {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+  private static final Duration RPC_TIMEOUT = Duration.ofSeconds(2);
+
+  private final StorageNode node;
+  private final Zones zones;
+  private final long group;
+
+  /// Creates a bootstrap for the given node.
+  ///
+  /// @param group the system partition's group
+  public Bootstrap(StorageNode node, Zones zones, long group) {
+    this.node = node;
+    this.zones = zones;
+    this.group = group;
+  }
+
+  /// Blocks until this node knows that the region has the group.
+  ///
+  /// @param pause sleeps between polls, and aborts the wait when the node shuts down
+  public void run(Pause pause) throws InterruptedException {
+    while (node.replica(group) == null && node.routes().find(group) == null) {
+      node.routeService().locate(group, () -> {});
+      if (node.mayBootstrap() && isFirst() && isNew()) {
+        create();
+      }
+      if (node.replica(group) == null) {
+        pause.sleep(POLL_INTERVAL);
+      }
+    }
+  }
+
+  /// An interruptible sleep.
+  @FunctionalInterface
+  public interface Pause {
+    void sleep(Duration time) throws InterruptedException;
+  }
+
+  /// Returns the connected nodes that can store replicas, including this one.
+  private SortedSet<Long> nodes() {
+    SortedSet<Long> all = new TreeSet<>(node.messenger().connected());
+    all.add(node.self());
+    all.removeIf(each -> zones.of(each).isEmpty());
+    return all;
+  }
+
+  private boolean isFirst() {
+    return zones.zones().keySet().iterator().next() == NodeIdentity.node(node.self());
+  }
+
+  /// Whether all nodes are connected and none has the group.
+  private boolean isNew() {
+    SortedSet<Long> all = nodes();
+    if (all.size() < zones.zones().size()) {
+      return false;
+    }
+    for (long peer : all) {
+      if (peer != node.self() && !hasNoReplica(peer)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean hasNoReplica(long peer) {
+    return call(peer, new NodeMessage.HasReplica(group)) instanceof NodeMessage.Done(var problem)
+        && !problem.isEmpty();
+  }
+
+  private void create() {
+    SortedMap<String, List<Long>> byZone = new TreeMap<>();
+    for (long each : nodes()) {
+      byZone.computeIfAbsent(zones.of(each), _ -> new ArrayList<>()).add(each);
+    }
+    Configuration first =
+        Configuration.first(
+            Placement.chooseNodes(List.copyOf(byZone.values()), 0).stream()
+                .map(each -> new Member(each, Member.Kind.STORAGE))
+                .toList());
+    NodeMessage.Open open = new NodeMessage.Open(Partition.whole(group), 0, false, first);
+    List<Long> others = first.members().stream().map(Member::node).toList();
+    if (first.contains(node.self())) {
+      node.open(open);
+    }
+    others.stream().filter(each -> each != node.self()).forEach(each -> call(each, open));
+  }
+
+  private NodeMessage call(long peer, NodeMessage request) {
+    CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();
+    node.messenger().call(peer, request, RPC_TIMEOUT, outcome::complete);
+    return outcome.join() instanceof CallOutcome.Responded<NodeMessage>(var response)
+        ? response
+        : new NodeMessage.ShuttingDown();
+  }
+}

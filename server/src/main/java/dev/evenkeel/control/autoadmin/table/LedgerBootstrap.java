@@ -1,0 +1,102 @@
+package dev.evenkeel.control.autoadmin.table;
+
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.catalogue.SystemTable;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Routine;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// Opens the partitions of the transaction ledger when the region is bootstrapped. Runs on the
+/// system leader, which knows a node in each zone. Idempotent, like opening a table's partitions.
+public final class LedgerBootstrap implements AutoCloseable {
+  private static final System.Logger LOGGER = System.getLogger(LedgerBootstrap.class.getName());
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /// Key of the system item that stores the ledger's partition count.
+  private static final String KEY = "ledger";
+
+  private static final String PARTITIONS = "partitions";
+
+  private final RegionView region;
+  private final PartitionAdmin partitions;
+  private final Partitioning ledger;
+  private final Routine routine;
+
+  public LedgerBootstrap(
+      RegionView region, PartitionAdmin partitions, Partitioning ledger, Tasks tasks) {
+    this.region = region;
+    this.ledger = ledger;
+    this.partitions = partitions;
+    this.routine = new Routine(tasks, "ledger-opening", POLL_INTERVAL, this::runOnce);
+  }
+
+  /// Whether the ledger's partitioning has been decided, which is true in every region that is not
+  /// new.
+  static boolean isDecided(SystemTable items) {
+    return items.get(KEY) != null
+        || Placement.find(new Partitioning(ReservedGroups.LEDGER, 1), items) != null;
+  }
+
+  /// Returns the ledger's partitioning, deciding it on first use. A ledger that predates this
+  /// setting has one partition. Blocks.
+  ///
+  /// @param requested the partition count for a new ledger
+  public static Partitioning decide(SystemTable items, int requested) {
+    BinaryItem decided = items.get(KEY);
+    if (decided == null) {
+      Partitioning whole = new Partitioning(ReservedGroups.LEDGER, 1);
+      Map<String, AttributeValue> item = new LinkedHashMap<>();
+      item.put(SystemTable.KEY, new AttributeValue.S(KEY));
+      item.put(SystemTable.VERSION, AttributeValue.N.of(1));
+      item.put(
+          PARTITIONS, AttributeValue.N.of(Placement.find(whole, items) == null ? requested : 1));
+      items.putIf(BinaryItem.of(item), null);
+      decided = items.get(KEY);
+    }
+    if (decided != null && decided.get(PARTITIONS) instanceof AttributeValue.N(var count)) {
+      return new Partitioning(ReservedGroups.LEDGER, count.intValueExact());
+    }
+    throw new IllegalStateException("the system item 'ledger' has no partition count");
+  }
+
+  /// Starts the loop without blocking. The loop ends once every ledger partition has a leader.
+  public void start() {
+    routine.start();
+  }
+
+  @Override
+  public void close() {
+    routine.close();
+  }
+
+  private void runOnce() throws InterruptedException {
+    if (hasLeaders()) {
+      routine.close();
+    } else if (region.isSystemLeader()) {
+      open();
+    }
+  }
+
+  private boolean hasLeaders() {
+    return ledger.groups().stream()
+        .allMatch(group -> region.localNodes().stream().anyMatch(node -> node.knowsLeader(group)));
+  }
+
+  private void open() throws InterruptedException {
+    try {
+      partitions.create(ledger);
+    } catch (IOException | ApiException e) {
+      // Retried on the next poll.
+      LOGGER.log(
+          System.Logger.Level.INFO, "cannot open the transaction ledger yet: " + e.getMessage());
+    }
+  }
+}

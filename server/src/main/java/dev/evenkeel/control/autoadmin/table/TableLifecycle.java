@@ -1,0 +1,228 @@
+package dev.evenkeel.control.autoadmin.table;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.DeletedTables;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.RestoreState.Phase;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.data.model.TableSettings;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Tasks;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// The control loops that move tables through their lifecycle.
+///
+/// While a step runs, the table may be changed by a request, an index backfill or the same step on
+/// another node. Each step therefore ends with a compare-and-set against the state it started from.
+/// If that fails, the loop repeats the step on the new state.
+public final class TableLifecycle implements AutoCloseable {
+  /// How long to keep trying to retire a table's partitions, which may have no leader or no disk
+  /// space, before dropping them instead.
+  private static final Duration RETIRE_TIMEOUT = Duration.ofSeconds(30);
+
+  private final Tasks tasks;
+  private final Clock time;
+  private final Catalogue catalogue;
+  private final DeletedTables deleted;
+  private final PartitionAdmin partitions;
+  private final Problems problems;
+  private final Predicate<Table> isBeingBackedUp;
+  private final List<Reconciler> loops;
+
+  private TableLifecycle(
+      Tasks tasks,
+      Clock time,
+      Catalogue catalogue,
+      DeletedTables deleted,
+      PartitionAdmin partitions,
+      Problems problems,
+      Predicate<Table> isBeingBackedUp) {
+    this.isBeingBackedUp = isBeingBackedUp;
+    this.tasks = tasks;
+    this.time = time;
+    this.catalogue = catalogue;
+    this.deleted = deleted;
+    this.partitions = partitions;
+    this.problems = problems;
+    this.loops =
+        List.of(
+            loop("CREATING", TableLifecycle::needsCreating, this::create),
+            loop("restored", TableLifecycle::isRestored, this::finish),
+            loop("UPDATING", table -> table.status() == Table.Status.UPDATING, this::update),
+            loop("configuring", TableLifecycle::needsConfiguring, this::configure),
+            loop("DELETING", table -> table.status() == Table.Status.DELETING, this::delete));
+  }
+
+  /// Starts the loops, which first finish any work left over from a previous run.
+  ///
+  /// @param time the region clock
+  /// @param isBeingBackedUp whether the items of a table being deleted are still needed
+  public static TableLifecycle start(
+      Tasks tasks,
+      Clock time,
+      Catalogue catalogue,
+      DeletedTables deleted,
+      PartitionAdmin partitions,
+      Problems problems,
+      Predicate<Table> isBeingBackedUp) {
+    TableLifecycle lifecycle =
+        new TableLifecycle(tasks, time, catalogue, deleted, partitions, problems, isBeingBackedUp);
+    lifecycle.loops.forEach(Reconciler::start);
+    return lifecycle;
+  }
+
+  /// Stops the loops after their current steps.
+  @Override
+  public void close() {
+    loops.forEach(Reconciler::stop);
+  }
+
+  private Reconciler loop(String name, Predicate<Table> due, Reconciler.Step step) {
+    return new Reconciler(tasks, catalogue, name, due, step, problems);
+  }
+
+  private void create(Table table) throws IOException, InterruptedException {
+    if (table.restoreState() == null) {
+      // A restored table's partitions already exist, and their membership may have changed.
+      partitions.create(table.schema().partitioning());
+    }
+    for (TableIndex index : table.derivedState().globalIndexes()) {
+      partitions.create(index.definition().partitioning());
+    }
+    sendSchema(table);
+    @Nullable RestoreState restore = table.restoreState();
+    catalogue.replace(
+        table,
+        restore == null
+            // The indexes of a new table have nothing to backfill.
+            ? configured(table, TableIndex::backfilled).with(Table.Status.ACTIVE)
+            : configured(table, TableIndex::startBackfill)
+                .withRestoreState(restore.with(Phase.INDEXING)));
+  }
+
+  /// Whether the table's partitions should be created now. A table being restored must load its
+  /// items first.
+  private static boolean needsCreating(Table table) {
+    return table.status() == Table.Status.CREATING
+        && (table.restoreState() == null || table.restoreState().phase() == Phase.LOADED);
+  }
+
+  private static boolean isRestored(Table table) {
+    return table.status() == Table.Status.CREATING
+        && table.restoreState() != null
+        && table.restoreState().phase() == Phase.INDEXING
+        && table.derivedState().globalIndexes().stream().allMatch(TableIndex::serves);
+  }
+
+  /// Activates a restored table. Restarts its recovery window, so that it cannot be restored to a
+  /// time when it was only partly loaded.
+  private void finish(Table table) {
+    TableSettings.@Nullable Recovery before = table.settings().recovery();
+    TableSettings.@Nullable Recovery recovery =
+        before == null ? null : new TableSettings.Recovery(before.days(), time.wallMillis());
+    catalogue.replace(
+        table,
+        table
+            .withSettings(settings -> settings.withRecovery(recovery))
+            .withRestoreState(null)
+            .with(Table.Status.ACTIVE));
+  }
+
+  private void update(Table table) throws IOException, InterruptedException {
+    List<TableIndex> indexes = table.derivedState().globalIndexes();
+    for (TableIndex index : indexes) {
+      if (index.status() == TableIndex.Status.CREATING && !index.backfilling()) {
+        partitions.create(index.definition().partitioning());
+      }
+    }
+    sendSchema(table);
+    // The table's partitions have the new schema, so nothing writes to the deleted indexes any
+    // more.
+    for (TableIndex index : indexes) {
+      if (index.status() == TableIndex.Status.DELETING) {
+        partitions.drop(index.definition().partitioning());
+      }
+    }
+    catalogue.replace(table, updated(table, time.wallMillis()));
+  }
+
+  /// Returns the table's state after all pending updates have been applied.
+  private static Table updated(Table table, long millis) {
+    Table next =
+        configured(
+            table,
+            index ->
+                (index.status() == TableIndex.Status.CREATING ? index.startBackfill() : index)
+                    .applied(millis));
+    for (TableIndex index : table.derivedState().globalIndexes()) {
+      if (index.status() == TableIndex.Status.DELETING) {
+        next = next.withDerivedState(derivation -> derivation.without(index.id()));
+      }
+    }
+    return next.withSettings(settings -> settings.applied(millis))
+        .withOnlyUsedDefinitions()
+        .with(Table.Status.ACTIVE);
+  }
+
+  /// Whether an active table needs its schema sent to its partitions. In other statuses, the
+  /// regular step does this.
+  private static boolean needsConfiguring(Table table) {
+    return table.status() == Table.Status.ACTIVE && !table.derivedState().isConfigured();
+  }
+
+  private void configure(Table table) throws IOException {
+    sendSchema(table);
+    catalogue.replace(table, configured(table, UnaryOperator.identity()));
+  }
+
+  /// Returns the table marked as configured, with `change` applied to each index.
+  private static Table configured(Table table, UnaryOperator<TableIndex> change) {
+    return table.withDerivedState(
+        derived -> derived.configured(derived.generation()).mapIndexes(change));
+  }
+
+  /// Sends the current schema to the table's partitions unless they already have it.
+  private void sendSchema(Table table) throws IOException {
+    if (!table.derivedState().isConfigured()) {
+      partitions.configure(table.schema().partitioning(), table.partitionSchema());
+    }
+  }
+
+  private void delete(Table table) throws IOException {
+    if (isBeingBackedUp.test(table)) {
+      throw new IOException("a backup of the table is in progress");
+    }
+    long since = deleted.retain(table, time.wallMillis());
+    if (since == DeletedTables.NO_STREAMS) {
+      partitions.drop(table.schema().partitioning());
+    } else {
+      retire(table, since);
+    }
+    for (TableIndex index : table.derivedState().globalIndexes()) {
+      partitions.drop(index.definition().partitioning());
+    }
+    catalogue.remove(table);
+  }
+
+  /// Deletes the items but keeps the streams readable. [DeletedTableCleaner] drops the partitions
+  /// later.
+  ///
+  /// @param since the time of the first attempt, in wall-clock milliseconds since the epoch
+  private void retire(Table table, long since) throws IOException {
+    try {
+      partitions.retire(table.schema().partitioning());
+    } catch (IOException e) {
+      if (time.wallMillis() - since < RETIRE_TIMEOUT.toMillis()) {
+        throw e;
+      }
+      partitions.drop(table.schema().partitioning());
+      deleted.remove(table);
+    }
+  }
+}

@@ -1,0 +1,439 @@
+package dev.evenkeel.control.fleet;
+
+import dev.evenkeel.cluster.catalogue.BackupStore;
+import dev.evenkeel.cluster.catalogue.Job;
+import dev.evenkeel.cluster.catalogue.Job.Kind;
+import dev.evenkeel.cluster.catalogue.Job.Subject;
+import dev.evenkeel.cluster.catalogue.JobStore;
+import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.cluster.message.ReplicaDistribution;
+import dev.evenkeel.cluster.message.Roster;
+import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.cluster.routing.RouteMap;
+import dev.evenkeel.control.autoadmin.Autoadmin;
+import dev.evenkeel.control.health.HealthProblems;
+import dev.evenkeel.control.health.VerdictService;
+import dev.evenkeel.control.membership.NodeRegistry;
+import dev.evenkeel.control.membership.RegionReplicas;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.control.membership.Survey;
+import dev.evenkeel.control.membership.Surveyor;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.Split;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.frontend.api.admin.Fleet;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.replication.storagenode.Peers;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Implements the operator's views and actions on the region's nodes and jobs, based on this
+/// process's view of the region.
+public final class RegionFleet implements Fleet {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final int POLLS_MAX = 100;
+  private static final String OPERATOR_REASON = "requested by operator";
+
+  private final Environment environment;
+  private final RegionView region;
+  private final RequestRouter router;
+  private final NodeRegistry nodeRegistry;
+  private final JobStore jobs;
+  private final BackupStore backups;
+  private final Surveyor surveyor;
+  private final VerdictService verdicts;
+  private final @Nullable RegionRestorer restorer;
+
+  /// Creates the fleet.
+  ///
+  /// @param restorer null if there is no archive
+  public RegionFleet(
+      Environment environment,
+      RegionView region,
+      RequestRouter router,
+      RegionReplicas replicas,
+      NodeRegistry nodeRegistry,
+      Autoadmin autoadmin,
+      @Nullable RegionRestorer restorer) {
+    this.restorer = restorer;
+    this.environment = environment;
+    this.region = region;
+    this.router = router;
+    this.nodeRegistry = nodeRegistry;
+    this.jobs = autoadmin.jobs();
+    this.backups = autoadmin.backups();
+    this.surveyor = autoadmin.surveyor();
+    this.verdicts = new VerdictService(environment, region, replicas, surveyor);
+  }
+
+  public VerdictService verdicts() {
+    return verdicts;
+  }
+
+  @Override
+  public @Nullable String reasonUnsafeToStop(int node) {
+    if (region.connected().stream().noneMatch(each -> NodeIdentity.node(each) == node)) {
+      requireKnown(node);
+    }
+    HealthVerdict verdict = verdicts.fresh();
+    return verdict.state() == HealthVerdict.State.UNKNOWN
+        ? verdict.problems().getFirst().message()
+        : verdict.indispensable().get(node);
+  }
+
+  /// Whether this process is a router that stores no replicas.
+  public boolean isRouterOnly() {
+    return region.zones().of(region.localNodes().getFirst().self()).isEmpty();
+  }
+
+  /// Returns the number of groups led by each node that this process cannot reach, by node number.
+  public SortedMap<Integer, Integer> unreached() {
+    StorageNode localNode = region.localNodes().getFirst();
+    Set<Integer> reachable = new HashSet<>();
+    region.connected().stream()
+        .filter(localNode::isReachable)
+        .map(NodeIdentity::node)
+        .forEach(reachable::add);
+    SortedMap<Integer, Integer> unreached = new TreeMap<>();
+    localNode
+        .routeService()
+        .distribution()
+        .nodes()
+        .forEach((node, share) -> {
+          if (share.leaders() > 0 && !reachable.contains(node)) {
+            unreached.put(node, share.leaders());
+          }
+        });
+    return unreached;
+  }
+
+  /// Returns the number of groups in the region.
+  public int groups() {
+    return region.localNodes().getFirst().routeService().distribution().groups();
+  }
+
+  @Override
+  public List<Fleet.Node> nodes() {
+    Map<Integer, Long> connected = new TreeMap<>();
+    region.connected().forEach(identity -> connected.put(NodeIdentity.node(identity), identity));
+    ReplicaDistribution distribution = region.localNodes().getFirst().routeService().distribution();
+    List<Fleet.Node> nodes = new ArrayList<>();
+    SortedMap<Integer, Roster.Location> places = region.zones().places();
+    places.forEach((number, place) -> {
+      @Nullable Long identity = connected.get(number);
+      nodes.add(
+          new Fleet.Node(
+              number,
+              place.zone(),
+              place.address(),
+              state(number, identity),
+              distribution.of(number).replicas(),
+              distribution.of(number).leaders(),
+              identity == null ? 0 : region.peers().status(identity).report().bytes()));
+    });
+    connected.forEach((number, identity) -> {
+      if (!places.containsKey(number)) {
+        String zone = region.peers().status(identity).report().zone();
+        nodes.add(new Fleet.Node(number, zone, "", "routes", 0, 0, 0));
+      }
+    });
+    return nodes;
+  }
+
+  private String state(int number, @Nullable Long identity) {
+    if (identity == null) {
+      return "away";
+    }
+    if (region.zones().published().leaving().contains(number)) {
+      return "leaving";
+    }
+    Peers.NodeStatus status = region.peers().status(identity);
+    return status.disks().full() ? "full" : status.disks().slow() ? "slow" : "here";
+  }
+
+  /// Returns all jobs, including running backups, restores and splits.
+  @Override
+  public List<Fleet.JobStatus> jobs() {
+    List<Fleet.JobStatus> all = toWork(jobs.all());
+    backups.all().stream()
+        .filter(backup -> backup.moment() == null && backup.state() == Backup.State.CREATING)
+        .forEach(backup -> all.add(toWork(backup)));
+    return all;
+  }
+
+  private static Fleet.JobStatus toWork(Backup backup) {
+    Table table = backup.table();
+    return new Fleet.JobStatus(
+        table.id(),
+        "backup",
+        table.name(),
+        0,
+        0,
+        0,
+        backup.isStalled() ? "waiting" : "running",
+        backup.parts().size(),
+        table.schema().partitioning().count(),
+        backup.createdMillis(),
+        backup.isStalled() ? backup.problem() : backup.name());
+  }
+
+  /// Returns the jobs other than backups without blocking. The result may be a few seconds old.
+  public List<Fleet.JobStatus> latestJobs() {
+    return toWork(jobs.latest());
+  }
+
+  private List<Fleet.JobStatus> toWork(List<Job> all) {
+    List<Fleet.JobStatus> work = new ArrayList<>();
+    all.forEach(job -> work.add(toWork(job)));
+    for (Table table : region.catalogue().tables()) {
+      RestoreState restore = table.restoreState();
+      if (restore != null) {
+        work.add(
+            new Fleet.JobStatus(
+                table.id(),
+                "restore",
+                table.name(),
+                0,
+                0,
+                0,
+                restore.isStalled() ? "waiting" : "running",
+                restore.done(),
+                restore.total(),
+                restore.restoreMillis(),
+                restore.isStalled() ? restore.problem() : source(restore)));
+      }
+      for (Partitioning each : table.partitionings()) {
+        for (Split split : each.planned()) {
+          work.add(
+              new Fleet.JobStatus(
+                  split.first(),
+                  "split",
+                  table.name(),
+                  split.parent(),
+                  0,
+                  0,
+                  "running",
+                  0,
+                  0,
+                  split.millis(),
+                  "splitting into two partitions"));
+        }
+      }
+    }
+    return work;
+  }
+
+  private static String source(RestoreState restore) {
+    return restore.backupArn().isEmpty()
+        ? "from " + restore.sourceArn() + " as of " + Instant.ofEpochMilli(restore.restoreMillis())
+        : "from " + restore.backupArn();
+  }
+
+  private static Fleet.JobStatus toWork(Job job) {
+    Subject subject = job.subject();
+    return new Fleet.JobStatus(
+        job.number(),
+        job.kind().name().toLowerCase(Locale.ROOT),
+        subject.table(),
+        subject.partition(),
+        subject.from(),
+        subject.to(),
+        job.state().name().toLowerCase(Locale.ROOT),
+        job.done(),
+        job.total(),
+        job.sinceMillis(),
+        job.reason());
+  }
+
+  @Override
+  public Plan restore(String id, @Nullable Long atMillis, boolean isDryRun) {
+    if (restorer == null) {
+      throw ApiException.validation(
+          "This region has no archive: start its nodes with the lost region's --archive");
+    }
+    try {
+      return new Plan(0, restorer.restore(id, atMillis, isDryRun));
+    } catch (IOException e) {
+      throw ApiException.validation("The archive cannot be used: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public Plan drain(int node, boolean isDryRun) {
+    requireKnown(node);
+    RegionView.DependentGroups dependents = region.dependentGroups(surveyor.survey(), node);
+    int remaining = dependents.groups();
+    String message =
+        count(remaining, "replica")
+            + " of node "
+            + node
+            + (remaining == 1 ? " moves" : " move")
+            + " to other nodes"
+            + (dependents.stuck() > 0
+                ? "; "
+                    + dependents.stuck()
+                    + " of them must wait until a suitable node is available"
+                : "");
+    if (isDryRun) {
+      return new Plan(0, message);
+    }
+    nodeRegistry.change(roster -> roster.leaving(node, true));
+    return new Plan(
+        jobs.add(Kind.DRAIN, Subject.node(node), remaining, OPERATOR_REASON).number(), message);
+  }
+
+  @Override
+  public Plan keep(int node, boolean isDryRun) {
+    requireKnown(node);
+    if (!isDryRun) {
+      nodeRegistry.change(roster -> roster.leaving(node, false));
+    }
+    return new Plan(0, "node " + node + " keeps its replicas");
+  }
+
+  private void requireKnown(int node) {
+    if (!region.zones().places().containsKey(node)) {
+      throw ApiException.validation("The region has no node " + node);
+    }
+  }
+
+  @Override
+  public Plan remove(int node, boolean isLost, boolean isDryRun) {
+    requireKnown(node);
+    Survey survey = surveyor.survey();
+    Set<Long> running = region.connected();
+    survey.nodes().values().forEach(inventory -> running.addAll(inventory.peers()));
+    if (running.stream().anyMatch(each -> NodeIdentity.node(each) == node)) {
+      throw ApiException.validation("Node " + node + " is running: stop it first");
+    }
+    List<Survey.Group> dependents =
+        survey.groups().stream().filter(group -> group.hasMember(node)).toList();
+    if (!dependents.isEmpty() && !isLost) {
+      throw ApiException.validation(
+          count(dependents.size(), "group")
+              + (dependents.size() == 1 ? " depends" : " depend")
+              + " on node "
+              + node
+              + ": wait until other nodes have replaced it, or add a node. If its disk is"
+              + " permanently lost, pass --lost");
+    }
+    // A group with no known replica may have its only replica on this node.
+    SortedSet<Long> stopped =
+        survey.groups().stream()
+            .filter(group -> group.isInUse() && survey.lacksQuorum(group))
+            .filter(group ->
+                group.hasMember(node) || group.isSplitParent() || group.replicas().isEmpty())
+            .map(Survey.Group::number)
+            .collect(Collectors.toCollection(TreeSet::new));
+    if (!stopped.isEmpty()) {
+      throw ApiException.validation(
+          HealthProblems.text(stopped)
+              + " would lose quorum: first bring nodes back with their data directories");
+    }
+    if (!isDryRun) {
+      nodeRegistry.change(roster -> roster.without(node));
+    }
+    return new Plan(
+        0,
+        "node "
+            + node
+            + " is removed from the cluster"
+            + (dependents.isEmpty()
+                ? ""
+                : "; " + count(dependents.size(), "group") + " had a replica there"));
+  }
+
+  private static String count(int number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  @Override
+  public Plan move(long partition, int from, int to, boolean isDryRun) {
+    Configuration configuration = route(partition).configuration();
+    if (RegionView.member(configuration, from) == 0) {
+      throw ApiException.validation("Node " + from + " has no replica of partition " + partition);
+    }
+    @Nullable String rejection = region.rejectionReason(configuration, from, to);
+    if (rejection != null) {
+      throw ApiException.validation("Partition " + partition + " cannot move there: " + rejection);
+    }
+    String message =
+        "the replica of partition " + partition + " on node " + from + " moves to node " + to;
+    if (isDryRun) {
+      return new Plan(0, message);
+    }
+    Subject subject = new Subject(region.table(partition), partition, from, to);
+    return new Plan(
+        jobs.add(Kind.MOVE, subject, router.bytes(partition), OPERATOR_REASON).number(), message);
+  }
+
+  @Override
+  public Plan forgetRoutes(boolean isDryRun) {
+    RouteMap routes = region.localNodes().getFirst().routes();
+    int known = routes.cachedCount();
+    if (!isDryRun) {
+      routes.forgetAll();
+    }
+    return new Plan(0, "this node clears the cached routes of " + count(known, "partition"));
+  }
+
+  private Route route(long partition) {
+    @Nullable Route route = region.routes().get(partition);
+    if (route == null) {
+      throw ApiException.validation("Partition " + partition + " does not exist or has no leader");
+    }
+    return route;
+  }
+
+  @Override
+  public Plan transferLeadership(long partition, int to, boolean isDryRun) {
+    Route route = route(partition);
+    long member = RegionView.member(route.configuration(), to);
+    if (!route.configuration().isStorage(member)) {
+      throw ApiException.validation("Node " + to + " has no replica of partition " + partition);
+    }
+    Plan done = new Plan(0, "node " + to + " leads partition " + partition);
+    if (isDryRun) {
+      return done;
+    }
+    for (int polls = 0; polls < POLLS_MAX && route.leader() != member; polls++) {
+      region.requestMove(partition, route, 0, member);
+      pause();
+      route = route(partition);
+    }
+    if (route.leader() != member) {
+      throw ApiException.validation(
+          "Node " + to + " did not become leader: it is unreachable, lagging or slow");
+    }
+    return done;
+  }
+
+  private void pause() {
+    try {
+      environment.tasks().pause(POLL_INTERVAL);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw ApiException.internal("the node is shutting down");
+    }
+  }
+}

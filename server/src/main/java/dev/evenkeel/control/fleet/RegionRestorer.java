@@ -1,0 +1,266 @@
+package dev.evenkeel.control.fleet;
+
+import dev.evenkeel.cluster.catalogue.BackupStore;
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ScalingStore;
+import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
+import dev.evenkeel.control.autoadmin.Autoadmin;
+import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.DerivedState;
+import dev.evenkeel.data.model.Expiry;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.ProvisionedUnits;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.Scaling;
+import dev.evenkeel.data.model.StreamSettings;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.service.archive.ArchivedRegions;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Restores the tables of another region into this one, from an archive that both share.
+public final class RegionRestorer {
+  /// Allowance for clock skew between nodes.
+  private static final long CLOCK_SKEW_MICROS = 1_000_000;
+
+  private final Environment environment;
+  private final Catalogue catalogue;
+  private final Autoadmin autoadmin;
+  private final ArchivedRegions archive;
+  private final Arns arns;
+
+  /// This region's ID.
+  private final String ownId;
+
+  public RegionRestorer(
+      Environment environment,
+      Catalogue catalogue,
+      Autoadmin autoadmin,
+      ArchivedRegions archive,
+      Arns arns,
+      String ownId) {
+    this.environment = environment;
+    this.catalogue = catalogue;
+    this.autoadmin = autoadmin;
+    this.archive = archive;
+    this.arns = arns;
+    this.ownId = ownId;
+  }
+
+  /// Starts restoring all tables of the source region. They become ACTIVE one by one. Tables that
+  /// already exist here are skipped, so the call can be repeated.
+  ///
+  /// @param region the source region's ID; may be empty if there is only one
+  /// @param atMillis the time to restore to, in ms since the epoch; null for the latest possible
+  ///   time
+  /// @return a human-readable summary of what is, or would be, restored
+  String restore(String region, @Nullable Long atMillis, boolean isDryRun) throws IOException {
+    ArchivedRegions.Found source = source(region);
+    SystemTableSnapshot newest = system(source, source.latestMicros());
+    long latest = latest(source, newest);
+    long micros = atMillis == null ? latest : TimeUnit.MILLISECONDS.toMicros(atMillis);
+    if (micros > latest) {
+      throw ApiException.validation(
+          "The archive covers region " + source.id() + " only up to " + time(latest));
+    }
+    SystemTableSnapshot system = system(source, micros);
+    if (system.tables().isEmpty()) {
+      throw ApiException.validation("Region " + source.id() + " had no tables at " + time(micros));
+    }
+    Partitioning ledger = LedgerBootstrap.decide(system, 1);
+    requireLog(source, system, ledger, micros);
+    Backup.Moment moment = new Backup.Moment(source.id(), ledger.initialCount(), micros);
+    List<String> names = new ArrayList<>();
+    for (Table table : system.tables()) {
+      if (table.servesItems() && catalogue.find(table.name()) == null) {
+        names.add(table.name());
+        if (!isDryRun) {
+          begin(table, moment, new ScalingStore(system));
+        }
+      }
+    }
+    if (!isDryRun) {
+      adoptBackups(newest);
+    }
+    return (isDryRun ? "would restore " : "restoring ")
+        + (names.size() == 1 ? "1 table" : names.size() + " tables")
+        + " of region "
+        + source.id()
+        + " as of "
+        + time(micros)
+        + (names.isEmpty() ? "" : ": " + String.join(", ", names));
+  }
+
+  /// Adopts the source region's last known backups, whose objects are in the same archive.
+  private void adoptBackups(SystemTableSnapshot system) {
+    for (Backup backup : new BackupStore(system).all()) {
+      if (backup.moment() == null && backup.state() == Backup.State.AVAILABLE) {
+        autoadmin.backups().add(backup.inherited());
+      }
+    }
+  }
+
+  private static void requireLog(
+      ArchivedRegions.Found source, SystemTableSnapshot system, Partitioning ledger, long micros)
+      throws IOException {
+    for (Table table : system.tables()) {
+      if (table.servesItems()
+          && source.coverage().window(table.schema().partitioning(), ledger).isInGap(micros)) {
+        throw ApiException.validation(
+            "The archive is missing the log of table "
+                + table.name()
+                + " at "
+                + time(micros)
+                + ": it was full or unreachable for too long. Choose an earlier or later time with --at");
+      }
+    }
+  }
+
+  private SystemTableSnapshot system(ArchivedRegions.Found source, long micros) throws IOException {
+    return new SystemTableSnapshot(archive.systemItems(source, micros));
+  }
+
+  /// Returns the latest time to which all tables can be restored with every transaction outcome
+  /// known. If a recently created table has nothing archived yet, returns a time before its
+  /// creation.
+  private static long latest(ArchivedRegions.Found source, SystemTableSnapshot system)
+      throws IOException {
+    Partitioning ledger = LedgerBootstrap.decide(system, 1);
+    long latest = source.latestMicros();
+    for (Table table : system.tables()) {
+      if (table.servesItems()) {
+        long known = source.coverage().window(table.schema().partitioning(), ledger).latest();
+        long created = TimeUnit.MILLISECONDS.toMicros(table.identity().createdMillis());
+        latest = Math.min(latest, known == 0 ? created - CLOCK_SKEW_MICROS : known);
+      }
+    }
+    return latest;
+  }
+
+  private static Instant time(long micros) {
+    return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  private ArchivedRegions.Found source(String region) throws IOException {
+    List<ArchivedRegions.Found> others =
+        archive.all().stream()
+            .filter(each -> !each.id().equals(ownId))
+            .sorted(Comparator.comparingLong(ArchivedRegions.Found::latestMicros).reversed())
+            .toList();
+    List<ArchivedRegions.Found> candidates =
+        region.isEmpty()
+            ? withTables(others)
+            : others.stream().filter(each -> each.id().equals(region)).toList();
+    if (candidates.size() == 1) {
+      return candidates.getFirst();
+    }
+    if (others.isEmpty()) {
+      throw ApiException.validation(
+          "The archive has no other region: was the lost region started with this --archive?");
+    }
+    throw ApiException.validation(
+        "Specify the region to restore. The archive has "
+            + String.join(
+                ", ",
+                others.stream()
+                    .map(each -> each.id() + " (up to " + time(each.latestMicros()) + ")")
+                    .toList()));
+  }
+
+  /// If there are several regions, drops those without tables. Every abandoned start leaves such a
+  /// region behind.
+  private List<ArchivedRegions.Found> withTables(List<ArchivedRegions.Found> regions)
+      throws IOException {
+    List<ArchivedRegions.Found> withTables = new ArrayList<>();
+    for (ArchivedRegions.Found each : regions) {
+      if (regions.size() == 1 || !system(each, each.latestMicros()).tables().isEmpty()) {
+        withTables.add(each);
+      }
+    }
+    return withTables;
+  }
+
+  private void begin(Table source, Backup.Moment moment, ScalingStore sourceScalings) {
+    long now = environment.clock().wallMillis();
+    Backup backup = Backup.asOf(moment, Backup.newId(now, source.id()), source, now);
+    autoadmin.backups().add(backup);
+    int count = Math.min(source.schema().partitioning().count(), Partitioning.COUNT_MAX);
+    TableSchema schema =
+        new TableSchema(
+                catalogue.newTableId(count),
+                source.name(),
+                source.schema().keys(),
+                source.schema().localIndexes())
+            .withPartitionCount(count);
+    Table.Identity identity =
+        new Table.Identity(
+            schema,
+            source.identity().uuid(),
+            arns.table(source.name()),
+            source.identity().createdMillis());
+    Table table =
+        new Table(
+            identity,
+            source.definitions(),
+            source.settings().applied(now),
+            derivedState(source.derivedState(), now),
+            source.tags(),
+            source.policy(),
+            Table.Status.CREATING,
+            RestoreState.started(backup, "", source.arn(), moment.micros() / 1_000));
+    if (catalogue.create(table)) {
+      ProvisionedUnits.of(table).forEach(units -> scale(units, source, sourceScalings));
+    }
+  }
+
+  /// Copies the auto scaling settings of the source table, or of its index with the same name.
+  private void scale(ProvisionedUnits units, Table source, ScalingStore sourceScalings) {
+    @Nullable TableIndex index = units.index();
+    ProvisionedUnits before =
+        new ProvisionedUnits(
+            source,
+            index == null ? null : source.derivedState().index(index.name()),
+            units.writes());
+    Scaling scaling = sourceScalings.find(before);
+    if (scaling.target() != null) {
+      autoadmin.scalingStore().change(units, _ -> scaling);
+    }
+  }
+
+  /// Returns the derived state of a restored table. Indexes and TTL entries are backfilled again,
+  /// and the stream starts afresh.
+  private DerivedState derivedState(DerivedState source, long now) {
+    DerivedState next = DerivedState.NONE;
+    for (TableIndex index : source.globalIndexes()) {
+      if (index.status() != TableIndex.Status.DELETING) {
+        int count = Math.min(index.definition().partitioning().count(), Partitioning.COUNT_MAX);
+        next =
+            next.plus(
+                TableIndex.creating(
+                    index.definition().numbered(catalogue.newTableId(count), count),
+                    index.capacity()));
+      }
+    }
+    @Nullable StreamSettings stream = source.streams().current();
+    if (stream != null) {
+      next = next.withStreams(TableStreams.NONE.with(stream.view(), now));
+    }
+    @Nullable String attribute = source.expiryAttribute();
+    return attribute == null
+        ? next
+        : next.withExpiry(new Expiry(attribute, Expiry.Status.ENABLING));
+  }
+}

@@ -1,0 +1,71 @@
+package dev.evenkeel.control.health;
+
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.message.HealthVerdict.Problem;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.SortedSet;
+
+/// Builds the problem messages of a [HealthAssessment].
+public final class HealthProblems {
+  private static final int GROUPS_NAMED = 10;
+
+  private HealthProblems() {}
+
+  public static Problem unavailable(SortedSet<Long> groups) {
+    return new Problem(
+        "groups",
+        "unavailable",
+        text(groups)
+            + " can be neither written nor read consistently: bring back the nodes that are"
+            + " unreachable, with their data directories, and free space on full disks",
+        "every group is available again");
+  }
+
+  /// Reports groups that would not survive the loss of a failure domain, such as `zone a` or `node
+  /// 1`.
+  static Problem atRisk(String domain, SortedSet<Long> groups) {
+    return new Problem(
+        "loss of " + domain,
+        "must not be lost",
+        "the loss of "
+            + domain
+            + " would stop "
+            + text(groups)
+            + ": fix the problems of nodes, disks and links, wait for replicas that are being"
+            + " rebuilt, or add a node",
+        "the region would survive the loss of " + domain);
+  }
+
+  static Problem incomplete(int node, SortedSet<Long> groups) {
+    return new Problem(
+        "replicas of node " + node,
+        "incomplete",
+        "node " + node + " is still rebuilding or catching up " + text(groups),
+        "the replicas of node " + node + " are complete");
+  }
+
+  static String dependOnNode(SortedSet<Long> groups) {
+    return "too few complete replicas would remain for " + text(groups);
+  }
+
+  /// Formats a set of groups. System groups are named by their purpose and other groups by number,
+  /// as in `GET /status`.
+  public static String text(SortedSet<Long> groups) {
+    SequencedSet<String> names = new LinkedHashSet<>();
+    if (groups.contains(SystemPartition.ID)) {
+      names.add("the catalogue");
+    }
+    if (groups.last() >= ReservedGroups.LEDGER) {
+      names.add("transactions");
+    }
+    List<Long> others = groups.stream().filter(group -> !ReservedGroups.has(group)).toList();
+    others.stream().limit(GROUPS_NAMED).forEach(group -> names.add(String.valueOf(group)));
+    return groups.size()
+        + (groups.size() == 1 ? " group (" : " groups (")
+        + String.join(", ", names)
+        + (others.size() > GROUPS_NAMED ? ", …)" : ")");
+  }
+}

@@ -1,0 +1,243 @@
+package dev.evenkeel.data.codec;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.GlobalIndex;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.KeySchema.KeyAttribute;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.LocalIndex;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.StreamSettings;
+import dev.evenkeel.data.model.TableSchema;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Encodes table schemas. Requests carry the schema because the leader's catalogue may be older
+/// than the sender's. See the package documentation for the field encodings.
+public final class SchemaCodec {
+  /// Encoded by list index, so only append new values.
+  private static final List<AttributeValue.Type> KEY_TYPES =
+      List.of(AttributeValue.Type.S, AttributeValue.Type.N, AttributeValue.Type.B);
+
+  /// Encoded by list index, so only append new values.
+  private static final List<LocalIndex.Projection> PROJECTIONS =
+      List.of(
+          LocalIndex.Projection.ALL,
+          LocalIndex.Projection.KEYS_ONLY,
+          LocalIndex.Projection.INCLUDE);
+
+  /// Encoded by list index, so only append new values.
+  private static final List<StreamSettings.View> VIEWS =
+      List.of(
+          StreamSettings.View.KEYS_ONLY,
+          StreamSettings.View.NEW_IMAGE,
+          StreamSettings.View.OLD_IMAGE,
+          StreamSettings.View.NEW_AND_OLD_IMAGES);
+
+  private static final int PARTITION_VERSION = 0x01;
+
+  /// In this version, each global index ends with its initial partition count.
+  private static final int PARTITION_VERSION_DIVIDED = 0x02;
+
+  private static final int BYTES_TYPICAL = 128;
+
+  private SchemaCodec() {}
+
+  public static void write(TableSchema table, WireWriter out) {
+    out.int64(table.id()).text(table.name());
+    write(table.keys(), out);
+    out.varint(table.localIndexes().size());
+    for (LocalIndex index : table.localIndexes()) {
+      out.text(index.name()).int8(index.number());
+      write(index.keys(), out);
+      projection(index.projection(), index.nonKeyAttributes(), out);
+    }
+  }
+
+  public static TableSchema table(WireReader in) throws IOException {
+    long id = in.int64();
+    String name = in.text();
+    KeySchema keys = keys(in);
+    int count = in.count(Limits.LOCAL_INDEXES_MAX);
+    List<LocalIndex> indexes = new ArrayList<>(count);
+    for (int left = count; left > 0; left--) {
+      indexes.add(index(in));
+    }
+    return new TableSchema(id, name, keys, indexes);
+  }
+
+  /// Encodes a partition schema. Storage and requests use the same encoding.
+  public static byte[] encode(PartitionSchema schema) {
+    boolean isDivided =
+        schema.globalIndexes().stream().anyMatch(index -> index.partitioning().initialCount() > 1);
+    WireWriter out =
+        new WireWriter(BYTES_TYPICAL)
+            .int8(isDivided ? PARTITION_VERSION_DIVIDED : PARTITION_VERSION);
+    out.int64(schema.generation()).varint(schema.globalIndexes().size());
+    for (GlobalIndex index : schema.globalIndexes()) {
+      out.text(index.name()).int64(index.id());
+      attributes(index.keys().partition(), out);
+      attributes(index.keys().sort(), out);
+      write(index.keys().table(), out);
+      projection(index.projection(), index.nonKeyAttributes(), out);
+      if (isDivided) {
+        out.varint(index.partitioning().initialCount());
+      }
+    }
+    StreamSettings stream = schema.stream();
+    out.bool(stream != null);
+    if (stream != null) {
+      write(stream, out);
+    }
+    String expiry = schema.expiryAttribute();
+    out.bool(expiry != null);
+    return (expiry == null ? out : out.text(expiry)).finish();
+  }
+
+  public static void write(StreamSettings stream, WireWriter out) {
+    out.text(stream.label()).int8(VIEWS.indexOf(stream.view()));
+  }
+
+  public static StreamSettings stream(WireReader in) throws IOException {
+    return new StreamSettings(in.text(), readListed(VIEWS, in));
+  }
+
+  /// Decodes a schema read from the store, where a checksum protects it.
+  public static PartitionSchema decodePartition(byte[] stored) {
+    try {
+      return partition(stored);
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot decode partition schema", e);
+    }
+  }
+
+  public static PartitionSchema partition(byte[] encoded) throws IOException {
+    WireReader in = new WireReader(encoded);
+    int version = in.int8();
+    boolean isDivided = version == PARTITION_VERSION_DIVIDED;
+    if (version != PARTITION_VERSION && !isDivided) {
+      throw in.malformed("unknown partition schema format version " + version);
+    }
+    long generation = in.int64();
+    List<GlobalIndex> indexes = new ArrayList<>();
+    for (int left = in.count(Limits.GLOBAL_INDEXES_MAX); left > 0; left--) {
+      GlobalIndex index = globalIndex(in);
+      indexes.add(isDivided ? index.numbered(index.id(), partitions(in)) : index);
+    }
+    StreamSettings stream = in.bool() ? stream(in) : null;
+    String expiry = in.bool() ? in.text() : null;
+    in.end();
+    return new PartitionSchema(generation, indexes, stream, expiry);
+  }
+
+  private static GlobalIndex globalIndex(WireReader in) throws IOException {
+    String name = in.text();
+    long id = in.int64();
+    List<KeyAttribute> partition = attributes(in);
+    List<KeyAttribute> sort = attributes(in);
+    if (partition.isEmpty()) {
+      throw in.malformed("a global index without a partition key");
+    }
+    GlobalIndex.Keys keys = new GlobalIndex.Keys(partition, sort, keys(in));
+    return new GlobalIndex(name, id, keys, readListed(PROJECTIONS, in), names(in));
+  }
+
+  private static int partitions(WireReader in) throws IOException {
+    int count = in.varint();
+    if (count < 1 || count > Partitioning.COUNT_MAX) {
+      throw in.malformed("an index of " + count + " partitions");
+    }
+    return count;
+  }
+
+  private static void attributes(List<KeyAttribute> attributes, WireWriter out) {
+    out.varint(attributes.size());
+    attributes.forEach(attribute -> write(attribute, out));
+  }
+
+  private static List<KeyAttribute> attributes(WireReader in) throws IOException {
+    List<KeyAttribute> attributes = new ArrayList<>();
+    for (int left = in.count(Limits.GLOBAL_INDEX_KEY_ATTRIBUTES_MAX); left > 0; left--) {
+      attributes.add(attribute(in));
+    }
+    return attributes;
+  }
+
+  private static void projection(
+      LocalIndex.Projection projection, List<String> nonKeyAttributes, WireWriter out) {
+    out.int8(PROJECTIONS.indexOf(projection)).varint(nonKeyAttributes.size());
+    nonKeyAttributes.forEach(out::text);
+  }
+
+  private static List<String> names(WireReader in) throws IOException {
+    List<String> names = new ArrayList<>();
+    for (int left = in.count(Limits.PROJECTED_ATTRIBUTES_PER_INDEX_MAX); left > 0; left--) {
+      names.add(in.text());
+    }
+    return names;
+  }
+
+  public static void write(KeySchema keys, WireWriter out) {
+    write(keys.partition(), out);
+    KeyAttribute sort = keys.sort();
+    out.bool(sort != null);
+    if (sort != null) {
+      write(sort, out);
+    }
+  }
+
+  public static KeySchema keys(WireReader in) throws IOException {
+    KeyAttribute partition = attribute(in);
+    return new KeySchema(partition, in.bool() ? attribute(in) : null);
+  }
+
+  /// Writes the partition key value and, if present, the sort key value.
+  public static void write(
+      AttributeValue partition, @Nullable AttributeValue sort, WireWriter out) {
+    out.value(partition);
+    if (sort != null) {
+      out.value(sort);
+    }
+  }
+
+  /// Reads a key value and checks that it has the attribute's type.
+  public static AttributeValue key(KeyAttribute attribute, WireReader in) throws IOException {
+    AttributeValue value = in.value();
+    if (value.type() != attribute.type()) {
+      throw in.malformed("key type does not match " + attribute);
+    }
+    return value;
+  }
+
+  private static LocalIndex index(WireReader in) throws IOException {
+    String name = in.text();
+    int number = in.int8();
+    if (number < 1 || number > Limits.LOCAL_INDEXES_MAX) {
+      throw in.malformed("invalid local index number " + number);
+    }
+    KeySchema keys = keys(in);
+    if (!keys.hasSort()) {
+      throw in.malformed("a local index without a sort key");
+    }
+    return new LocalIndex(name, number, keys, readListed(PROJECTIONS, in), names(in));
+  }
+
+  private static void write(KeyAttribute attribute, WireWriter out) {
+    out.text(attribute.name()).int8(KEY_TYPES.indexOf(attribute.type()));
+  }
+
+  private static KeyAttribute attribute(WireReader in) throws IOException {
+    return new KeyAttribute(in.text(), readListed(KEY_TYPES, in));
+  }
+
+  private static <T> T readListed(List<T> values, WireReader in) throws IOException {
+    int ordinal = in.int8();
+    if (ordinal < 0 || ordinal >= values.size()) {
+      throw in.malformed(ordinal + " is not a valid index into " + values);
+    }
+    return values.get(ordinal);
+  }
+}

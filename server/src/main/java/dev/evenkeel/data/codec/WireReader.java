@@ -1,0 +1,128 @@
+package dev.evenkeel.data.codec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.AttributeValue;
+import java.io.IOException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the output of a [WireWriter] as untrusted input. Every method throws an [IOException] on
+/// truncated or invalid bytes and allocates no more than the length of the message. Not
+/// thread-safe.
+public final class WireReader {
+  /// The attribute name used to encode a single value as an item.
+  static final String VALUE = "v";
+
+  private final byte[] bytes;
+  private int at;
+
+  @SuppressWarnings("ArrayIsStoredDirectly")
+  public WireReader(byte[] bytes) {
+    this.bytes = bytes;
+  }
+
+  public int int8() throws IOException {
+    require(1);
+    return bytes[at++];
+  }
+
+  public boolean bool() throws IOException {
+    int value = int8();
+    if (value != 0 && value != 1) {
+      throw malformed("invalid Boolean: " + value);
+    }
+    return value == 1;
+  }
+
+  public long int64() throws IOException {
+    require(Long.BYTES);
+    long value = 0;
+    for (int i = 0; i < Long.BYTES; i++) {
+      value = (value << 8) | (bytes[at++] & 0xff);
+    }
+    return value;
+  }
+
+  /// Reads a non-negative `int`, which must be encoded in its shortest form.
+  public int varint() throws IOException {
+    long value = 0;
+    for (int shift = 0; shift < 7 * ItemWriter.VARINT_BYTES_MAX; shift += 7) {
+      int b = int8();
+      value |= (long) (b & 0x7f) << shift;
+      if (b >= 0) {
+        if (value > Integer.MAX_VALUE || (b == 0 && shift > 0)) {
+          break;
+        }
+        return (int) value;
+      }
+    }
+    throw malformed("invalid varint");
+  }
+
+  /// Reads a count of elements that each take at least one byte.
+  public int count() throws IOException {
+    int count = varint();
+    require(count);
+    return count;
+  }
+
+  /// Reads an element count.
+  ///
+  /// @param max larger counts are rejected
+  public int count(int max) throws IOException {
+    int count = count();
+    if (count > max) {
+      throw malformed("count " + count + " exceeds the maximum of " + max);
+    }
+    return count;
+  }
+
+  public byte[] bytes() throws IOException {
+    int length = count();
+    at += length;
+    return Arrays.copyOfRange(bytes, at - length, at);
+  }
+
+  /// Reads a string. Invalid UTF-8 is decoded as replacement characters.
+  public String text() throws IOException {
+    int length = count();
+    at += length;
+    return new String(bytes, at - length, length, UTF_8);
+  }
+
+  public BinaryItem item() throws IOException {
+    return BinaryItem.parse(bytes());
+  }
+
+  public @Nullable BinaryItem optionalItem() throws IOException {
+    return bool() ? item() : null;
+  }
+
+  public AttributeValue value() throws IOException {
+    BinaryItem item = item();
+    AttributeValue value = item.get(VALUE);
+    if (value == null || item.count() != 1) {
+      throw malformed("expected a single value");
+    }
+    return value;
+  }
+
+  /// Checks that the whole message has been read.
+  public void end() throws IOException {
+    if (at < bytes.length) {
+      throw malformed(bytes.length - at + " trailing bytes");
+    }
+  }
+
+  /// Returns an exception that reports invalid bytes before the current offset.
+  public IOException malformed(String problem) {
+    return new IOException("malformed message: " + problem + ", before offset " + at);
+  }
+
+  private void require(int count) throws IOException {
+    if (bytes.length - at < count) {
+      throw malformed("unexpected end of input");
+    }
+  }
+}

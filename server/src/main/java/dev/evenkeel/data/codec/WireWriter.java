@@ -1,0 +1,88 @@
+package dev.evenkeel.data.codec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.AttributeValue;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// Writes a message between nodes field by field, for a [WireReader] to read in the same order. The
+/// package documentation describes the field encodings. Not thread-safe.
+public final class WireWriter {
+  private byte[] bytes;
+  private int at;
+  private @Nullable ItemWriter values;
+
+  /// @param bytesExpected the initial capacity; the buffer grows as needed
+  public WireWriter(int bytesExpected) {
+    this.bytes = new byte[bytesExpected];
+  }
+
+  public WireWriter int8(int value) {
+    ensure(1);
+    bytes[at++] = (byte) value;
+    return this;
+  }
+
+  public WireWriter bool(boolean value) {
+    return int8(value ? 1 : 0);
+  }
+
+  public WireWriter int64(long value) {
+    ensure(Long.BYTES);
+    for (int shift = 56; shift >= 0; shift -= 8) {
+      bytes[at++] = (byte) (value >>> shift);
+    }
+    return this;
+  }
+
+  /// @param value must not be negative
+  public WireWriter varint(int value) {
+    ensure(ItemWriter.VARINT_BYTES_MAX);
+    at = ItemWriter.putVarint(bytes, at, value);
+    return this;
+  }
+
+  /// Writes a length-prefixed byte array.
+  public WireWriter bytes(byte[] value) {
+    varint(value.length);
+    ensure(value.length);
+    System.arraycopy(value, 0, bytes, at, value.length);
+    at += value.length;
+    return this;
+  }
+
+  public WireWriter text(String value) {
+    return bytes(value.getBytes(UTF_8));
+  }
+
+  public WireWriter item(BinaryItem item) {
+    return bytes(item.bytes());
+  }
+
+  /// Writes a presence flag, followed by the item unless it is null.
+  public WireWriter optionalItem(@Nullable BinaryItem item) {
+    bool(item != null);
+    return item == null ? this : item(item);
+  }
+
+  /// Writes a value as an item with the single attribute `v`.
+  public WireWriter value(AttributeValue value) {
+    if (values == null) {
+      values = new ItemWriter();
+    }
+    values.name(WireReader.VALUE).value(value);
+    return item(values.finish());
+  }
+
+  /// Returns the encoded message. The writer must not be used afterwards.
+  public byte[] finish() {
+    return at == bytes.length ? bytes : Arrays.copyOf(bytes, at);
+  }
+
+  private void ensure(int more) {
+    if (bytes.length - at < more) {
+      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, at + more));
+    }
+  }
+}

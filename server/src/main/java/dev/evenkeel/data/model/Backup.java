@@ -1,0 +1,175 @@
+package dev.evenkeel.data.model;
+
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// A backup of a table.
+///
+/// @param id a unique ID made of the creation time and a random part
+/// @param table the table definition at the time of the backup
+/// @param createdMillis the creation time in epoch milliseconds
+/// @param moment the point in time to back up, or null to back up the current items
+/// @param parts the parts saved so far, in key order
+/// @param problem why the backup is stalled; empty if it is not
+public record Backup(
+    String id,
+    String name,
+    Table table,
+    long createdMillis,
+    Type type,
+    @Nullable Moment moment,
+    State state,
+    List<Part> parts,
+    String problem) {
+  /// How long the final backup of a deleted table is retained.
+  private static final Duration DELETED_TABLE_RETENTION = Duration.ofDays(35);
+
+  /// What initiated the backup. `name()` is the value used in the API.
+  public enum Type {
+    USER,
+    /// Created automatically when a table with point-in-time recovery is deleted.
+    SYSTEM
+  }
+
+  /// A point in time whose items are rebuilt from the archived log. Such a backup exists only for
+  /// the table that is being restored from it.
+  ///
+  /// @param region the ID of the region that wrote the log
+  /// @param ledger the initial partition count of that region's transaction ledger
+  /// @param micros the time in epoch microseconds
+  public record Moment(String region, int ledger, long micros) {}
+
+  /// The lifecycle states of a backup.
+  public enum State {
+    CREATING,
+    AVAILABLE,
+    /// The backup is no longer visible, and its objects are being deleted.
+    DELETED
+  }
+
+  /// The items of one partition, stored as objects in the archive.
+  ///
+  /// @param partition the partition's bounds at the time of the backup
+  /// @param prefix the common name prefix of the objects
+  /// @param chunks the number of objects
+  /// @param bytes the uncompressed size of the items
+  public record Part(Partition partition, String prefix, int chunks, long items, long bytes) {}
+
+  public Backup {
+    parts = parts.stream().sorted(Comparator.comparing(part -> part.partition().from())).toList();
+  }
+
+  /// Returns a backup ID that sorts by creation time, given in epoch milliseconds.
+  ///
+  /// @param distinct distinguishes backups created in the same millisecond
+  public static String newId(long createdMillis, long distinct) {
+    return String.format(Locale.ROOT, "%014d-%08x", createdMillis, (int) distinct);
+  }
+
+  /// Creates a backup of a table's current state.
+  public static Backup started(String id, String name, Table table, long nowMillis, Type type) {
+    return new Backup(id, name, table, nowMillis, type, null, State.CREATING, List.of(), "");
+  }
+
+  /// Creates a backup of a table's state at an earlier point in time.
+  public static Backup asOf(Moment moment, String id, Table table, long nowMillis) {
+    return new Backup(
+        id, table.name(), table, nowMillis, Type.SYSTEM, moment, State.CREATING, List.of(), "");
+  }
+
+  /// Whether this is the final backup taken when the table was deleted.
+  public boolean isFinal() {
+    return type == Type.SYSTEM && moment == null;
+  }
+
+  /// Returns the expiry time in epoch milliseconds. Meaningful only if [#isFinal].
+  public long expiresMillis() {
+    return createdMillis + DELETED_TABLE_RETENTION.toMillis();
+  }
+
+  /// Whether the deleted table can still be restored to a point in time before its deletion.
+  public boolean hasLog() {
+    return isFinal() && state != State.DELETED && table.settings().recovery() != null;
+  }
+
+  /// Returns the backup as imported by another region, which does not have the table's log.
+  public Backup inherited() {
+    Table without = table.withSettings(settings -> settings.withRecovery(null));
+    return new Backup(id, name, without, createdMillis, type, moment, state, parts, problem);
+  }
+
+  public String arn() {
+    return table.arn() + "/backup/" + id;
+  }
+
+  public long items() {
+    return parts.stream().mapToLong(Part::items).sum();
+  }
+
+  public long bytes() {
+    return parts.stream().mapToLong(Part::bytes).sum();
+  }
+
+  public int chunks() {
+    return parts.stream().mapToInt(Part::chunks).sum();
+  }
+
+  /// Whether the partition's items have been saved, either directly or as part of an ancestor.
+  public boolean covers(Partition partition) {
+    return parts.stream()
+        .map(Part::partition)
+        .anyMatch(saved ->
+            saved.from().compareTo(partition.from()) <= 0
+                && (saved.to().length() == 0
+                    || (partition.to().length() > 0 && saved.to().compareTo(partition.to()) >= 0)));
+  }
+
+  /// Adds a part, unless its range has already been saved. The backup becomes available once the
+  /// last part is added.
+  public Backup plus(Part part) {
+    if (state != State.CREATING || covers(part.partition())) {
+      return this;
+    }
+    List<Part> next = new ArrayList<>(parts);
+    next.add(part);
+    Backup saved = with(State.CREATING, next);
+    return saved.isComplete() ? saved.with(State.AVAILABLE) : saved;
+  }
+
+  /// Partitions are split but never merged, so no partition is ever partially saved.
+  private boolean isComplete() {
+    Bytes reached = new Bytes(new byte[0]);
+    for (Part part : parts) {
+      if (!part.partition().from().equals(reached)) {
+        return false;
+      }
+      reached = part.partition().to();
+    }
+    return !parts.isEmpty() && reached.length() == 0;
+  }
+
+  public Backup with(State next) {
+    return with(next, parts);
+  }
+
+  private Backup with(State next, List<Part> saved) {
+    return new Backup(id, name, table, createdMillis, type, moment, next, saved, "");
+  }
+
+  /// Whether the backup is in progress but stalled.
+  public boolean isStalled() {
+    return !problem.isEmpty();
+  }
+
+  /// Records why the backup is stalled, provided it is still in progress.
+  public Backup stalled(String reason) {
+    return state == State.CREATING
+        ? new Backup(id, name, table, createdMillis, type, moment, state, parts, reason)
+        : this;
+  }
+}

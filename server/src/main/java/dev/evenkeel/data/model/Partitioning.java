@@ -1,0 +1,279 @@
+package dev.evenkeel.data.model;
+
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Describes how a table or global index is divided into partitions: evenly by partition key hash
+/// at first, and then by subsequent splits. Immutable.
+///
+/// If a table starts with one partition, its group ID equals the table ID. If it starts with
+/// several, they take the IDs that follow the table ID.
+public final class Partitioning {
+  /// Maximum initial partition count of a table or index.
+  public static final int COUNT_MAX = 1_000;
+
+  /// Maximum number of splits per table or index.
+  public static final int SPLITS_MAX = 4_000;
+
+  private final long table;
+  private final int initialCount;
+  private final List<Split> splits;
+
+  /// The active partitions in key order.
+  private final List<Partition> partitions;
+
+  /// The first eight bytes of each partition's lower bound, which settle most comparisons.
+  private final long[] starts;
+
+  /// Split parents that are still retained.
+  private final List<Partition> retained;
+
+  /// @param table the ID of the table or index
+  /// @param initialCount the initial partition count
+  public Partitioning(long table, int initialCount) {
+    this(table, initialCount, List.of());
+  }
+
+  /// @param splits all splits, including planned ones, oldest first
+  public Partitioning(long table, int initialCount, List<Split> splits) {
+    if (initialCount < 1 || initialCount > COUNT_MAX) {
+      throw new IllegalArgumentException("invalid partition count: " + initialCount);
+    }
+    this.table = table;
+    this.initialCount = initialCount;
+    this.splits = List.copyOf(splits);
+    List<Partition> even = even(table, initialCount);
+    List<Partition> ended = new ArrayList<>(0);
+    this.partitions = splits.isEmpty() ? even : applySplits(even, splits, ended);
+    this.starts = partitions.stream().mapToLong(each -> start(each.from().array(), 0)).toArray();
+    this.retained = List.copyOf(ended);
+  }
+
+  /// Packs the eight bytes at `at` into a long whose signed order matches their unsigned byte
+  /// order.
+  private static long start(byte[] key, int at) {
+    long start = 0;
+    for (int i = at; i < at + Long.BYTES; i++) {
+      start = start << Byte.SIZE | (i < key.length ? key[i] & 0xff : 0);
+    }
+    return start + Long.MIN_VALUE;
+  }
+
+  private static List<Partition> even(long table, int count) {
+    return count == 1
+        ? List.of(Partition.whole(table))
+        : IntStream.range(0, count)
+            .mapToObj(
+                i -> new Partition(table + 1 + i, table, bound(i, count), bound(i + 1, count)))
+            .toList();
+  }
+
+  /// @param retained receives the split parents that are still retained
+  private static List<Partition> applySplits(
+      List<Partition> initial, List<Split> splits, List<Partition> retained) {
+    Map<Long, Partition> present = new HashMap<>();
+    initial.forEach(each -> present.put(each.group(), each));
+    for (Split split : splits) {
+      if (split.state() != Split.State.PLANNED) {
+        Partition parent = present.remove(split.parent());
+        if (parent == null) {
+          throw new IllegalArgumentException("split of an unknown partition: " + split);
+        }
+        parent.split(split.at(), split.first()).forEach(child -> present.put(child.group(), child));
+        if (split.state() == Split.State.DONE) {
+          retained.add(parent);
+        }
+      }
+    }
+    return present.values().stream().sorted(Comparator.comparing(Partition::from)).toList();
+  }
+
+  /// Returns how many consecutive IDs a table with `count` initial partitions needs, including its
+  /// own.
+  public static int numbers(int count) {
+    return count == 1 ? 1 : 1 + count;
+  }
+
+  /// Returns the table or index ID under which the items are stored.
+  public long table() {
+    return table;
+  }
+
+  /// Returns the initial partition count.
+  public int initialCount() {
+    return initialCount;
+  }
+
+  /// Returns all completed and planned splits, oldest first.
+  public List<Split> splits() {
+    return splits;
+  }
+
+  public int count() {
+    return partitions.size();
+  }
+
+  /// Returns the active partitions in key order.
+  public List<Partition> all() {
+    return partitions;
+  }
+
+  /// @param index the zero-based index in key order
+  public Partition partition(int index) {
+    return partitions.get(index);
+  }
+
+  /// Returns the group ID of the partition at the given index.
+  public long group(int index) {
+    return partitions.get(index).group();
+  }
+
+  /// Returns the index of the partition that contains a key.
+  ///
+  /// @param at the offset in `key` just after the table ID and kind
+  public int indexOf(byte[] key, int at) {
+    if (partitions.size() == 1) {
+      return 0;
+    }
+    long start = start(key, at);
+    int low = 0;
+    int high = starts.length - 1;
+    while (low < high) {
+      int middle = (low + high + 1) >>> 1;
+      if (starts[middle] == start ? reaches(middle, key, at) : starts[middle] < start) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return low;
+  }
+
+  /// Whether a key is at or after the start of the given partition.
+  private boolean reaches(int index, byte[] key, int at) {
+    byte[] from = partitions.get(index).from().array();
+    return Arrays.compareUnsigned(key, at, key.length, from, 0, from.length) >= 0;
+  }
+
+  /// Returns the group IDs of the active partitions in key order.
+  public List<Long> groups() {
+    return partitions.stream().map(Partition::group).toList();
+  }
+
+  /// Whether the group belongs to an active partition.
+  public boolean has(long group) {
+    return find(group) != null;
+  }
+
+  /// Whether the group belongs to an active partition, or to the child of a planned split that may
+  /// already have completed.
+  public boolean mayHave(long group) {
+    Split origin = origin(group);
+    return has(group) || (origin != null && origin.state() == Split.State.PLANNED);
+  }
+
+  /// Returns the splits that have not been completed yet.
+  public List<Split> planned() {
+    return splits.stream().filter(split -> split.state() == Split.State.PLANNED).toList();
+  }
+
+  /// Returns the active partition with the given group ID, or null.
+  public @Nullable Partition find(long group) {
+    return partitions.stream().filter(each -> each.group() == group).findFirst().orElse(null);
+  }
+
+  /// Returns the split parents that are retained because their change records may still be needed.
+  public List<Partition> retained() {
+    return retained;
+  }
+
+  /// Returns the split that created the group, or null if it is an initial partition.
+  public @Nullable Split origin(long group) {
+    return split(split -> split.isChild(group));
+  }
+
+  /// Returns the completed or planned split of the group, or null if there is none.
+  public @Nullable Split end(long group) {
+    return split(split -> split.parent() == group);
+  }
+
+  private @Nullable Split split(Predicate<Split> wanted) {
+    return splits.stream().filter(wanted).findFirst().orElse(null);
+  }
+
+  /// Returns the group IDs of the active partitions, the retained split parents and the children of
+  /// planned splits.
+  public List<Long> allGroups() {
+    List<Long> all = new ArrayList<>(groups());
+    retained.forEach(each -> all.add(each.group()));
+    planned().forEach(split -> all.addAll(split.children()));
+    return all;
+  }
+
+  /// Returns every ID allocated to the table or index: its own, and those of all past, present and
+  /// planned groups.
+  public List<Long> numbers() {
+    Stream<Long> first = LongStream.range(table, table + numbers(initialCount)).boxed();
+    return Stream.concat(first, splits.stream().flatMap(split -> split.children().stream()))
+        .toList();
+  }
+
+  /// Returns a copy with the split added.
+  public Partitioning plus(Split split) {
+    List<Split> next = new ArrayList<>(splits);
+    next.add(split);
+    return new Partitioning(table, initialCount, next);
+  }
+
+  /// Returns a copy with `change` applied to the split whose first child is `first`. A null result
+  /// removes the split.
+  public Partitioning change(long first, Function<Split, @Nullable Split> change) {
+    List<Split> next = new ArrayList<>(splits.size());
+    for (Split split : splits) {
+      Split changed = split.first() == first ? change.apply(split) : split;
+      if (changed != null) {
+        next.add(changed);
+      }
+    }
+    return new Partitioning(table, initialCount, next);
+  }
+
+  /// The first and last bounds are empty, which means unbounded.
+  private static Bytes bound(int ordinal, int count) {
+    boolean isEnd = ordinal == 0 || ordinal == count;
+    long step = Long.divideUnsigned(-1L, count);
+    return new Bytes(
+        isEnd ? new byte[0] : ByteBuffer.allocate(Long.BYTES).putLong(step * ordinal).array());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Partitioning that
+        && table == that.table
+        && initialCount == that.initialCount
+        && splits.equals(that.splits);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(table, initialCount, splits);
+  }
+
+  @Override
+  public String toString() {
+    return "table " + table + " in " + partitions;
+  }
+}

@@ -1,0 +1,76 @@
+package dev.evenkeel.data.model;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A table's streams: the enabled one, and disabled ones that are still readable.
+///
+/// @param current the enabled stream, or null
+/// @param ended the disabled streams, oldest first
+public record TableStreams(@Nullable StreamSettings current, List<Ended> ended) {
+  public static final TableStreams NONE = new TableStreams(null, List.of());
+
+  /// How long a stream record remains readable.
+  public static final Duration RETENTION = Duration.ofHours(24);
+
+  private static final DateTimeFormatter LABEL =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
+
+  /// A stream that has been disabled.
+  ///
+  /// @param endedMillis when it was disabled, in epoch milliseconds
+  public record Ended(StreamSettings settings, long endedMillis) {}
+
+  public TableStreams {
+    ended = List.copyOf(ended);
+  }
+
+  /// Ends the current stream, if any, and optionally starts a new one.
+  ///
+  /// @param view the view type of the new stream, or null for no stream
+  /// @param nowMillis the current time in epoch milliseconds
+  public TableStreams with(StreamSettings.@Nullable View view, long nowMillis) {
+    List<Ended> kept = new ArrayList<>(readable(nowMillis));
+    if (current != null) {
+      kept.add(new Ended(current, nowMillis));
+    }
+    long created = nowMillis;
+    for (Ended former : kept) {
+      created = Math.max(created, createdMillis(former.settings.label()) + 1);
+    }
+    return new TableStreams(
+        view == null ? null : new StreamSettings(LABEL.format(Instant.ofEpochMilli(created)), view),
+        kept);
+  }
+
+  /// Returns the streams that are readable at the given time, oldest first.
+  public List<StreamSettings> all(long nowMillis) {
+    List<StreamSettings> all = new ArrayList<>();
+    readable(nowMillis).forEach(former -> all.add(former.settings));
+    if (current != null) {
+      all.add(current);
+    }
+    return all;
+  }
+
+  /// Returns the newest stream even if it has ended, or null if there never was one.
+  public @Nullable StreamSettings latest() {
+    return current != null || ended.isEmpty() ? current : ended.getLast().settings;
+  }
+
+  /// Returns the creation time encoded in a stream label, in epoch milliseconds.
+  public static long createdMillis(String label) {
+    return LocalDateTime.parse(label).toInstant(ZoneOffset.UTC).toEpochMilli();
+  }
+
+  private List<Ended> readable(long nowMillis) {
+    long since = nowMillis - RETENTION.toMillis();
+    return ended.stream().filter(former -> former.endedMillis >= since).toList();
+  }
+}

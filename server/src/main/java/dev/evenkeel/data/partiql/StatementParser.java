@@ -1,0 +1,362 @@
+package dev.evenkeel.data.partiql;
+
+import dev.evenkeel.data.expression.Path;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.partiql.Statement.Action;
+import dev.evenkeel.data.partiql.Statement.Column;
+import dev.evenkeel.data.partiql.Statement.Ordering;
+import dev.evenkeel.data.partiql.Statement.Returning;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Reads statements.
+///
+/// ```
+///   statement := (select | insert | update | delete | exists) [';']
+///   select    := SELECT ('*' | path (',' path)*) FROM name ['.' name] [WHERE or]
+///                [ORDER BY path [ASC | DESC] (',' path [ASC | DESC])*]
+///   insert    := INSERT INTO name VALUE or
+///   update    := UPDATE name action+ [WHERE or] [returning]
+///              | FROM name [WHERE or] action+ [returning]
+///   action    := SET path '=' or (',' path '=' or)* | REMOVE path
+///   delete    := DELETE FROM name [WHERE or] [returning]
+///   returning := RETURNING (ALL | MODIFIED) (OLD | NEW) '*'
+///   exists    := EXISTS '(' select ')'
+/// ```
+///
+/// Source: [PartiQL statements for
+/// DynamoDB](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/ql-reference.statements.html)
+final class StatementParser {
+  private static final Set<String> JOINS =
+      Set.of("join", "cross", "inner", "left", "right", "full", "outer", "natural");
+  private static final Set<String> UNSUPPORTED_CLAUSES =
+      Set.of("limit", "group", "having", "union", "intersect", "except");
+
+  private final Tokens tokens;
+  private final TermParser terms;
+
+  private StatementParser(String text) {
+    this.tokens = new Tokens(text);
+    this.terms = new TermParser(tokens);
+  }
+
+  /// @param parameters the number of `?` placeholders
+  record Parsed(Statement statement, int parameters) {}
+
+  /// @throws ApiException a ValidationException if the text is not a valid statement
+  static Parsed parse(String text) {
+    StatementParser parser = new StatementParser(text);
+    Statement statement = parser.statement();
+    parser.end();
+    return new Parsed(statement, parser.terms.parameters());
+  }
+
+  private void end() {
+    boolean ended = tokens.accept(";");
+    if (tokens.peek().type() != Token.Type.END) {
+      throw ended
+          ? StatementErrors.statement(
+              "Unexpected token after semicolon. (Only one query is allowed.)")
+          : StatementErrors.leftover();
+    }
+  }
+
+  private Statement statement() {
+    Token first = tokens.peek();
+    return switch (first.type() == Token.Type.KEYWORD ? first.text() : "") {
+      case "select" -> select();
+      case "insert" -> insert();
+      case "update" -> update();
+      case "delete" -> delete();
+      case "from" -> updateFrom();
+      case "exists" -> exists();
+      default -> throw expression();
+    };
+  }
+
+  private ApiException expression() {
+    Term term = terms.term();
+    end();
+    return StatementErrors.notAStatement(term);
+  }
+
+  private Statement.Select select() {
+    tokens.next();
+    Token token = tokens.peek();
+    if (token.isKeyword("distinct") || token.isKeyword("all") || token.isKeyword("value")) {
+      throw unsupportedClause(token);
+    }
+    List<Column> columns = columns();
+    if (!tokens.acceptKeyword("from")) {
+      throw StatementErrors.expected("FROM after SELECT list");
+    }
+    if (!tokens.peek().isName()) {
+      throw terms.unexpected();
+    }
+    String table = component();
+    @Nullable String index = null;
+    if (tokens.accept(".")) {
+      if (!tokens.peek().isName()) {
+        throw StatementErrors.noPathPart();
+      }
+      index = component();
+    }
+    if (tokens.peek().isSymbol(".")) {
+      throw ApiException.validation("A path may contain at most 2 components in the FROM clause");
+    }
+    rejectFurtherSources();
+    @Nullable Term where = where();
+    rejectUnsupportedClause();
+    List<Ordering> orderBy = orderBy();
+    rejectUnsupportedClause();
+    return new Statement.Select(columns, table, index, where, orderBy);
+  }
+
+  /// Reads a table or index name in a FROM clause.
+  private String component() {
+    String name = tokens.next().text();
+    if (name.isEmpty()) {
+      throw ApiException.validation("Path component cannot be an empty string");
+    }
+    return name;
+  }
+
+  private List<Column> columns() {
+    List<Column> columns = new ArrayList<>();
+    if (tokens.accept("*")) {
+      if (tokens.peek().isSymbol(",")) {
+        throw starAmongOthers();
+      }
+      return columns;
+    }
+    do {
+      columns.add(column());
+    } while (tokens.accept(","));
+    return columns;
+  }
+
+  private Column column() {
+    Token token = tokens.peek();
+    if (token.isSymbol("*")) {
+      throw starAmongOthers();
+    }
+    boolean function =
+        (token.type() == Token.Type.NAME || token.type() == Token.Type.KEYWORD)
+            && tokens.peek(1).isSymbol("(");
+    boolean value =
+        switch (token.type()) {
+          case STRING, NUMBER -> true;
+          case SYMBOL -> token.text().equals("?");
+          default -> false;
+        };
+    if (function || value) {
+      throw StatementErrors.at("Unexpected path component", token);
+    }
+    if (!token.isName()) {
+      throw terms.unexpected();
+    }
+    Path path = terms.path();
+    rejectAlias();
+    return new Column(path, token);
+  }
+
+  private static ApiException starAmongOthers() {
+    return StatementErrors.statement(
+        "Other expressions may not be present in the select list when '*' is used without dot"
+            + " notation.");
+  }
+
+  private List<Ordering> orderBy() {
+    List<Ordering> orderings = new ArrayList<>();
+    if (!tokens.peek().isKeyword("order")) {
+      return orderings;
+    }
+    tokens.next();
+    if (!tokens.acceptKeyword("by")) {
+      throw StatementErrors.leftover();
+    }
+    do {
+      if (!tokens.peek().isName()) {
+        throw terms.unexpected();
+      }
+      Token at = tokens.peek();
+      Path path = terms.path();
+      boolean descending = tokens.acceptKeyword("desc");
+      if (!descending) {
+        tokens.acceptKeyword("asc");
+      }
+      orderings.add(new Ordering(path, descending, at));
+    } while (tokens.accept(","));
+    return orderings;
+  }
+
+  private Statement insert() {
+    tokens.next();
+    if (!tokens.acceptKeyword("into")) {
+      throw StatementErrors.statement("Unexpected keyword");
+    }
+    String table = simpleTable();
+    boolean single = tokens.acceptKeyword("value");
+    Token at = tokens.peek();
+    Term value = terms.term();
+    if (tokens.acceptWord("RETURNING")) {
+      throw ApiException.validation("INSERT does not support RETURNING");
+    }
+    if (single) {
+      return new Statement.Insert(table, value);
+    }
+    throw tokens.peek().isEnd()
+        ? StatementErrors.at("INSERT takes one item", at)
+        : StatementErrors.leftover();
+  }
+
+  private Statement update() {
+    tokens.next();
+    String table = simpleTable();
+    rejectAlias();
+    if (!isAction(tokens.peek())) {
+      throw StatementErrors.expected("data manipulation");
+    }
+    List<Action> actions = actions();
+    @Nullable Term where = where();
+    return new Statement.Update(table, actions, where, returning());
+  }
+
+  private Statement updateFrom() {
+    tokens.next();
+    String table = simpleTable();
+    rejectAlias();
+    @Nullable Term where = where();
+    if (!isAction(tokens.peek())) {
+      throw StatementErrors.expected("data manipulation");
+    }
+    List<Action> actions = actions();
+    return new Statement.Update(table, actions, where, returning());
+  }
+
+  private static boolean isAction(Token token) {
+    return token.isKeyword("set") || token.isKeyword("remove");
+  }
+
+  private List<Action> actions() {
+    List<Action> actions = new ArrayList<>();
+    while (isAction(tokens.peek())) {
+      if (tokens.next().isKeyword("remove")) {
+        actions.add(new Action.Remove(simplePath()));
+      } else {
+        do {
+          actions.add(set());
+        } while (tokens.accept(","));
+      }
+    }
+    return actions;
+  }
+
+  private Action set() {
+    Path path = simplePath();
+    if (!tokens.accept("=")) {
+      throw StatementErrors.expected("'='");
+    }
+    return new Action.Set(path, terms.term());
+  }
+
+  private Path simplePath() {
+    if (!tokens.peek().isName()) {
+      throw StatementErrors.expected("identifier for simple path");
+    }
+    return terms.path();
+  }
+
+  private Statement delete() {
+    tokens.next();
+    if (!tokens.acceptKeyword("from")) {
+      throw StatementErrors.expected("FROM after DELETE");
+    }
+    String table = simpleTable();
+    rejectAlias();
+    @Nullable Term where = where();
+    return new Statement.Delete(table, where, returning());
+  }
+
+  private Statement exists() {
+    tokens.next();
+    if (!tokens.accept("(")) {
+      throw StatementErrors.expected("data manipulation");
+    }
+    if (!tokens.peek().isKeyword("select")) {
+      throw StatementErrors.exists();
+    }
+    Statement.Select select = select();
+    if (!tokens.accept(")")) {
+      throw StatementErrors.expected("RIGHT_PAREN");
+    }
+    return new Statement.Exists(select);
+  }
+
+  private @Nullable Term where() {
+    return tokens.acceptKeyword("where") ? terms.term() : null;
+  }
+
+  private @Nullable Returning returning() {
+    if (!tokens.acceptWord("RETURNING")) {
+      return null;
+    }
+    boolean all = tokens.acceptWord("ALL");
+    if (!all && !tokens.acceptWord("MODIFIED")) {
+      throw StatementErrors.statement("RETURNING needs ALL or MODIFIED");
+    }
+    boolean old = tokens.acceptWord("OLD");
+    if (!old && !tokens.acceptWord("NEW")) {
+      throw StatementErrors.statement("RETURNING needs OLD or NEW");
+    }
+    if (!tokens.accept("*")) {
+      throw ApiException.validation("RETURNING supports only *");
+    }
+    return new Returning(all, old);
+  }
+
+  /// Reads the table name of a write statement.
+  private String simpleTable() {
+    if (!tokens.peek().isName()) {
+      throw StatementErrors.expected("identifier for simple path");
+    }
+    String table = tokens.next().text();
+    if (tokens.peek().isSymbol(".")) {
+      throw ApiException.validation("This operation is not supported on an index");
+    }
+    return table;
+  }
+
+  private void rejectAlias() {
+    Token token = tokens.peek();
+    boolean returning =
+        token.type() == Token.Type.NAME && token.text().equalsIgnoreCase("RETURNING");
+    if (token.isKeyword("as") || (token.isName() && !returning)) {
+      throw ApiException.validation("Aliasing is not supported");
+    }
+  }
+
+  private void rejectFurtherSources() {
+    rejectAlias();
+    Token token = tokens.peek();
+    if (token.isSymbol(",")
+        || (token.type() == Token.Type.KEYWORD && JOINS.contains(token.text()))) {
+      throw ApiException.validation("Only select from a single table or index is supported.");
+    }
+  }
+
+  private void rejectUnsupportedClause() {
+    Token token = tokens.peek();
+    if (token.type() == Token.Type.KEYWORD && UNSUPPORTED_CLAUSES.contains(token.text())) {
+      throw unsupportedClause(token);
+    }
+  }
+
+  private static ApiException unsupportedClause(Token token) {
+    return StatementErrors.at(
+        "Unsupported clause: " + token.text().toUpperCase(Locale.ROOT), token);
+  }
+}

@@ -1,0 +1,110 @@
+package dev.evenkeel.engine.paxos;
+
+/// The leader's view of one member's replication progress in the current ballot.
+final class Progress {
+  final long node;
+
+  /// The member has durably accepted every slot up to this one, or knows it to be chosen.
+  long match;
+
+  /// The slot to send next.
+  long next;
+
+  /// The highest chosen slot sent to the member. The message may have been lost.
+  long chosenSent;
+
+  /// The member knows every slot up to this one to be chosen.
+  long chosen;
+
+  /// The support epoch in which the member adopted the ballot, or −1 if it has not.
+  long epoch = -1;
+
+  /// Slots up to this one are durable in the member's store.
+  long stored;
+
+  /// The sum of the two stored slots (by all and by a quorum) last sent to the member, which grows
+  /// whenever either does. The message may have been lost.
+  long storesSent;
+
+  /// Whether the member has responded in this ballot. Entries are sent only after it has.
+  boolean responded;
+
+  /// Whether entries for the member are being read from disk.
+  boolean fetching;
+
+  /// When the member last acknowledged new entries, or when sending to it started or resumed.
+  long progressedAt;
+
+  /// When a response was last requested from the member.
+  long requestedAt;
+
+  /// The last slot of each in-flight message, oldest first.
+  private final long[] window;
+
+  private int inWindow;
+
+  /// The slot at which sending resumed after a gap, or 0 once the resent entries are acknowledged.
+  private long resumedFrom;
+
+  Progress(long node, int windowMax, long next, long now) {
+    this.node = node;
+    this.window = new long[windowMax];
+    this.next = next;
+    this.progressedAt = now;
+    this.requestedAt = now;
+  }
+
+  boolean canSend() {
+    return responded && !fetching && inWindow < window.length;
+  }
+
+  boolean isIdle() {
+    return inWindow == 0;
+  }
+
+  /// Records a sent message that ends at slot `last`.
+  void sent(long last, long now) {
+    if (inWindow == 0) {
+      progressedAt = now;
+    }
+    window[inWindow++] = last;
+    next = last + 1;
+  }
+
+  void accepted(long upTo, long now) {
+    if (upTo > match) {
+      match = upTo;
+      progressedAt = now;
+      next = Math.max(next, match + 1);
+    }
+    int done = 0;
+    while (done < inWindow && window[done] <= upTo) {
+      done++;
+    }
+    System.arraycopy(window, done, window, 0, inWindow - done);
+    inWindow -= done;
+    if (done > 0) {
+      resumedFrom = 0;
+    }
+  }
+
+  /// Handles a gap: the member expected `slot` but received a later one. After a restart, `slot`
+  /// may be below `match` if the member has forgotten that slots were chosen.
+  ///
+  /// Every out-of-order message triggers such a report, but only the first has an effect.
+  void missing(long slot, long now) {
+    if (inWindow == 0 || resumedFrom != slot) {
+      resume(slot, now);
+      resumedFrom = slot;
+    }
+  }
+
+  /// Treats all in-flight messages as lost and resumes sending at `slot`.
+  void resume(long slot, long now) {
+    inWindow = 0;
+    resumedFrom = 0;
+    next = slot;
+    fetching = false;
+    progressedAt = now;
+  }
+}

@@ -1,0 +1,193 @@
+package dev.evenkeel.engine.rpc;
+
+import dev.evenkeel.engine.rpc.HandshakeRejection.Reason;
+import dev.evenkeel.platform.environment.Network;
+import java.io.IOException;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// Decides from their hellos whether two nodes may communicate.
+final class Handshake {
+  /// The expected node number of an inbound link, where any node may connect.
+  static final int ANY_NODE = -1;
+
+  /// Numbers from this value up denote seed addresses whose node is not known yet.
+  static final int FIRST_SEED = NodeIdentity.NODES_MAX;
+
+  private static final String VERSION_MISMATCH_ADVICE =
+      ": stop all nodes, keep a copy of their data directories, and start the same release"
+          + " everywhere";
+
+  private final Hello ours;
+
+  Handshake(Hello ours) {
+    this.ours = ours;
+  }
+
+  /// @param expected the node that this side dialed, or [#ANY_NODE]
+  /// @return the reason to reject the peer, or null to accept it
+  @Nullable HandshakeRejection evaluate(Hello theirs, int expected, Network.Connection connection) {
+    if (!theirs.region().equals(ours.region())) {
+      return rejection(
+          Reason.OTHER_REGION,
+          String.format(
+              Locale.ROOT,
+              "%s belongs to region '%s', %s to region '%s'",
+              describe(theirs),
+              theirs.region(),
+              describe(ours),
+              ours.region()));
+    }
+    if (theirs.versionMin() > ours.versionMax() || theirs.versionMax() < ours.versionMin()) {
+      return rejection(
+          Reason.UNKNOWN_VERSION,
+          String.format(
+              Locale.ROOT,
+              "%s supports %s, but %s supports %s" + VERSION_MISMATCH_ADVICE,
+              describe(theirs),
+              versions(theirs),
+              describe(ours),
+              versions(ours)));
+    }
+    if (theirs.process() == ours.process() && theirs.identity() == ours.identity()) {
+      return rejection(
+          Reason.OTHER_NODE,
+          String.format(
+              Locale.ROOT,
+              "the address of %s leads back to %s",
+              describeExpected(expected),
+              describe(ours)));
+    }
+    @Nullable HandshakeRejection sameNumber = evaluateNumber(theirs);
+    return sameNumber == null ? evaluateAddress(theirs, expected, connection) : sameNumber;
+  }
+
+  private @Nullable HandshakeRejection evaluateNumber(Hello theirs) {
+    if (theirs.identity() == ours.identity()) {
+      return rejection(
+          Reason.OWN_IDENTITY,
+          String.format(
+                  Locale.ROOT,
+                  "two processes run as %s, one of them on a copy of the other's data directory:"
+                      + " stop the",
+                  describe(ours))
+              + " copy and give it an empty directory");
+    }
+    return theirs.node() == ours.node() ? numberTaken(theirs, ours) : null;
+  }
+
+  private @Nullable HandshakeRejection evaluateAddress(
+      Hello theirs, int expected, Network.Connection connection) {
+    if (expected != ANY_NODE && expected < FIRST_SEED && theirs.node() != expected) {
+      return rejection(
+          Reason.OTHER_NODE,
+          String.format(
+              Locale.ROOT, "the address of node %d leads to %s", expected, describe(theirs)));
+    }
+    if (!connection.mayBe(theirs.node())) {
+      return rejection(
+          Reason.OTHER_NODE,
+          String.format(Locale.ROOT, "the certificate of %s does not name it", describe(theirs)));
+    }
+    return null;
+  }
+
+  /// Decides whether a peer may replace the process previously known under its node number.
+  ///
+  /// A later start of the same data directory replaces an earlier one only after the earlier
+  /// process is gone. If it is still responsive, one of the two runs on a copy, and the earlier one
+  /// may hold leases.
+  ///
+  /// @param known the latest hello received for that node number
+  /// @param connected whether the known process is connected
+  /// @param responsive whether the known process has sent anything recently; see [Peer#SILENCE_MAX]
+  /// @return the reason to reject the peer, or null to accept it
+  static @Nullable HandshakeRejection evaluateReconnect(
+      Hello theirs, Hello known, boolean connected, boolean responsive) {
+    if (theirs.identity() != known.identity()) {
+      return connected ? numberTaken(theirs, known) : null;
+    }
+    if (theirs.startCount() < known.startCount()) {
+      return rejection(
+          Reason.OLDER_LIFE,
+          String.format(
+                  Locale.ROOT,
+                  "%s reports %d starts, but %d starts are known: it runs on an old copy"
+                      + " of its",
+                  describe(theirs),
+                  theirs.startCount(),
+                  known.startCount())
+              + " data directory");
+    }
+    boolean isOtherProcess = theirs.process() != known.process();
+    if (theirs.startCount() == known.startCount() && isOtherProcess) {
+      return cloned(theirs);
+    }
+    return isOtherProcess && connected && responsive ? cloned(theirs) : null;
+  }
+
+  private static String describeExpected(int expected) {
+    return expected == ANY_NODE || expected >= FIRST_SEED ? "another node" : "node " + expected;
+  }
+
+  private static HandshakeRejection cloned(Hello theirs) {
+    return rejection(
+        Reason.CLONED,
+        String.format(
+            Locale.ROOT,
+            "two processes run as %s, one of them on a copy of the other's data directory",
+            describe(theirs)));
+  }
+
+  private static HandshakeRejection numberTaken(Hello theirs, Hello known) {
+    return rejection(
+        Reason.NUMBER_TAKEN,
+        String.format(
+            Locale.ROOT,
+            "%s and %s have the same number: assign a different number to one of them",
+            describe(theirs),
+            describe(known)));
+  }
+
+  private static HandshakeRejection rejection(Reason reason, String message) {
+    return new HandshakeRejection(reason, false, message);
+  }
+
+  private static String describe(Hello hello) {
+    return "node " + NodeIdentity.text(hello.identity());
+  }
+
+  private static String versions(Hello hello) {
+    return hello.versionMin() == hello.versionMax()
+        ? "protocol version " + hello.versionMin()
+        : "protocol versions " + hello.versionMin() + " to " + hello.versionMax();
+  }
+
+  static void encode(HandshakeRejection rejection, MessageOutput out) {
+    out.varint(1, rejection.reason().number());
+    out.text(2, rejection.message());
+  }
+
+  static HandshakeRejection decode(MessageInput in) throws IOException {
+    int reason = 0;
+    String message = "";
+    while (in.next()) {
+      switch (in.field()) {
+        case 1 -> reason = in.count();
+        case 2 -> message = in.text();
+        default -> {}
+      }
+    }
+    return new HandshakeRejection(
+        Reason.of(reason), true, withCurrentAdvice(Reason.of(reason), message));
+  }
+
+  /// Replaces the advice in a version mismatch message, because earlier releases give different
+  /// advice.
+  private static String withCurrentAdvice(Reason reason, String message) {
+    int advice = message.lastIndexOf(": ");
+    return reason == Reason.UNKNOWN_VERSION && advice >= 0
+        ? message.substring(0, advice) + VERSION_MISMATCH_ADVICE
+        : message;
+  }
+}

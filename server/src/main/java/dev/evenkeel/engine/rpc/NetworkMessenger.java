@@ -1,0 +1,325 @@
+package dev.evenkeel.engine.rpc;
+
+import static java.util.stream.Collectors.toCollection;
+
+import dev.evenkeel.engine.rpc.CallOutcome.Failed;
+import dev.evenkeel.engine.rpc.CallOutcome.Reason;
+import dev.evenkeel.engine.rpc.RpcMetrics.Drop;
+import dev.evenkeel.platform.environment.ConnectionFailure;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.Network;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A messenger for nodes in separate processes, which uses the environment's network.
+///
+/// @param <M> the message type
+public final class NetworkMessenger<M> implements Messenger<M> {
+  private final Environment environment;
+  private final MessageCodec<M> codec;
+  private final RpcLimits limits;
+  private final RpcMetrics metrics;
+  private final Hello hello;
+  private final Handshake handshake;
+  private final Tunnels<M> tunnels;
+
+  /// Keyed by node number.
+  private final ConcurrentSkipListMap<Integer, Peer<M>> peers = new ConcurrentSkipListMap<>();
+
+  private @Nullable Receiver<M> receiver;
+  private PeerListener listener = new NoopPeerListener();
+  private Consumer<HandshakeRejection> observer = _ -> {};
+  private Consumer<ConnectionFailure> failureObserver = _ -> {};
+  private Network.@Nullable Listening listening;
+  private volatile boolean open;
+
+  /// @param hello the hello that identifies this node to its peers
+  public NetworkMessenger(
+      Environment environment,
+      Telemetry telemetry,
+      MessageCodec<M> codec,
+      RpcLimits limits,
+      Hello hello) {
+    this.environment = environment;
+    this.codec = codec;
+    this.limits = limits;
+    this.metrics = new RpcMetrics(telemetry);
+    this.hello = hello;
+    this.handshake = new Handshake(hello);
+    this.tunnels = new Tunnels<>(this, hello);
+    RpcMetrics.gaugePeers(telemetry, this);
+  }
+
+  @Override
+  public long self() {
+    return hello.identity();
+  }
+
+  @Override
+  public void receive(Receiver<M> newReceiver) {
+    receiver = newReceiver;
+  }
+
+  @Override
+  public void onPeer(PeerListener newListener) {
+    listener = newListener;
+  }
+
+  /// Sets an optional observer of rejected handshakes, in addition to the peer listener. The
+  /// observer decides whether this node must stop. May be called once, before [#start].
+  public void onRejection(Consumer<HandshakeRejection> newObserver) {
+    observer = newObserver;
+  }
+
+  /// Sets an optional observer of failed connections with unidentified peers. May be called once,
+  /// before [#start].
+  public void onUnidentifiedFailure(Consumer<ConnectionFailure> newObserver) {
+    failureObserver = newObserver;
+  }
+
+  @Override
+  public void start() throws IOException {
+    if (receiver == null) {
+      throw new IllegalStateException("no receiver is set");
+    }
+    open = true;
+    listening = environment.network().listen(new InboundAcceptor());
+  }
+
+  private final class InboundAcceptor implements Network.Acceptor {
+    @Override
+    public Network.ConnectionListener accepted() {
+      return new Link<>(NetworkMessenger.this, Handshake.ANY_NODE);
+    }
+
+    @Override
+    public void failed(ConnectionFailure reason) {
+      failureObserver.accept(reason);
+    }
+  }
+
+  /// Maintains a link to `node` from now on, even if it is currently unreachable. Other nodes may
+  /// still connect to this one. Must be called after [#start].
+  public void connect(int node) {
+    if (!open || node == hello.node()) {
+      throw new IllegalStateException("messenger is not open, or the target is this node: " + node);
+    }
+    peer(node).maintainLink();
+  }
+
+  /// Forgets a removed node: closes any link to it and stops reporting it as unreachable.
+  public void forget(int node) {
+    @Nullable Peer<M> peer = peers.remove(node);
+    if (peer != null) {
+      peer.close();
+    }
+  }
+
+  /// Makes one attempt to connect to a seed address whose node is unknown. The node that responds
+  /// becomes a peer and reports the other nodes. Must be called after [#start].
+  ///
+  /// @param seed the number under which the network knows the address; at least
+  ///   [NodeIdentity#NODES_MAX]
+  public void connectToSeed(int seed) {
+    if (!open || seed < Handshake.FIRST_SEED) {
+      throw new IllegalStateException("messenger is not open, or invalid seed number: " + seed);
+    }
+    environment.network().connect(seed, new Link<>(this, seed));
+  }
+
+  private Peer<M> peer(int node) {
+    return peers.computeIfAbsent(
+        node,
+        number ->
+            new Peer<>(this, number, environment.entropy().stream("rpc-reconnect-" + number)));
+  }
+
+  @Override
+  public void send(long node, M message) {
+    @Nullable Link<M> link = link(node);
+    if (link == null) {
+      metrics.dropped(Drop.AWAY);
+    } else if (link.identity() != node) {
+      metrics.dropped(Drop.OTHER_INCARNATION);
+    } else {
+      link.send(message);
+    }
+  }
+
+  @Override
+  public void call(long node, M request, Duration deadline, Consumer<CallOutcome<M>> done) {
+    @Nullable Link<M> link = link(node);
+    if (link == null || link.identity() != node) {
+      metrics.rejected(Reason.NOT_SENT);
+      done.accept(new Failed<>(Reason.NOT_SENT));
+    } else {
+      link.call(request, deadline, done);
+    }
+  }
+
+  @Override
+  public void abandonCalls(long node) {
+    @Nullable Link<M> link = link(node);
+    if (link != null && link.identity() == node) {
+      link.abandonCalls();
+    }
+  }
+
+  private @Nullable Link<M> link(long identity) {
+    @Nullable Peer<M> peer = peers.get(NodeIdentity.node(identity));
+    return peer == null ? null : peer.link();
+  }
+
+  @Override
+  public SortedSet<Long> connected() {
+    SortedSet<Long> identities = new TreeSet<>();
+    for (Peer<M> peer : peers.values()) {
+      @Nullable Link<M> link = peer.link();
+      if (link != null) {
+        identities.add(link.identity());
+      }
+    }
+    return identities;
+  }
+
+  @Override
+  public Network.PacketCounts packets(long node) {
+    @Nullable Link<M> link = link(node);
+    return link == null ? Network.PacketCounts.UNKNOWN : link.packets();
+  }
+
+  @Override
+  public SortedSet<Long> relayed() {
+    return links().filter(Link::isRelayed).map(Link::identity).collect(toCollection(TreeSet::new));
+  }
+
+  private Stream<Link<M>> links() {
+    return peers.values().stream().map(Peer::link).filter(Objects::nonNull);
+  }
+
+  /// Returns the links that can carry a tunnel.
+  List<Link<M>> carriers() {
+    return hello.relays() ? links().filter(Link::mayCarry).toList() : List.of();
+  }
+
+  boolean isWanted(int node) {
+    @Nullable Peer<M> peer = peers.get(node);
+    return peer != null && peer.isWanted();
+  }
+
+  /// Returns the link to `node` if it can carry a tunnel, otherwise null.
+  @Nullable Link<M> carrier(int node) {
+    @Nullable Peer<M> peer = peers.get(node);
+    @Nullable Link<M> link = peer == null ? null : peer.link();
+    return link != null && link.mayCarry() ? link : null;
+  }
+
+  @Override
+  public List<UnreachablePeer> unreachablePeers() {
+    List<UnreachablePeer> unreachablePeers = new ArrayList<>();
+    for (Peer<M> peer : peers.values()) {
+      @Nullable UnreachablePeer unreachable = peer.unreachableStatus();
+      if (unreachable != null) {
+        unreachablePeers.add(unreachable);
+      }
+    }
+    return unreachablePeers;
+  }
+
+  @Override
+  public void close() {
+    if (!open) {
+      return;
+    }
+    open = false;
+    if (listening != null) {
+      listening.close();
+    }
+    peers.values().forEach(Peer::close);
+  }
+
+  Peer.Verdict establish(Link<M> link, Hello theirs) {
+    Peer<M> peer = peer(theirs.node());
+    Peer.Verdict verdict = peer.establish(link, theirs);
+    if (!open) {
+      // A concurrent close may have visited this peer before it had the link.
+      peer.close();
+    }
+    return verdict;
+  }
+
+  void ended(Link<M> link) {
+    int node = link.node();
+    @Nullable ConnectionFailure failure = link.failure();
+    if (node != Handshake.ANY_NODE && node < Handshake.FIRST_SEED) {
+      peer(node).ended(link);
+    } else if (failure != null
+        && (node >= Handshake.FIRST_SEED
+            || failure.kind() == ConnectionFailure.Kind.ONE_SIDE_WITHOUT_TLS)) {
+      failureObserver.accept(failure);
+    }
+  }
+
+  /// Called when an established link has gone silent.
+  void silent(Link<M> link) {
+    @Nullable Peer<M> peer = peers.get(link.node());
+    if (peer != null) {
+      peer.silent();
+    }
+  }
+
+  void onRejected(HandshakeRejection rejection) {
+    metrics.hit(RpcMetrics.REJECTED);
+    listener.rejected(rejection);
+    observer.accept(rejection);
+  }
+
+  Environment environment() {
+    return environment;
+  }
+
+  MessageCodec<M> codec() {
+    return codec;
+  }
+
+  RpcLimits limits() {
+    return limits;
+  }
+
+  RpcMetrics metrics() {
+    return metrics;
+  }
+
+  Hello hello() {
+    return hello;
+  }
+
+  Handshake handshake() {
+    return handshake;
+  }
+
+  Tunnels<M> tunnels() {
+    return tunnels;
+  }
+
+  PeerListener listener() {
+    return listener;
+  }
+
+  Receiver<M> receiver() {
+    if (receiver == null) {
+      throw new IllegalStateException("no receiver is set");
+    }
+    return receiver;
+  }
+}

@@ -1,0 +1,26 @@
+package dev.evenkeel.engine.storage;
+
+import java.io.IOException;
+
+/// Iterates over a snapshot of a key range. Not thread-safe. Always close a cursor, because it
+/// prevents old versions from being reclaimed while it is open.
+public interface Cursor extends AutoCloseable {
+  /// Advances to the next item and returns whether there is one.
+  ///
+  /// @throws IOException if a block is unreadable or corrupt; the scan is then incomplete and the
+  ///   cursor unusable
+  boolean next() throws IOException;
+
+  /// Key of the current item; valid after [#next] returned true.
+  byte[] key();
+
+  /// Value of the current item; valid after [#next] returned true.
+  byte[] value();
+
+  /// Whether an [ItemStore#scanMemory] cursor stopped early because the next item is on disk. Valid
+  /// after [#next] returned false.
+  boolean isCutShort();
+
+  @Override
+  void close();
+}

@@ -1,0 +1,84 @@
+package dev.evenkeel.engine.storage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+
+/// Converts RocksDB errors into an [IOException] that names the location and the remedy.
+///
+/// @param onFailure see [RocksItemStore#open]
+record RocksFailure(Path directory, Consumer<IOException> onFailure) {
+  /// Converts a read error.
+  IOException of(String operation, RocksDBException cause) {
+    String message = message(operation, cause);
+    if (is(cause, Status.Code.Corruption)) {
+      CorruptStoreException damage = new CorruptStoreException(message, cause);
+      onFailure.accept(damage);
+      return damage;
+    }
+    return new IOException(message, cause);
+  }
+
+  /// Converts a write or flush error. After any I/O error other than a full disk, including an
+  /// earlier one in the background, RocksDB rejects all further writes.
+  IOException ofWrite(String operation, RocksDBException cause) {
+    if (is(cause, Status.Code.Incomplete)) {
+      return new StalledStoreException(message(operation, cause));
+    }
+    if (!is(cause, Status.Code.IOError) || isFull(cause)) {
+      return of(operation, cause);
+    }
+    StoppedStoreException stopped = new StoppedStoreException(message(operation, cause));
+    stopped.initCause(cause);
+    onFailure.accept(stopped);
+    return stopped;
+  }
+
+  private String message(String operation, RocksDBException cause) {
+    return "ordered store "
+        + directory
+        + ": "
+        + operation
+        + " failed: "
+        + text(cause)
+        + advice(cause);
+  }
+
+  private static String advice(RocksDBException cause) {
+    if (is(cause, Status.Code.Corruption)) {
+      return ". This file is corrupt: check the device; if there are no"
+          + " peers to rebuild the node, restore a backup; do not delete individual files";
+    }
+    if (isFull(cause)) {
+      return ". The disk is full: free some space; the store resumes automatically within seconds";
+    }
+    return "";
+  }
+
+  static boolean isFull(RocksDBException cause) {
+    @Nullable Status status = cause.getStatus();
+    return status != null && status.getSubCode() == Status.SubCode.NoSpace;
+  }
+
+  /// Whether a memory-only read failed because it needs the disk.
+  static boolean isOutsideMemory(RocksDBException cause) {
+    return is(cause, Status.Code.Incomplete);
+  }
+
+  private static boolean is(RocksDBException cause, Status.Code code) {
+    @Nullable Status status = cause.getStatus();
+    return status != null && status.getCode() == code;
+  }
+
+  private static String text(RocksDBException cause) {
+    @Nullable Status status = cause.getStatus();
+    if (status == null) {
+      return String.valueOf(cause.getMessage());
+    }
+    @Nullable String state = status.getState();
+    return status.getCode() + (state == null || state.isBlank() ? "" : ": " + state);
+  }
+}

@@ -1,0 +1,287 @@
+package dev.evenkeel.engine.storage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.Range;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
+import org.rocksdb.WriteOptions;
+
+/// The on-disk ordered store: one RocksDB database with a single column family and RocksDB's own
+/// write-ahead log disabled.
+///
+/// In this configuration memtables are flushed whole and in order, so a crash always leaves an
+/// exact prefix of the writes.
+public final class RocksItemStore implements ItemStore {
+  /// The file that exists in every store's directory from the moment it is created.
+  public static final String ROOT = "CURRENT";
+
+  private final Path directory;
+  private final RocksTuning tuning;
+  private final RocksFailure failure;
+  private final RocksDB database;
+  private static final long READ_AHEAD_BYTES = 256 << 10;
+
+  private final ReadOptions anyTier = new ReadOptions();
+  private final ReadOptions memoryTier = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
+  private final WriteOptions nonBlocking =
+      new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
+  private final WriteOptions blocking = new WriteOptions().setDisableWAL(true);
+  private final FlushOptions flushAndWait =
+      new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true);
+  private final ReferenceCount references = new ReferenceCount();
+  private final ReentrantLock closing = new ReentrantLock();
+
+  /// Guarded by `closing`.
+  private boolean closed;
+
+  private RocksItemStore(RocksFailure failure, RocksTuning tuning, RocksDB database) {
+    this.directory = failure.directory();
+    this.failure = failure;
+    this.tuning = tuning;
+    this.database = database;
+  }
+
+  /// Opens the store in the configured directory, creating it if necessary.
+  ///
+  /// @param memory shared with other stores; must be closed after all of them
+  /// @param onFailure receives a [CorruptStoreException] when corruption is found later, and a
+  ///   [StoppedStoreException] when the store stops accepting writes; may be called on any thread
+  ///   and more than once
+  /// @throws IOException if another process has the store open or its files cannot be read
+  /// @throws CorruptStoreException if its files are corrupt
+  public static RocksItemStore open(
+      RocksSettings settings, StoreMemory memory, Consumer<IOException> onFailure)
+      throws IOException {
+    RocksTuning tuning = new RocksTuning(settings, memory);
+    try {
+      RocksDB database = RocksDB.open(tuning.options(), settings.directory().toString());
+      RocksBulk.deleteLeftovers(settings.directory());
+      return new RocksItemStore(
+          new RocksFailure(settings.directory(), onFailure), tuning, database);
+    } catch (RocksDBException e) {
+      tuning.close();
+      throw new RocksFailure(settings.directory(), _ -> {}).of("open", e);
+    }
+  }
+
+  @Override
+  public byte @Nullable [] get(byte[] key) throws IOException {
+    begin();
+    try {
+      return database.get(anyTier, key);
+    } catch (RocksDBException e) {
+      throw failure.of("read", e);
+    } finally {
+      references.release();
+    }
+  }
+
+  /// Reads from the memory tier only. This is cheaper than `keyMayExist` and distinguishes "absent"
+  /// from "unknown". Only the latter throws, and the disk read that follows costs more than the
+  /// exception. RocksDB returns an empty value if it finds a file closed, so an empty value is also
+  /// treated as unknown.
+  @Override
+  public Lookup lookup(byte[] key) {
+    if (!references.acquire()) {
+      return Lookup.ON_DISK;
+    }
+    try {
+      byte @Nullable [] value = database.get(memoryTier, key);
+      if (value == null) {
+        return Lookup.ABSENT;
+      }
+      return value.length == 0 ? Lookup.ON_DISK : new Lookup.Found(value);
+    } catch (RocksDBException e) {
+      // The error is not lost: the caller falls back to get(), which hits it again and reports it.
+      return Lookup.ON_DISK;
+    } finally {
+      references.release();
+    }
+  }
+
+  @Override
+  public Batch batch() {
+    return new RocksBatch();
+  }
+
+  @Override
+  public BulkWriter bulkWriter() throws IOException {
+    begin();
+    try {
+      return new RocksBulk(database, references, tuning.options(), RocksBulk.file(directory));
+    } finally {
+      references.release();
+    }
+  }
+
+  @Override
+  public void write(Batch batch) throws IOException {
+    write(batch, nonBlocking);
+  }
+
+  @Override
+  public void writeBlocking(Batch batch) throws IOException {
+    write(batch, blocking);
+  }
+
+  private void write(Batch batch, WriteOptions options) throws IOException {
+    begin();
+    try {
+      database.write(options, ((RocksBatch) batch).changesForWrite());
+    } catch (RocksDBException e) {
+      throw failure.ofWrite("write", e);
+    } finally {
+      references.release();
+    }
+  }
+
+  @Override
+  public Cursor scan(byte[] from, byte[] to, boolean descending) throws IOException {
+    begin();
+    return cursor(new ReadOptions(), new RocksCursor.ScanRange(from, to, descending));
+  }
+
+  @Override
+  public Cursor scanOnce(byte[] from, byte[] to) throws IOException {
+    begin();
+    return cursor(
+        new ReadOptions().setFillCache(false).setReadaheadSize(READ_AHEAD_BYTES),
+        new RocksCursor.ScanRange(from, to, false));
+  }
+
+  /// Closing this cursor may release files that a compaction has replaced. They are deleted in the
+  /// background.
+  @Override
+  public Cursor scanMemory(byte[] from, byte[] to, boolean descending) {
+    if (!references.acquire()) {
+      return new CacheMissCursor();
+    }
+    ReadOptions options =
+        new ReadOptions()
+            .setReadTier(ReadTier.BLOCK_CACHE_TIER)
+            .setBackgroundPurgeOnIteratorCleanup(true);
+    return cursor(options, new RocksCursor.ScanRange(from, to, descending));
+  }
+
+  /// Creates a cursor that releases the caller's database reference when it is closed.
+  private Cursor cursor(ReadOptions options, RocksCursor.ScanRange range) {
+    return new RocksCursor(
+        new RocksCursor.RocksStoreHandle(database, failure, references::release), options, range);
+  }
+
+  @Override
+  public void flush() throws IOException {
+    begin();
+    try {
+      database.flush(flushAndWait);
+    } catch (RocksDBException e) {
+      throw failure.ofWrite("flush", e);
+    } finally {
+      references.release();
+    }
+  }
+
+  @Override
+  public long approximateBytes(byte[] from, byte[] to) {
+    if (!references.acquire()) {
+      return 0;
+    }
+    try (Slice start = new Slice(from);
+        Slice limit = new Slice(to)) {
+      return database
+          .getApproximateSizes(
+              List.of(new Range(start, limit)),
+              SizeApproximationFlag.INCLUDE_FILES,
+              SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+    } finally {
+      references.release();
+    }
+  }
+
+  @Override
+  public StoreGauges gauges() {
+    if (!references.acquire()) {
+      return StoreGauges.NONE;
+    }
+    try {
+      return new StoreGauges(
+          gauge("rocksdb.estimate-num-keys"),
+          gauge("rocksdb.cur-size-all-mem-tables"),
+          gauge("rocksdb.estimate-table-readers-mem"),
+          gauge("rocksdb.total-sst-files-size"),
+          gauge("rocksdb.estimate-pending-compaction-bytes"),
+          gauge("rocksdb.is-write-stopped") + gauge("rocksdb.actual-delayed-write-rate") != 0);
+    } finally {
+      references.release();
+    }
+  }
+
+  @Override
+  public boolean isBusy() {
+    if (!references.acquire()) {
+      return false;
+    }
+    try {
+      return gauge("rocksdb.num-immutable-mem-table") > 0
+          || Integer.parseInt(database.getProperty("rocksdb.num-files-at-level0"))
+              >= RocksTuning.LEVEL0_BUSY_FILES;
+    } catch (RocksDBException e) {
+      throw new IllegalStateException("cannot read the number of level 0 files from RocksDB", e);
+    } finally {
+      references.release();
+    }
+  }
+
+  private long gauge(String property) {
+    try {
+      return database.getLongProperty(property);
+    } catch (RocksDBException e) {
+      throw new IllegalStateException("RocksDB has no property " + property, e);
+    }
+  }
+
+  @Override
+  public boolean retire() {
+    return references.close();
+  }
+
+  @Override
+  public void close() {
+    closing.lock();
+    try {
+      if (closed) {
+        return;
+      }
+      if (!retire()) {
+        throw new IllegalStateException(
+            "store " + directory + " has open cursors or calls in progress");
+      }
+      closed = true;
+      database.close();
+      flushAndWait.close();
+      blocking.close();
+      nonBlocking.close();
+      memoryTier.close();
+      anyTier.close();
+      tuning.close();
+    } finally {
+      closing.unlock();
+    }
+  }
+
+  private void begin() throws IOException {
+    if (!references.acquire()) {
+      throw new IOException("the ordered store " + directory + " is closed");
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package dev.evenkeel.engine.storage;
+
+import java.util.List;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.CompressionType;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+
+/// The RocksDB configuration and the reasons for it. Owns the native option objects, which must
+/// outlive the database opened with them.
+///
+/// The goal is a write cost that stays flat from ten thousand to a million items, and a read cost
+/// that depends only on whether the block is cached.
+final class RocksTuning implements AutoCloseable {
+  static {
+    // Not every RocksDB class loads the native library itself.
+    RocksDB.loadLibrary();
+  }
+
+  /// Four times RocksDB's default of 4 KB, which shrinks the index to a quarter and reduces CPU
+  /// time and I/O per put.
+  private static final long BLOCK_BYTES = 16 << 10;
+
+  /// Gives a 1% false positive rate. Inserts look up keys that do not exist, so the last level has
+  /// filters too.
+  private static final double FILTER_BITS_PER_KEY = 10;
+
+  /// The number of level 0 files that triggers a compaction. Twice RocksDB's default of 4, which
+  /// halves write amplification while a read of an absent key still checks only a few filters.
+  private static final int LEVEL0_COMPACTION_FILES = 8;
+
+  /// See [ItemStore#isBusy].
+  static final int LEVEL0_BUSY_FILES = 20;
+
+  private static final int LEVEL0_SLOWDOWN_FILES = 24;
+  private static final int LEVEL0_STOP_FILES = 40;
+
+  /// Matches the size of level 0 when its compaction starts.
+  private static final long BASE_LEVEL_BYTES = 512L << 20;
+
+  private static final long FILE_BYTES = 64L << 20;
+
+  /// Dirty pages are written back in increments of this size instead of all at the end.
+  private static final long WRITE_BACK_BYTES = 1 << 20;
+
+  /// The Bloom filter's share of the memtable size; about 150 bits per key for 1 KB items.
+  private static final double MEMTABLE_FILTER_SHARE = 0.02;
+
+  private static final int LOG_FILES = 4;
+  private static final long LOG_FILE_BYTES = 4 << 20;
+  private static final long MANIFEST_BYTES = 16 << 20;
+
+  private final StoreMemory memory;
+  private final BloomFilter filter;
+  private final Options options;
+
+  RocksTuning(RocksSettings settings, StoreMemory memory) {
+    this.memory = memory;
+    filter = new BloomFilter(FILTER_BITS_PER_KEY);
+    options = new Options();
+    options.setCreateIfMissing(true).setTableFormatConfig(blocks());
+    memtables(settings);
+    levels();
+    files();
+    log();
+  }
+
+  Options options() {
+    return options;
+  }
+
+  /// Keeps indexes and filters with the files, which all stay open, instead of in the block cache,
+  /// so that scans cannot evict them. Every block has a checksum that is verified on read.
+  private BlockBasedTableConfig blocks() {
+    return new BlockBasedTableConfig()
+        .setBlockCache(memory.blocks())
+        .setBlockSize(BLOCK_BYTES)
+        .setFilterPolicy(filter)
+        .setWholeKeyFiltering(true)
+        .setCacheIndexAndFilterBlocks(false);
+  }
+
+  /// Disables concurrent memtable writes: batches are large and come from few writers, so
+  /// single-threaded inserts are cheaper. A Bloom filter lets reads skip memtables that do not
+  /// contain the key.
+  private void memtables(RocksSettings settings) {
+    options
+        .setWriteBufferManager(memory.memtables())
+        .setWriteBufferSize(settings.memtableBytes())
+        .setMaxWriteBufferNumber(settings.memtables())
+        .setMaxBackgroundJobs(settings.backgroundJobs())
+        .setAllowConcurrentMemtableWrite(false)
+        .setMemtableWholeKeyFiltering(true)
+        .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE);
+  }
+
+  /// Leaves the upper levels uncompressed because they are soon rewritten. The lower levels use
+  /// LZ4, which is cheap and halves compressible data. Levels fill from the bottom up, so obsolete
+  /// values take about 10% of the space and a small database skips the middle levels.
+  private void levels() {
+    CompressionType none = CompressionType.NO_COMPRESSION;
+    CompressionType cheap = CompressionType.LZ4_COMPRESSION;
+    options
+        .setLevelCompactionDynamicLevelBytes(true)
+        .setNumLevels(7)
+        .setCompressionPerLevel(List.of(none, none, cheap, cheap, cheap, cheap, cheap))
+        .setLevel0FileNumCompactionTrigger(LEVEL0_COMPACTION_FILES)
+        .setLevel0SlowdownWritesTrigger(LEVEL0_SLOWDOWN_FILES)
+        .setLevel0StopWritesTrigger(LEVEL0_STOP_FILES)
+        .setMaxBytesForLevelBase(BASE_LEVEL_BYTES)
+        .setTargetFileSizeBase(FILE_BYTES)
+        .setOptimizeFiltersForHits(false);
+  }
+
+  /// Disables the flush on close. Unflushed writes are always dropped, so every start exercises the
+  /// crash recovery path.
+  private void files() {
+    options
+        .setMaxOpenFiles(-1)
+        .setParanoidChecks(true)
+        .setAvoidFlushDuringShutdown(true)
+        .setBytesPerSync(WRITE_BACK_BYTES)
+        .setMaxManifestFileSize(MANIFEST_BYTES);
+  }
+
+  private void log() {
+    options
+        .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+        .setKeepLogFileNum(LOG_FILES)
+        .setMaxLogFileSize(LOG_FILE_BYTES)
+        .setStatsDumpPeriodSec(0)
+        .setStatsPersistPeriodSec(0);
+  }
+
+  @Override
+  public void close() {
+    options.close();
+    filter.close();
+  }
+}

@@ -1,0 +1,57 @@
+package dev.evenkeel.engine.storage;
+
+import org.rocksdb.Cache;
+import org.rocksdb.HyperClockCache;
+import org.rocksdb.RocksDB;
+import org.rocksdb.WriteBufferManager;
+
+/// The memory budget shared by all stores in a process. It covers the block cache and the
+/// memtables. A busy store may use whatever the others leave free.
+///
+/// Indexes and filters of open files are not included. They take about two bytes per 1 KB item.
+public final class StoreMemory implements AutoCloseable {
+  static {
+    // Not every RocksDB class loads the native library itself.
+    RocksDB.loadLibrary();
+  }
+
+  /// Memtables may use the budget divided by this value before the writing store must flush one.
+  /// They are charged to the block cache, so it gets the whole budget while nothing is written.
+  private static final int MEMTABLES_SHARE = 8;
+
+  /// Lets the cache grow its table automatically. Cache hits take no lock.
+  private static final long AUTO_SIZED = 0;
+
+  private static final int SHARDS_BY_CAPACITY = -1;
+
+  private final Cache blocks;
+  private final WriteBufferManager memtables;
+
+  private StoreMemory(long bytes) {
+    blocks = new HyperClockCache(bytes, AUTO_SIZED, SHARDS_BY_CAPACITY, false);
+    memtables = new WriteBufferManager(bytes / MEMTABLES_SHARE, blocks, false);
+  }
+
+  /// Creates a budget. Memory is allocated on demand.
+  ///
+  /// @param bytes the total for all stores opened with this budget. Increase this first when
+  ///   tuning: a cache hit costs a fifth as much as a read from the page cache.
+  public static StoreMemory of(long bytes) {
+    return new StoreMemory(bytes);
+  }
+
+  Cache blocks() {
+    return blocks;
+  }
+
+  WriteBufferManager memtables() {
+    return memtables;
+  }
+
+  /// Must be called after all stores that use this budget are closed.
+  @Override
+  public void close() {
+    memtables.close();
+    blocks.close();
+  }
+}

@@ -1,0 +1,96 @@
+package dev.evenkeel.engine.wal;
+
+import dev.evenkeel.platform.environment.Disk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads records from a live log, one segment at a time. Uses its own file handles and verifies
+/// each record. Thread-safe; blocks on the disk.
+final class LogReader {
+  /// The read buffer size. Consecutive records of one group are usually close together.
+  private static final int WINDOW_BYTES = 32 << 10;
+
+  private final SegmentDirectory directory;
+  private final RecordLocator locator;
+
+  LogReader(SegmentDirectory directory, RecordLocator locator) {
+    this.directory = directory;
+    this.locator = locator;
+  }
+
+  LogRead read(LogGroup group, long fromSlot, long toSlot, int bytesMax) throws IOException {
+    Found found = new Found(group, bytesMax);
+    long next = fromSlot;
+    while (true) {
+      RecordLocator.@Nullable Loan loan = locator.lend(group, next, toSlot);
+      if (loan == null && found.records.isEmpty()) {
+        return new LogRead.Gone();
+      }
+      if (loan == null || loan.segment() == null || !read(loan.segment(), loan.run(), found)) {
+        return new LogRead.Records(List.copyOf(found.records));
+      }
+      next = found.records.getLast().slot() + 1;
+    }
+  }
+
+  /// Reads the records of a loan. Returns false once the size limit is reached.
+  private boolean read(SegmentFormat.Identity identity, SlotOffsets.Run run, Found found)
+      throws IOException {
+    try (Disk.File file = directory.disk().open(directory.segment(identity.number()))) {
+      // Buffered data is only as recent as the loan, so each loan gets a new window.
+      ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES);
+      SegmentReader reader = new SegmentReader(new Segment(identity, file), window);
+      for (int i = 0; i < run.size(); i++) {
+        if (!found.add(record(reader, identity, run.location(i), found.group, run.slot(i)))) {
+          return false;
+        }
+      }
+      return true;
+    } finally {
+      locator.returnLoan(identity.number());
+    }
+  }
+
+  private LogRecord record(
+      SegmentReader reader,
+      SegmentFormat.Identity segment,
+      long location,
+      LogGroup group,
+      long slot)
+      throws IOException {
+    int position = SlotOffsets.position(location);
+    @Nullable LogRecord record = reader.record(position, group.number());
+    if (record == null || record.slot() != slot) {
+      throw new CorruptLogException(
+          directory.segment(segment.number()),
+          position,
+          "slot " + slot + " of group " + group.number() + " is damaged");
+    }
+    return record;
+  }
+
+  /// The records read so far.
+  private static final class Found {
+    final LogGroup group;
+    final List<LogRecord> records = new ArrayList<>();
+    private long bytesLeft;
+
+    Found(LogGroup group, int bytesMax) {
+      this.group = group;
+      this.bytesLeft = bytesMax;
+    }
+
+    /// Adds the record if it fits or is the first. Returns whether it was added.
+    boolean add(LogRecord record) {
+      bytesLeft -= record.payload().length;
+      if (bytesLeft < 0 && !records.isEmpty()) {
+        return false;
+      }
+      records.add(record);
+      return true;
+    }
+  }
+}

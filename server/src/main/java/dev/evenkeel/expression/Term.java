@@ -1,5 +1,0 @@
-package dev.evenkeel.expression;
-
-/// A condition or an operand. The parser cannot tell which of the two a parenthesized term is until
-/// it sees the next operator.
-public sealed interface Term permits Condition, Operand {}

@@ -1,0 +1,106 @@
+package dev.evenkeel.frontend.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.wire.Shape;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Builds and validates the Amazon Resource Names (ARNs) of this region's tables. There is only one
+/// account.
+///
+/// @param region the configured region name, such as `local`
+public record Arns(String region) {
+  static final String ACCOUNT = "000000000000";
+  private static final String INVALID = "One or more parameter values were invalid: ";
+  private static final String ARN = "arn:";
+  private static final String TABLE = "table/";
+  private static final Pattern DYNAMODB =
+      Pattern.compile("arn:(aws[a-z-]*):dynamodb:([a-z0-9-]+):([0-9]{12}):(.*)");
+
+  public String table(String name) {
+    return "arn:aws:dynamodb:" + region + ":" + ACCOUNT + ":" + TABLE + name;
+  }
+
+  /// Returns the ARN of the region's AWS managed KMS key for tables.
+  public String tableKey() {
+    UUID id = UUID.nameUUIDFromBytes(("aws/dynamodb in " + region).getBytes(UTF_8));
+    return "arn:aws:kms:" + region + ":" + ACCOUNT + ":key/" + id;
+  }
+
+  /// Returns the ARN of a resource in a related service.
+  public String of(String service, String resource) {
+    return "arn:aws:" + service + ":" + region + ":" + ACCOUNT + ":" + resource;
+  }
+
+  /// Returns the ARN of an IAM role. Roles have no region.
+  public String role(String path) {
+    return "arn:aws:iam::" + ACCOUNT + ":role/" + path;
+  }
+
+  static boolean isArn(String nameOrArn) {
+    return nameOrArn.startsWith(ARN);
+  }
+
+  /// Resolves a table name, or a table ARN in this region, to the table name.
+  ///
+  /// @throws ApiException an AccessDeniedException if the ARN belongs to another account, or a
+  ///   ValidationException if it is otherwise invalid
+  public String tableName(String nameOrArn) {
+    if (!isArn(nameOrArn)) {
+      return nameOrArn;
+    }
+    Matcher arn = DYNAMODB.matcher(nameOrArn);
+    String name = arn.matches() ? nameIn(arn.group(4)) : "";
+    if (name.isEmpty()) {
+      throw ApiException.validation(
+          "Invalid TableArn: Invalid ResourceArn provided as input " + nameOrArn);
+    }
+    if (!arn.group(2).equals(region)) {
+      throw ApiException.validation(
+          "1 validation error detected: Invalid AWS region in '" + nameOrArn + "'");
+    }
+    if (!arn.group(3).equals(ACCOUNT)) {
+      throw ApiException.of(ApiException.Kind.ACCESS_DENIED, "Access is denied");
+    }
+    return name;
+  }
+
+  /// Returns the table name for a tag or policy request. These requests accept only an ARN.
+  ///
+  /// @throws ApiException a ValidationException if the value is not the ARN of a table in this
+  ///   region
+  public String resource(String given) {
+    if (!isArn(given)) {
+      throw ApiException.validation(INVALID + "ARNs must start with 'arn:': " + given);
+    }
+    Matcher arn = DYNAMODB.matcher(given);
+    if (!arn.matches() || !arn.group(1).equals("aws") || !arn.group(2).equals(region)) {
+      throw ApiException.validation(INVALID + "Invalid resource Arn: " + given);
+    }
+    if (!arn.group(3).equals(ACCOUNT)) {
+      throw ApiException.validation(
+          "This action is only supported by accounts that match the resource owner’s account.");
+    }
+    String resource = arn.group(4);
+    String name = nameIn(resource);
+    if (name.isEmpty()) {
+      throw ApiException.validation(
+          INVALID
+              + (resource.contains("/index/")
+                  ? "Invalid resource arn provided, only table or stream is accepted. Provided"
+                      + " resource arn: "
+                  : "Provided Arn is not a DynamoDB resource arn: ")
+              + given);
+    }
+    return name;
+  }
+
+  /// Extracts the name from `table/<name>`. Returns an empty string for any other resource.
+  private static String nameIn(String resource) {
+    String name = resource.startsWith(TABLE) ? resource.substring(TABLE.length()) : "";
+    return Shape.isTableName(name) ? name : "";
+  }
+}

@@ -1,0 +1,101 @@
+package dev.evenkeel.frontend.api;
+
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.environment.Tasks;
+
+/// One API operation. Each implementation declares its input shape, validates the request and
+/// executes it.
+public interface Operation {
+  /// The `X-Amz-Target` service prefix that most operations use.
+  String DYNAMODB = "DynamoDB_20120810";
+
+  /// Returns the part of `X-Amz-Target` before the dot.
+  default String service() {
+    return DYNAMODB;
+  }
+
+  /// Returns the part of `X-Amz-Target` after the dot.
+  String name();
+
+  /// Returns the unique name used to dispatch the operation and to label its metrics.
+  default String id() {
+    return name();
+  }
+
+  /// Returns the input shape, as defined in the service model.
+  Structure input();
+
+  /// Runs one request whose members satisfy the input constraints. Must not block. A thrown
+  /// exception is handled as if it had been passed to [Reply#fail].
+  ///
+  /// @param reply must be used exactly once, on any thread
+  void run(Members members, Reply reply);
+
+  /// An operation written as sequential code that may block.
+  interface Blocking {
+    default String service() {
+      return DYNAMODB;
+    }
+
+    String name();
+
+    default String id() {
+      return name();
+    }
+
+    Structure input();
+
+    /// Runs one request on a virtual thread.
+    Response run(Members members);
+
+    /// Runs one request with a memory budget for the response.
+    default Response run(Members members, ResponseBudget budget) {
+      return run(members);
+    }
+  }
+
+  /// A blocking operation whose response may be large, so it collects only as much data as the
+  /// budget allows.
+  interface Budgeted extends Blocking {
+    @Override
+    Response run(Members members, ResponseBudget budget);
+
+    @Override
+    default Response run(Members members) {
+      return run(members, ResponseBudget.UNBOUNDED);
+    }
+  }
+
+  /// Adapts a blocking operation so that each request runs on its own virtual thread.
+  static Operation onVirtualThread(Blocking operation, Tasks tasks) {
+    return new Operation() {
+      @Override
+      public String service() {
+        return operation.service();
+      }
+
+      @Override
+      public String name() {
+        return operation.name();
+      }
+
+      @Override
+      public String id() {
+        return operation.id();
+      }
+
+      @Override
+      public Structure input() {
+        return operation.input();
+      }
+
+      @Override
+      public void run(Members members, Reply reply) {
+        tasks.fork(
+            operation.name(), () -> reply.complete(() -> operation.run(members, reply.budget())));
+      }
+    };
+  }
+}

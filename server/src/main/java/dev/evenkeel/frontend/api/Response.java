@@ -1,0 +1,42 @@
+package dev.evenkeel.frontend.api;
+
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.ResponseBuffer;
+
+/// The response to one request, ready to send.
+///
+/// @param status the HTTP status
+/// @param content the body, as `application/x-amz-json-1.0`; the receiver takes ownership
+/// @param error the error name without its prefix, as used in metrics; empty on success
+public record Response(int status, ResponseBuffer content, String error) {
+  private static final byte[] EMPTY = {};
+
+  /// @param body the array that holds the body; no other code may modify it
+  /// @param length the number of valid bytes in `body`
+  public Response(int status, byte[] body, int length, String error) {
+    this(status, ResponseBuffer.of(body, length), error);
+  }
+
+  /// Finishes the JSON object in `out` and returns it as a successful response.
+  public static Response ok(JsonOut out) {
+    return of(200, "", out);
+  }
+
+  static Response of(int status, String error, JsonOut out) {
+    return new Response(status, out.finish().body(), error);
+  }
+
+  /// Returns a successful response with no body.
+  public static Response empty() {
+    return new Response(200, EMPTY, 0, "");
+  }
+
+  /// Returns a copy of the whole body.
+  public byte[] body() {
+    return content.copy();
+  }
+
+  public int length() {
+    return content.length();
+  }
+}

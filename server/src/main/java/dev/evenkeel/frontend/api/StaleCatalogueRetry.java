@@ -1,0 +1,109 @@
+package dev.evenkeel.frontend.api;
+
+import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.environment.Tasks;
+import java.util.stream.Stream;
+
+/// Wraps an operation in a multi-node cluster. If a request fails in a way that a stale catalogue
+/// view could explain, refreshes the view and retries once. As a result, once one node reports a
+/// table as ACTIVE or deleted, every other node does too.
+///
+/// The retry is safe because a request that fails with "not found" or "in use" has had no effect.
+///
+/// A control-plane change refreshes the view before its first attempt, because a stale view can
+/// also make it succeed wrongly: enabling a setting that the view still shows as enabled writes
+/// nothing.
+public final class StaleCatalogueRetry implements Operation {
+  private final Operation operation;
+  private final Tasks tasks;
+  private final CatalogueRefresher catalogue;
+  private final boolean refreshesFirst;
+
+  public StaleCatalogueRetry(Operation operation, Tasks tasks, CatalogueRefresher catalogue) {
+    this(operation, tasks, catalogue, false);
+  }
+
+  /// Wraps a control-plane operation. As in the AWS API, the operation's name indicates whether it
+  /// is read-only.
+  public static StaleCatalogueRetry ofControlPlane(
+      Operation operation, Tasks tasks, CatalogueRefresher catalogue) {
+    boolean isReadOnly =
+        Stream.of("Describe", "List", "Get").anyMatch(operation.name()::startsWith);
+    return new StaleCatalogueRetry(operation, tasks, catalogue, !isReadOnly);
+  }
+
+  private StaleCatalogueRetry(
+      Operation operation, Tasks tasks, CatalogueRefresher catalogue, boolean refreshesFirst) {
+    this.refreshesFirst = refreshesFirst;
+    this.operation = operation;
+    this.tasks = tasks;
+    this.catalogue = catalogue;
+  }
+
+  @Override
+  public String service() {
+    return operation.service();
+  }
+
+  @Override
+  public String name() {
+    return operation.name();
+  }
+
+  @Override
+  public String id() {
+    return operation.id();
+  }
+
+  @Override
+  public Structure input() {
+    return operation.input();
+  }
+
+  @Override
+  public void run(Members members, Reply reply) {
+    if (refreshesFirst) {
+      refreshAndRun(members, reply);
+    } else {
+      attempt(
+          members,
+          reply.withInterceptor(
+              cause -> mayBeCausedByStaleView(cause) && refreshAndRun(members, reply)));
+    }
+  }
+
+  private void attempt(Members members, Reply reply) {
+    try {
+      operation.run(members, reply);
+    } catch (Throwable cause) {
+      reply.fail(cause);
+    }
+  }
+
+  private static boolean mayBeCausedByStaleView(Throwable cause) {
+    return cause instanceof ApiException error
+        && switch (error.kind()) {
+          case RESOURCE_NOT_FOUND, TABLE_NOT_FOUND, RESOURCE_IN_USE -> true;
+          case OBJECT_NOT_FOUND, SCALED_NOT_FOUND -> true;
+          default -> false;
+        };
+  }
+
+  private boolean refreshAndRun(Members members, Reply reply) {
+    tasks.fork(
+        "second-look",
+        () -> {
+          try {
+            catalogue.catchUp();
+          } catch (Throwable cause) {
+            reply.fail(cause);
+            return;
+          }
+          attempt(members, reply);
+        });
+    return true;
+  }
+}

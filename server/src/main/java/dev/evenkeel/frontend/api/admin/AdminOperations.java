@@ -1,0 +1,71 @@
+package dev.evenkeel.frontend.api.admin;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.cluster.routing.ReplicaLocations;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.Split;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.platform.environment.Environment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Creates the operator API's operations, which run on virtual threads.
+public final class AdminOperations {
+  /// The `X-Amz-Target` service prefix of admin operations.
+  static final String SERVICE = "EvenkeelAdmin_1";
+
+  /// Maps each admin URL path to its equivalent `X-Amz-Target`.
+  public static final Map<String, String> PATHS =
+      Map.ofEntries(
+          Map.entry("/admin/v1/partitions", SERVICE + ".ListPartitions"),
+          Map.entry("/admin/v1/split", SERVICE + ".SplitPartition"),
+          Map.entry("/admin/v1/hot", SERVICE + ".ListHotKeys"),
+          Map.entry("/admin/v1/nodes", SERVICE + ".ListNodes"),
+          Map.entry("/admin/v1/drain", SERVICE + ".DrainNode"),
+          Map.entry("/admin/v1/keep", SERVICE + ".KeepNode"),
+          Map.entry("/admin/v1/decommission", SERVICE + ".DecommissionNode"),
+          Map.entry("/admin/v1/safe-to-stop", SERVICE + ".DescribeSafeToStop"),
+          Map.entry("/admin/v1/jobs", SERVICE + ".ListJobs"),
+          Map.entry("/admin/v1/move", SERVICE + ".MovePartition"),
+          Map.entry("/admin/v1/transfer", SERVICE + ".TransferPartition"),
+          Map.entry("/admin/v1/forget-routes", SERVICE + ".ForgetRoutes"),
+          Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
+
+  private AdminOperations() {}
+
+  /// Looks up this process's view of where a partition's replicas are.
+  @FunctionalInterface
+  public interface ReplicaLookup {
+    ReplicaLocations of(long group);
+  }
+
+  /// Plans splits, which are carried out later.
+  @FunctionalInterface
+  public interface Planner {
+    /// @param number the ID of the table or global index
+    /// @return null if the partition no longer exists or is already being split
+    @Nullable Split plan(Table table, long number, long group, Bytes at);
+  }
+
+  public static List<Operation> of(
+      Environment environment,
+      Catalogue catalogue,
+      RequestRouter router,
+      ReplicaLookup replicaLookup,
+      Planner planner,
+      Fleet fleet) {
+    List<Operation.Blocking> all = new ArrayList<>(FleetOperation.all(fleet));
+    all.add(new ListPartitions(catalogue, router, replicaLookup));
+    all.add(new SplitPartition(environment, catalogue, router, planner));
+    all.add(new ListNodes(fleet));
+    all.add(new ListJobs(fleet));
+    all.add(new DescribeSafeToStop(fleet));
+    return all.stream()
+        .map(operation -> Operation.onVirtualThread(operation, environment.tasks()))
+        .toList();
+  }
+}

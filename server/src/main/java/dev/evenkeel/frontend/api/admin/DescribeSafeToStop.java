@@ -1,0 +1,42 @@
+package dev.evenkeel.frontend.api.admin;
+
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import org.jspecify.annotations.Nullable;
+
+/// Reports whether a node can be stopped, or lose its disk, without stopping any replication group.
+record DescribeSafeToStop(Fleet fleet) implements Operation.Blocking {
+  private static final Structure.Builder INPUT = Structure.of("DescribeSafeToStopInput");
+  private static final Member<Integer> NODE =
+      INPUT.required("Node", Shape.integer(1, FleetOperation.NODE_MAX));
+  private static final Structure SHAPE = INPUT.build();
+
+  @Override
+  public String service() {
+    return AdminOperations.SERVICE;
+  }
+
+  @Override
+  public String name() {
+    return "DescribeSafeToStop";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public Response run(Members request) {
+    int node = request.need(NODE);
+    @Nullable String reason = fleet.reasonUnsafeToStop(node);
+    String message =
+        "node " + node + (reason == null ? " is safe to stop" : " is not safe to stop: " + reason);
+    return Response.ok(JsonOut.start().bool("safe", reason == null).string("sentence", message));
+  }
+}

@@ -1,0 +1,80 @@
+package dev.evenkeel.frontend.api.admin;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Operator actions on the cluster's nodes and replicas, based on this process's view. All methods
+/// block. If an action is not possible, they throw a ValidationException with the reason.
+public interface Fleet {
+  List<Node> nodes();
+
+  /// Returns the running and recently finished jobs.
+  List<JobStatus> jobs();
+
+  /// Returns the reason why the node must not be stopped now, or null if it is safe to stop.
+  @Nullable String reasonUnsafeToStop(int node);
+
+  /// Moves a node's replicas to other nodes.
+  ///
+  /// @param isDryRun whether to report the plan without executing it
+  Plan drain(int node, boolean isDryRun);
+
+  /// Cancels a drain, so that the node keeps its replicas.
+  Plan keep(int node, boolean isDryRun);
+
+  /// Removes a permanently offline node from the cluster.
+  ///
+  /// @param isLost whether to remove the node even if groups still depend on it, treating its data
+  ///   as lost
+  Plan remove(int node, boolean isLost, boolean isDryRun);
+
+  /// Moves a partition's replica from one node to another.
+  Plan move(long partition, int from, int to, boolean isDryRun);
+
+  /// Clears this process's route cache. Requests look the routes up again; there is no other
+  /// effect.
+  Plan forgetRoutes(boolean isDryRun);
+
+  /// Restores another region's tables from the archive.
+  ///
+  /// @param region the source region's ID; may be empty if the archive holds only one region
+  /// @param atMillis the restore time in epoch milliseconds, or null for the latest possible time
+  Plan restore(String region, @Nullable Long atMillis, boolean isDryRun);
+
+  /// Transfers leadership of a partition to another node.
+  Plan transferLeadership(long partition, int to, boolean isDryRun);
+
+  /// @param address the node's peer address; empty if all nodes run in one process
+  /// @param state `here` (up), `away` (unreachable), `leaving` (draining), `full` or `slow` (disk
+  ///   condition), or `routes` (no replicas)
+  /// @param replicas the number of replicas on the node
+  /// @param leads the number of groups that the node leads
+  /// @param bytes the total size of the items in its replicas
+  record Node(
+      int number, String zone, String address, String state, int replicas, int leads, long bytes) {}
+
+  /// A job, as displayed to operators.
+  ///
+  /// @param table empty for a job that applies to a node
+  /// @param partition 0 for a job that applies to a node
+  /// @param from the source node's number, or 0 for none; likewise `to`
+  /// @param done progress towards `total`: bytes for a partition move, replicas for a node job
+  record JobStatus(
+      long number,
+      String kind,
+      String table,
+      long partition,
+      int from,
+      int to,
+      String state,
+      long done,
+      long total,
+      long sinceMillis,
+      String reason) {}
+
+  /// The action taken, or the action that a dry run would take.
+  ///
+  /// @param job the number of the job that performs it, or 0 if it is already complete
+  /// @param message a human-readable description
+  record Plan(long job, String message) {}
+}

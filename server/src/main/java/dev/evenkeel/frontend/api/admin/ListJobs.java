@@ -1,0 +1,49 @@
+package dev.evenkeel.frontend.api.admin;
+
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Structure;
+import java.time.Instant;
+
+/// Lists the cluster's jobs and their progress.
+record ListJobs(Fleet fleet) implements Operation.Blocking {
+  private static final Structure SHAPE = Structure.of("ListJobsInput").build();
+
+  @Override
+  public String service() {
+    return AdminOperations.SERVICE;
+  }
+
+  @Override
+  public String name() {
+    return "ListJobs";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public Response run(Members request) {
+    JsonOut out = JsonOut.start().array("Jobs");
+    for (Fleet.JobStatus job : fleet.jobs()) {
+      out.object()
+          .number("job", job.number())
+          .string("kind", job.kind())
+          .string("table", job.table())
+          .string("partition", job.partition() == 0 ? "" : Long.toString(job.partition()))
+          .number("from", job.from())
+          .number("to", job.to())
+          .string("state", job.state())
+          .number("done", job.done())
+          .number("total", job.total())
+          .string("since", Instant.ofEpochMilli(job.sinceMillis()).toString())
+          .string("reason", job.reason())
+          .end();
+    }
+    return Response.ok(out.endArray());
+  }
+}

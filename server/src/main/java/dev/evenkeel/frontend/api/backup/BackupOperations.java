@@ -1,0 +1,58 @@
+package dev.evenkeel.frontend.api.backup;
+
+import dev.evenkeel.cluster.catalogue.BackupStore;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RecoveryWindow;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.table.TableResolver;
+import dev.evenkeel.frontend.api.table.TableService;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Creates the backup and point-in-time recovery operations, which run on virtual threads.
+public final class BackupOperations {
+  private BackupOperations() {}
+
+  /// The archive that stores table backups.
+  ///
+  /// @param region this region's ID in the archive
+  /// @param ledger the partitioning of the transaction ledger
+  /// @param time the regional clock that supplies commit timestamps
+  /// @param windows returns the recovery window of a table with point-in-time recovery; blocks
+  ///   briefly
+  public record Archive(
+      BackupStore backups,
+      String region,
+      Partitioning ledger,
+      Clock time,
+      Function<Table, RecoveryWindow> windows) {
+    Backup.Moment at(long micros) {
+      return new Backup.Moment(region, ledger.initialCount(), micros);
+    }
+  }
+
+  /// @param archive null if the region has no archive
+  public static List<Operation> of(TableService service, @Nullable Archive archive) {
+    Environment environment = service.environment();
+    TableResolver tables = service.tables();
+    BackupRules rules = new BackupRules(archive, tables.arns());
+    RestoredTables restored = new RestoredTables(service);
+    return Stream.of(
+            new CreateBackup(environment, tables, rules, service.ids()),
+            new DescribeBackup(rules),
+            new ListBackups(tables, rules),
+            new DeleteBackup(tables, rules),
+            new RestoreTableFromBackup(environment.clock(), rules, restored),
+            new DescribeContinuousBackups(tables, rules),
+            new UpdateContinuousBackups(tables, rules),
+            new RestoreTableToPointInTime(tables, rules, restored, service.ids()))
+        .map(operation -> Operation.onVirtualThread(operation, environment.tasks()))
+        .toList();
+  }
+}

@@ -1,0 +1,73 @@
+package dev.evenkeel.frontend.api.backup;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableSettings;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.wire.Shape;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Validation and lookups shared by the backup operations.
+///
+/// @param archive null if the region has no archive
+record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
+  static final String NO_ARCHIVE =
+      "This region has no archive for backups: start its nodes with --archive";
+
+  static final Shape<String> ARN = Shape.string(37, 1024);
+  static final Shape<String> NAME = Shape.name(3, 255);
+
+  /// The most partitions that fit in a backup's catalogue entry.
+  private static final int PARTITIONS_MAX = 2_000;
+
+  private static final Pattern BACKUP_ARN = Pattern.compile("arn:.+:table/[^/]+/backup/([^/]+)");
+
+  /// @throws ApiException a ValidationException if the region has no archive
+  BackupOperations.Archive requireArchive() {
+    if (archive == null) {
+      throw ApiException.validation(NO_ARCHIVE);
+    }
+    return archive;
+  }
+
+  /// @throws ApiException a ValidationException if the table has too many partitions to back up
+  static void checkSize(Table table) {
+    if (table.schema().partitioning().count() > PARTITIONS_MAX) {
+      throw ApiException.validation(
+          "A table of more than "
+              + PARTITIONS_MAX
+              + " partitions cannot be backed up or restored yet");
+    }
+  }
+
+  /// Returns the table's recovery settings, or null if recovery is disabled or the region currently
+  /// has no archive.
+  TableSettings.@Nullable Recovery recovery(Table table) {
+    return archive == null ? null : table.settings().recovery();
+  }
+
+  /// Returns all current backups, oldest first.
+  List<Backup> all() {
+    return archive == null ? List.of() : archive.backups().all();
+  }
+
+  /// @throws ApiException a BackupNotFoundException if the backup does not exist
+  Backup byArn(String arn) {
+    Matcher matcher = BACKUP_ARN.matcher(arn);
+    if (!matcher.matches()) {
+      throw ApiException.validation("Invalid Backup ARN");
+    }
+    @Nullable Backup backup = archive == null ? null : archive.backups().find(matcher.group(1));
+    if (backup == null
+        || backup.moment() != null
+        || backup.state() == Backup.State.DELETED
+        || !backup.arn().equals(arn)) {
+      throw ApiException.of(ApiException.Kind.BACKUP_NOT_FOUND, "Backup not found: " + arn);
+    }
+    return backup;
+  }
+}

@@ -1,0 +1,65 @@
+package dev.evenkeel.frontend.api.backup;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.table.TableResolver;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Structure;
+import org.jspecify.annotations.Nullable;
+
+/// Deletes a backup, unless it is being created or restored from. A backup whose creation is
+/// stalled can be deleted. Its archive objects are removed later.
+final class DeleteBackup implements Operation.Blocking {
+  private static final Structure.Builder INPUT = Structure.of("DeleteBackupInput");
+  private static final Member<String> ARN = INPUT.required("BackupArn", BackupRules.ARN);
+  private static final Structure SHAPE = INPUT.build();
+
+  private final TableResolver tables;
+  private final BackupRules rules;
+
+  DeleteBackup(TableResolver tables, BackupRules rules) {
+    this.tables = tables;
+    this.rules = rules;
+  }
+
+  @Override
+  public String name() {
+    return "DeleteBackup";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public Response run(Members request) {
+    Backup backup = rules.byArn(request.need(ARN));
+    if (backup.type() == Backup.Type.SYSTEM) {
+      throw ApiException.validation("A system backup cannot be deleted");
+    }
+    if ((backup.state() == Backup.State.CREATING && !backup.isStalled())
+        || isBeingRestored(backup)) {
+      throw ApiException.of(
+          ApiException.Kind.BACKUP_IN_USE, "Backup is being used: " + backup.arn());
+    }
+    @Nullable Backup deleted =
+        rules.requireArchive().backups().change(backup.id(), now -> now.with(Backup.State.DELETED));
+    JsonOut out = JsonOut.start();
+    BackupJson.description(deleted == null ? backup.with(Backup.State.DELETED) : deleted, out);
+    return Response.ok(out);
+  }
+
+  private boolean isBeingRestored(Backup backup) {
+    return tables.catalogue().tables().stream()
+        .anyMatch(table -> {
+          RestoreState restoration = table.restoreState();
+          return restoration != null && restoration.backup().equals(backup.id());
+        });
+  }
+}

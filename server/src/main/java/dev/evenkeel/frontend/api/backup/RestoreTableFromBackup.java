@@ -1,0 +1,48 @@
+package dev.evenkeel.frontend.api.backup;
+
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.environment.Clock;
+
+/// Restores a backup into a new table.
+final class RestoreTableFromBackup implements Operation.Blocking {
+  private static final Structure.Builder INPUT = Structure.of("RestoreTableFromBackupInput");
+  private static final Member<String> TARGET =
+      INPUT.required("TargetTableName", RestoredTables.NAME);
+  private static final Member<String> BACKUP = INPUT.required("BackupArn", BackupRules.ARN);
+  private static final RestoredTables.Shapes TABLE = new RestoredTables.Shapes(INPUT, TARGET);
+  private static final Structure SHAPE = INPUT.build();
+
+  private final Clock clock;
+  private final BackupRules rules;
+  private final RestoredTables restored;
+
+  RestoreTableFromBackup(Clock clock, BackupRules rules, RestoredTables restored) {
+    this.clock = clock;
+    this.rules = rules;
+    this.restored = restored;
+  }
+
+  @Override
+  public String name() {
+    return "RestoreTableFromBackup";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public Response run(Members request) {
+    Backup backup = rules.byArn(request.need(BACKUP));
+    RestoreState restoration =
+        RestoreState.started(backup, backup.arn(), backup.table().arn(), clock.wallMillis());
+    return restored.create(restored.of(request, TABLE, backup.table(), restoration));
+  }
+}

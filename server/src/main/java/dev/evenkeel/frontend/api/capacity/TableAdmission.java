@@ -1,0 +1,200 @@
+package dev.evenkeel.frontend.api.capacity;
+
+import dev.evenkeel.cluster.admission.NodeLimits;
+import dev.evenkeel.cluster.admission.RouterBuckets;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Admits client requests within their tables' throughput limits and counts the consumed capacity.
+/// All amounts are in half units. Thread-safe.
+public final class TableAdmission {
+  /// A table tag that sets the fraction of requests to throttle regardless of load, so that tests
+  /// can exercise a client's throttling behaviour.
+  static final String TAG = "evenkeel:throttle";
+
+  private final RouterBuckets buckets;
+  private final Clock clock;
+  private final boolean enforces;
+  private final Supplier<NodeLimits> node;
+  private final CapacityMetrics metrics;
+  private final HotTables hot;
+
+  /// Counts requests to tables that have the throttle tag.
+  private final AtomicLong taggedRequests = new AtomicLong();
+
+  /// @param enforces whether to enforce throughput limits; if false, usage is only counted
+  /// @param node the limits of the node that receives the requests
+  public TableAdmission(
+      RouterBuckets buckets,
+      Clock clock,
+      boolean enforces,
+      Supplier<NodeLimits> node,
+      Telemetry telemetry) {
+    this.node = node;
+    this.buckets = buckets;
+    this.clock = clock;
+    this.enforces = enforces;
+    this.metrics = new CapacityMetrics(telemetry);
+    this.hot = new HotTables(clock);
+  }
+
+  /// Whether an overloaded node forwards the next request that writes to the table. Rejecting it
+  /// here is much cheaper than at the leader, and keeps it off the connections between nodes.
+  public boolean forwards(Table table) {
+    return node.get().forwards(table.id());
+  }
+
+  /// Takes tokens for a write. Every global index must also have tokens left, because an exhausted
+  /// index could not keep up.
+  ///
+  /// @return the throttling error for the client, or null if the write is admitted
+  public @Nullable ApiException write(Table table, long halves) {
+    if (enforces) {
+      for (TableIndex index : table.derivedState().globalIndexes()) {
+        Resource entries = new Resource(table, index, true);
+        if (!buckets.hasAny(entries.meter(), entries.rate(), entries.ceiling(), now())) {
+          return exhaustedError(entries);
+        }
+      }
+    }
+    @Nullable ApiException rejection = take(new Resource(table, null, true), halves);
+    if (rejection == null) {
+      node.get().forwarded(table.id(), halves);
+    }
+    return rejection;
+  }
+
+  /// Settles the tokens of a completed write.
+  ///
+  /// @param taken the tokens taken at admission
+  /// @param consumed the capacity consumed on the table
+  /// @param indexes the capacity consumed on each index, by name
+  public void settleWrite(Table table, long taken, long consumed, Map<String, Long> indexes) {
+    long ofTable = consumed;
+    for (Map.Entry<String, Long> index : indexes.entrySet()) {
+      @Nullable TableIndex global = table.derivedState().index(index.getKey());
+      if (global == null) {
+        ofTable += index.getValue();
+      } else {
+        settle(new Resource(table, global, true), 0, index.getValue());
+      }
+    }
+    settle(new Resource(table, null, true), taken, ofTable);
+  }
+
+  /// Takes tokens for a read.
+  ///
+  /// @param number the ID of the table or global index being read
+  /// @return the throttling error for the client, or null if the read is admitted
+  public @Nullable ApiException read(Table table, long number, long halves) {
+    return take(resource(table, number, false), halves);
+  }
+
+  /// Settles the tokens of a completed read.
+  public void settleRead(Table table, long number, long taken, long consumed) {
+    settle(resource(table, number, false), taken, consumed);
+  }
+
+  /// Returns the client error for a read that a partition throttled.
+  ///
+  /// @param number the ID of the table or global index
+  public ApiException readWasThrottled(Table table, long number) {
+    return throttleError(Throttle.KEY_RANGE, resource(table, number, false));
+  }
+
+  /// Returns the client error for a write that a partition throttled.
+  ///
+  /// @param partitionError the partition's error, which reports either that it is busy or which
+  ///   indexes lag too far
+  public ApiException writeWasThrottled(Table table, ApiException partitionError) {
+    if (partitionError.isBusyPartition()) {
+      return throttleError(Throttle.KEY_RANGE, new Resource(table, null, true));
+    }
+    metrics.throttled(Throttle.PROVISIONED, true);
+    return partitionError;
+  }
+
+  /// Returns the hot key tracker.
+  public HotTables hot() {
+    return hot;
+  }
+
+  /// Counts one throttled request. Call at most once per request.
+  public void throttledRequest() {
+    metrics.throttledRequest();
+  }
+
+  private static Resource resource(Table table, long number, boolean writes) {
+    if (number != table.id()) {
+      for (TableIndex index : table.derivedState().globalIndexes()) {
+        if (index.id() == number) {
+          return new Resource(table, index, writes);
+        }
+      }
+    }
+    return new Resource(table, null, writes);
+  }
+
+  private @Nullable ApiException take(Resource resource, long halves) {
+    if (isThrottledByTag(resource.table())) {
+      return exhaustedError(resource);
+    }
+    boolean isAdmitted =
+        !enforces
+            || buckets.take(resource.meter(), resource.rate(), resource.ceiling(), halves, now());
+    return isAdmitted ? null : exhaustedError(resource);
+  }
+
+  private ApiException exhaustedError(Resource resource) {
+    if (!resource.capacity().onDemand()) {
+      return throttleError(Throttle.PROVISIONED, resource);
+    }
+    return throttleError(
+        resource.isAtMaximum() ? Throttle.ON_DEMAND_MAXIMUM : Throttle.KEY_RANGE, resource);
+  }
+
+  private ApiException throttleError(Throttle cause, Resource resource) {
+    metrics.throttled(cause, resource.writes());
+    return cause.error(resource);
+  }
+
+  private void settle(Resource resource, long taken, long consumed) {
+    metrics.consumed(resource.writes(), consumed);
+    if (enforces) {
+      buckets.correct(resource.meter(), consumed - taken);
+    } else if (!resource.capacity().onDemand()) {
+      // Auto scaling may need the consumed capacity.
+      buckets.count(resource.meter(), resource.rate(), resource.ceiling(), consumed, now());
+    }
+  }
+
+  /// Whether the throttle tag selects this request. Selection is evenly spaced: a fraction of 0.5
+  /// throttles every second request.
+  private boolean isThrottledByTag(Table table) {
+    if (table.tags().isEmpty()) {
+      return false;
+    }
+    double fraction = fraction(table.tags().get(TAG));
+    long before = fraction > 0 ? taggedRequests.getAndIncrement() : 0;
+    return Math.floor((before + 1) * fraction) > Math.floor(before * fraction);
+  }
+
+  private static double fraction(@Nullable String tag) {
+    try {
+      return tag == null ? 0 : Math.clamp(Double.parseDouble(tag), 0, 1);
+    } catch (NumberFormatException e) {
+      return 0;
+    }
+  }
+
+  private long now() {
+    return clock.monotonicNanos();
+  }
+}

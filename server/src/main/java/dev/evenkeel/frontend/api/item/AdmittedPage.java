@@ -1,0 +1,70 @@
+package dev.evenkeel.frontend.api.item;
+
+import dev.evenkeel.cluster.message.Page;
+import dev.evenkeel.cluster.message.PageRead;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// A page read that has passed admission control. It is read once, either from memory or with a
+/// blocking call.
+///
+/// @param table null if the table has just been deleted
+/// @param partition the table partition key shared by the whole range, or null if there is none
+public record AdmittedPage(
+    RequestRouter router,
+    TableAdmission admission,
+    @Nullable Table table,
+    SearchRange range,
+    @Nullable AttributeValue partition,
+    boolean consistent) {
+  /// See [RequestRouter#pageFromMemory].
+  @Nullable Page fromMemory(PageRead read) {
+    @Nullable Page page = router.pageFromMemory(range.partitioning(), read, consistent);
+    if (page != null) {
+      settle(page);
+      recordRequest(false);
+    }
+    return page;
+  }
+
+  /// See [RequestRouter#page]. Blocks.
+  ///
+  /// @throws ApiException if the read fails or a partition throttles it
+  public Page read(PageRead read, BooleanSupplier abandoned) {
+    try {
+      Page page = router.page(range.partitioning(), read, consistent, abandoned);
+      settle(page);
+      recordRequest(false);
+      return page;
+    } catch (ApiException error) {
+      settle(null);
+      recordRequest(error.isBusyPartition());
+      if (table != null && error.isBusyPartition()) {
+        admission.throttledRequest();
+        throw admission.readWasThrottled(table, range.partitioning().table());
+      }
+      throw error;
+    }
+  }
+
+  void recordRequest(boolean isThrottled) {
+    if (table != null && partition != null) {
+      admission.hot().recordRequest(table.id(), partition, isThrottled);
+    }
+  }
+
+  private void settle(@Nullable Page page) {
+    if (table != null) {
+      long consumed =
+          page == null ? 0 : range.consumed(table.name(), page, consistent).totalHalves();
+      admission.settleRead(
+          table, range.partitioning().table(), Capacity.readHalves(0, consistent), consumed);
+    }
+  }
+}

@@ -1,0 +1,222 @@
+package dev.evenkeel.frontend.api.item;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.TransactionAction;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.cluster.message.WriteOutcome.Reason;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.service.transaction.Coordinator;
+import dev.evenkeel.service.transaction.ItemKey;
+import dev.evenkeel.service.transaction.ReadResult;
+import dev.evenkeel.service.transaction.WriteResult;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Applies admission control to client transactions before passing them to the coordinator. If any
+/// table is out of capacity, the transaction is cancelled with reasons that identify the throttled
+/// actions. All methods block.
+public final class AdmittedTransactions {
+  private final Coordinator coordinator;
+  private final Catalogue catalogue;
+  private final TableAdmission admission;
+
+  AdmittedTransactions(Coordinator coordinator, Catalogue catalogue, TableAdmission admission) {
+    this.coordinator = coordinator;
+    this.catalogue = catalogue;
+    this.admission = admission;
+  }
+
+  /// See [Coordinator#write].
+  public WriteResult write(@Nullable String token, List<TransactionAction> actions) {
+    WriteResult result = admitAndWrite(token, actions);
+    for (int i = 0; i < actions.size(); i++) {
+      ItemWrite write = actions.get(i).write();
+      boolean isThrottled =
+          result instanceof WriteResult.Canceled(var reported) && isThrottle(reported.get(i));
+      admission.hot().recordRequest(write.table().id(), write.partition(), isThrottled);
+    }
+    return result;
+  }
+
+  private WriteResult admitAndWrite(@Nullable String token, List<TransactionAction> actions) {
+    List<TableSchema> tables = actions.stream().map(action -> action.write().table()).toList();
+    List<Long> taken = actions.stream().map(action -> estimatedHalves(action.write())).toList();
+    List<Reason> reasons = takeTokens(tables, taken, admission::write);
+    if (!reasons.isEmpty()) {
+      for (int i = 0; i < reasons.size(); i++) {
+        settleWrite(
+            tables.get(i), reasons.get(i) instanceof Reason.None ? taken.get(i) : 0, 0, Map.of());
+      }
+      return new WriteResult.Canceled(reasons);
+    }
+    WriteResult result = coordinator.write(token, actions);
+    if (result instanceof WriteResult.Canceled(var reported)
+        && reported.stream().anyMatch(AdmittedTransactions::isThrottle)) {
+      return throttled(reported, tables, taken);
+    }
+    if (result instanceof WriteResult.Rejected(var error) && WriteFailures.isThrottle(error)) {
+      refund(tables, taken);
+      return new WriteResult.Rejected(throttleError(tables.getFirst(), error));
+    }
+    for (int i = 0; i < actions.size(); i++) {
+      if (result instanceof WriteResult.Committed(var effects)) {
+        WriteOutcome.Effect effect = effects.get(i);
+        long halves = Capacity.writeHalves(effect.bytesBefore(), effect.bytesAfter());
+        settleWrite(tables.get(i), taken.get(i), Capacity.HALVES * halves, effect.indexHalves());
+      } else {
+        settleWrite(tables.get(i), taken.get(i), taken.get(i), Map.of());
+      }
+    }
+    return result;
+  }
+
+  private WriteResult throttled(List<Reason> reported, List<TableSchema> tables, List<Long> taken) {
+    refund(tables, taken);
+    List<Reason> reasons = new ArrayList<>(reported);
+    for (int i = 0; i < reported.size(); i++) {
+      if (reported.get(i) instanceof Reason.Rejected(var error)
+          && WriteFailures.isThrottle(error)) {
+        reasons.set(i, new Reason.Rejected(throttleError(tables.get(i), error)));
+      }
+    }
+    return new WriteResult.Canceled(reasons);
+  }
+
+  /// Refunds the tokens of a transaction that a partition throttled, since it consumed nothing.
+  private void refund(List<TableSchema> tables, List<Long> taken) {
+    admission.throttledRequest();
+    for (int i = 0; i < tables.size(); i++) {
+      settleWrite(tables.get(i), taken.get(i), 0, Map.of());
+    }
+  }
+
+  private ApiException throttleError(TableSchema schema, ApiException reported) {
+    return admission.writeWasThrottled(catalogue.table(schema.name()), reported);
+  }
+
+  private static boolean isThrottle(Reason reason) {
+    return reason instanceof Reason.Rejected(var error) && WriteFailures.isThrottle(error);
+  }
+
+  private static long estimatedHalves(ItemWrite write) {
+    int bytes = write.change() instanceof ItemWrite.Change.Put(var item) ? item.size() : 0;
+    return Capacity.HALVES * Capacity.writeHalves(0, bytes);
+  }
+
+  private void settleWrite(
+      TableSchema schema, long taken, long consumed, Map<String, Long> indexes) {
+    @Nullable Table table = catalogue.find(schema.name());
+    if (table != null) {
+      admission.settleWrite(table, taken, consumed, indexes);
+    }
+  }
+
+  /// See [Coordinator#read].
+  ///
+  /// @throws ApiException a TransactionCanceledException if a table or partition throttles the
+  ///   read, or if it conflicts with another transaction
+  public List<@Nullable BinaryItem> read(List<ItemKey> items) {
+    List<TableSchema> tables = items.stream().map(ItemKey::table).toList();
+    long each = Capacity.HALVES * Capacity.readHalves(0, true);
+    List<Reason> reasons =
+        takeTokens(
+            tables,
+            items.stream().map(_ -> each).toList(),
+            (table, halves) -> admission.read(table, table.id(), halves));
+    if (!reasons.isEmpty()) {
+      for (int i = 0; i < reasons.size(); i++) {
+        settleRead(tables.get(i), reasons.get(i) instanceof Reason.None ? each : 0, 0);
+        recordRequest(items.get(i), isThrottle(reasons.get(i)));
+      }
+      throw TransactionErrors.canceled(reasons);
+    }
+    ReadResult result = coordinator.read(items);
+    boolean isBusy = result instanceof ReadResult.Busy;
+    for (int i = 0; i < items.size(); i++) {
+      int bytes =
+          result instanceof ReadResult.Items(var found) ? BinaryItem.sizeOf(found.get(i)) : 0;
+      settleRead(
+          tables.get(i), each, isBusy ? 0 : Capacity.HALVES * Capacity.readHalves(bytes, true));
+      recordRequest(
+          items.get(i), result instanceof ReadResult.Busy(var positions) && positions.contains(i));
+    }
+    return found(result, tables);
+  }
+
+  private void recordRequest(ItemKey item, boolean isThrottled) {
+    admission.hot().recordRequest(item.table().id(), item.partition(), isThrottled);
+  }
+
+  private List<@Nullable BinaryItem> found(ReadResult result, List<TableSchema> tables) {
+    List<Reason> reasons =
+        new ArrayList<>(Collections.nCopies(tables.size(), Reason.None.INSTANCE));
+    switch (result) {
+      case ReadResult.Items(var found) -> {
+        return found;
+      }
+      case ReadResult.Failed(var reason) ->
+          throw ApiException.internal("The items cannot be read now: " + reason);
+      case ReadResult.Rejected(var error) -> throw error;
+      case ReadResult.Conflict(int position) -> reasons.set(position, Reason.Conflict.INSTANCE);
+      case ReadResult.Busy(var positions) -> {
+        admission.throttledRequest();
+        positions.forEach(
+            position -> reasons.set(position, readWasThrottled(tables.get(position))));
+      }
+    }
+    throw TransactionErrors.canceled(reasons);
+  }
+
+  private Reason readWasThrottled(TableSchema schema) {
+    Table table = catalogue.table(schema.name());
+    return new Reason.Rejected(admission.readWasThrottled(table, table.id()));
+  }
+
+  private void settleRead(TableSchema schema, long taken, long consumed) {
+    @Nullable Table table = catalogue.find(schema.name());
+    if (table != null) {
+      admission.settleRead(table, table.id(), taken, consumed);
+    }
+  }
+
+  /// Takes each table's tokens in one step, so that a transaction larger than the bucket is
+  /// admitted on credit.
+  ///
+  /// @return one reason per action if any table was throttled, otherwise an empty list
+  private List<Reason> takeTokens(
+      List<TableSchema> tables,
+      List<Long> halves,
+      BiFunction<Table, Long, @Nullable ApiException> take) {
+    Map<String, Long> sums = new LinkedHashMap<>();
+    for (int i = 0; i < tables.size(); i++) {
+      sums.merge(tables.get(i).name(), halves.get(i), Long::sum);
+    }
+    Map<String, Reason> rejected = new HashMap<>();
+    sums.forEach((name, sum) -> {
+      @Nullable Table table = catalogue.find(name);
+      @Nullable ApiException rejection = table == null ? null : take.apply(table, sum);
+      if (rejection != null) {
+        rejected.put(name, new Reason.Rejected(rejection));
+      }
+    });
+    if (rejected.isEmpty()) {
+      return List.of();
+    }
+    admission.throttledRequest();
+    return tables.stream()
+        .map(table -> rejected.getOrDefault(table.name(), Reason.None.INSTANCE))
+        .toList();
+  }
+}

@@ -1,0 +1,122 @@
+package dev.evenkeel.frontend.api.item;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.expression.Expressions;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.GlobalIndex;
+import dev.evenkeel.data.model.LocalIndex;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Reply;
+import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.service.transaction.Coordinator;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Dependencies shared by the item operations: the catalogue, the router and the parsed
+/// expressions.
+public final class ItemService {
+  private final Catalogue catalogue;
+  private final TableAdmission admission;
+  private final AdmittedRouter router;
+  private final IndexWait indexWait;
+  private final Expressions expressions;
+
+  public ItemService(
+      Catalogue catalogue, RequestRouter router, TableAdmission admission, IndexWait indexWait) {
+    this.catalogue = catalogue;
+    this.admission = admission;
+    this.router = new AdmittedRouter(router, catalogue, admission);
+    this.indexWait = indexWait;
+    this.expressions = new Expressions();
+  }
+
+  public AdmittedRouter router() {
+    return router;
+  }
+
+  /// Wraps a transaction coordinator with admission control.
+  public AdmittedTransactions admitted(Coordinator coordinator) {
+    return new AdmittedTransactions(coordinator, catalogue, admission);
+  }
+
+  Expressions expressions() {
+    return expressions;
+  }
+
+  /// Returns the named local index, or null if `name` is null.
+  ///
+  /// @throws ApiException a ValidationException if the table has no such index
+  @Nullable LocalIndex index(TableSchema table, @Nullable String name) {
+    if (name == null) {
+      return null;
+    }
+    for (LocalIndex index : table.localIndexes()) {
+      if (index.name().equals(name)) {
+        return index;
+      }
+    }
+    throw ApiException.validation("The table does not have the specified index: " + name);
+  }
+
+  /// Returns the named global index, or null if `name` is null or the table has no such index.
+  ///
+  /// @throws ApiException a ValidationException if the index is backfilling or the read is
+  ///   consistent
+  public @Nullable GlobalIndex globalIndex(Table table, @Nullable String name, boolean consistent) {
+    TableIndex index = name == null ? null : table.derivedState().index(name);
+    if (index == null || index.status() == TableIndex.Status.DELETING) {
+      return null;
+    }
+    if (consistent) {
+      throw ApiException.validation(
+          "Consistent reads are not supported on global secondary indexes");
+    }
+    if (!index.serves()) {
+      throw ApiException.validation("Cannot read from backfilling global secondary index: " + name);
+    }
+    return index.definition();
+  }
+
+  /// Returns the future that a new read must wait for (see [IndexWait]), or null if it need not
+  /// wait. Only reads of global indexes wait.
+  @Nullable CompletableFuture<Void> whenCaughtUp(TableSchema table, SearchRange read) {
+    return read instanceof GlobalRange(var index) ? indexWait.whenCaughtUp(table, index) : null;
+  }
+
+  /// Blocks until a new read may begin.
+  public void awaitCaughtUp(TableSchema table, SearchRange read) {
+    await(whenCaughtUp(table, read));
+  }
+
+  /// Blocks until the future, if any, completes.
+  static void await(@Nullable CompletableFuture<Void> caughtUp) {
+    if (caughtUp != null) {
+      caughtUp.join();
+    }
+  }
+
+  /// Returns the full catalogue entry of the table with this name or ARN.
+  ///
+  /// @throws ApiException a ResourceNotFoundException if the table does not exist or cannot serve
+  ///   items
+  public Table tableEntry(String nameOrArn) {
+    return catalogue.table(nameOrArn);
+  }
+
+  /// Returns the schema of the table with this name or ARN.
+  ///
+  /// @throws ApiException a ResourceNotFoundException if the table does not exist or cannot serve
+  ///   items
+  TableSchema table(String nameOrArn) {
+    return catalogue.table(nameOrArn).schema();
+  }
+
+  /// Sends a write to the leader and returns the response to the caller.
+  void write(ItemWrite write, WriteResponse response, Reply reply) {
+    router.write(write, outcome -> reply.complete(() -> response.of(outcome)));
+  }
+}

@@ -1,0 +1,174 @@
+package dev.evenkeel.frontend.api.item;
+
+import dev.evenkeel.cluster.message.Page;
+import dev.evenkeel.cluster.message.PageRead;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.expression.IndexCondition;
+import dev.evenkeel.data.expression.KeyCondition;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.GlobalIndex;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Reply;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.environment.Tasks;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the items with one partition key from a table or index, in sort key order. Small pages in
+/// memory are served on the calling thread, and all others on a virtual thread.
+///
+/// Source: [Query](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_Query.html)
+public final class Query implements Operation {
+  private static final Structure.Builder INPUT = Structure.of("QueryInput");
+  private static final Member<String> TABLE_NAME =
+      INPUT.required("TableName", Shape.itemsTableName());
+  private static final Member<String> INDEX_NAME =
+      INPUT.optional("IndexName", ItemShapes.INDEX_NAME);
+  private static final Member<String> SELECT = INPUT.optional("Select", ItemShapes.SELECT);
+  private static final Member<List<String>> ATTRIBUTES_TO_GET =
+      INPUT.optional("AttributesToGet", ItemShapes.ATTRIBUTE_NAMES);
+  private static final Member<Integer> LIMIT =
+      INPUT.optional("Limit", Shape.integer(1, Integer.MAX_VALUE));
+  private static final Member<Boolean> CONSISTENT_READ =
+      INPUT.optional("ConsistentRead", Shape.bool());
+  private static final Member<SequencedMap<String, Members>> KEY_CONDITIONS =
+      INPUT.optional("KeyConditions", ItemShapes.Filter.MAP);
+  private static final Member<SequencedMap<String, Members>> QUERY_FILTER =
+      INPUT.optional("QueryFilter", ItemShapes.Filter.MAP);
+  private static final Member<String> CONDITIONAL_OPERATOR =
+      INPUT.optional("ConditionalOperator", ItemShapes.CONDITIONAL_OPERATOR);
+  private static final Member<Boolean> SCAN_INDEX_FORWARD =
+      INPUT.optional("ScanIndexForward", Shape.bool());
+  private static final Member<BinaryItem> EXCLUSIVE_START_KEY =
+      INPUT.optional("ExclusiveStartKey", ItemShapes.START_KEY);
+  private static final Member<String> RETURN_CONSUMED_CAPACITY =
+      INPUT.optional("ReturnConsumedCapacity", ItemShapes.RETURN_CONSUMED_CAPACITY);
+  private static final Member<String> PROJECTION_EXPRESSION =
+      INPUT.optional("ProjectionExpression", Shape.string());
+  private static final Member<String> FILTER_EXPRESSION =
+      INPUT.optional("FilterExpression", Shape.string());
+  private static final Member<String> KEY_CONDITION_EXPRESSION =
+      INPUT.optional("KeyConditionExpression", Shape.string());
+  private static final Member<SequencedMap<String, String>> NAMES =
+      INPUT.optional("ExpressionAttributeNames", ItemShapes.NAMES);
+  private static final Member<BinaryItem> VALUES =
+      INPUT.optional("ExpressionAttributeValues", ItemShapes.VALUES);
+  private static final Structure SHAPE = INPUT.build();
+  private static final SearchParameters.Keys SEARCH =
+      new SearchParameters.Keys(
+          QUERY_FILTER,
+          FILTER_EXPRESSION,
+          KEY_CONDITIONS,
+          KEY_CONDITION_EXPRESSION,
+          ATTRIBUTES_TO_GET,
+          PROJECTION_EXPRESSION,
+          CONDITIONAL_OPERATOR,
+          EXCLUSIVE_START_KEY,
+          NAMES,
+          VALUES);
+
+  private final ItemService service;
+  private final Tasks tasks;
+
+  Query(ItemService service, Tasks tasks) {
+    this.service = service;
+    this.tasks = tasks;
+  }
+
+  @Override
+  public String name() {
+    return "Query";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public void run(Members in, Reply reply) {
+    SearchParameters parameters = new SearchParameters(service.expressions(), in, SEARCH);
+    parameters.requireKeys();
+    Selection selection = parameters.selection(in.get(SELECT), in.has(INDEX_NAME));
+    String tableName = in.need(TABLE_NAME);
+    Table table = service.tableEntry(tableName);
+    GlobalIndex global =
+        service.globalIndex(table, in.get(INDEX_NAME), in.get(CONSISTENT_READ, false));
+    Target target =
+        global == null
+            ? target(table.schema(), in, parameters)
+            : target(table.schema(), global, in, parameters);
+    SearchRange query = target.source;
+    PageRead read =
+        new PageRead(
+            target.range,
+            !in.get(SCAN_INDEX_FORWARD, true),
+            in.get(LIMIT, Integer.MAX_VALUE),
+            Limits.PAGE_BYTES_MAX,
+            parameters.filter(),
+            query.fetch(selection));
+    boolean consistent = in.get(CONSISTENT_READ, false);
+    PageResponse response =
+        new PageResponse(tableName, query, selection, consistent, in.get(RETURN_CONSUMED_CAPACITY));
+    AdmittedPage admitted =
+        service.router().admit(table.schema(), query, target.partition, consistent);
+    CompletableFuture<Void> caughtUp = service.whenCaughtUp(table.schema(), query);
+    Page page = caughtUp == null ? admitted.fromMemory(read) : null;
+    if (page != null) {
+      reply.complete(() -> response.of(page, reply.budget()));
+    } else {
+      Supplier<Response> found =
+          () -> {
+            ItemService.await(caughtUp);
+            PageRead bounded = read.withBytesMax(reply.budget().reservePage(read.bytesMax()));
+            return response.of(admitted.read(bounded, reply::isAbandoned), reply.budget());
+          };
+      tasks.fork(name(), () -> reply.complete(found));
+    }
+  }
+
+  /// @param range the keys to read
+  /// @param partition the table partition key shared by the whole range; null for a global index
+  private record Target(
+      SearchRange source, @Nullable AttributeValue partition, StoredKeys.Range range) {}
+
+  private Target target(TableSchema table, Members in, SearchParameters parameters) {
+    QueryRange query = new QueryRange(table, service.index(table, in.get(INDEX_NAME)));
+    KeyCondition condition = parameters.keyCondition(query.keys());
+    parameters.rejectKeysInFilter(query.keys());
+    parameters.requireScalars(table);
+    BinaryItem startKey = in.get(EXCLUSIVE_START_KEY);
+    return new Target(
+        query,
+        condition.partition(),
+        startKey == null
+            ? query.of(condition)
+            : query.after(startKey, condition, !in.get(SCAN_INDEX_FORWARD, true)));
+  }
+
+  private static Target target(
+      TableSchema table, GlobalIndex index, Members in, SearchParameters parameters) {
+    GlobalRange query = new GlobalRange(index);
+    IndexCondition condition = parameters.keyCondition(index);
+    parameters.rejectKeysInFilter(index);
+    parameters.requireScalars(table);
+    BinaryItem startKey = in.get(EXCLUSIVE_START_KEY);
+    return new Target(
+        query,
+        null,
+        startKey == null
+            ? query.of(condition)
+            : query.after(startKey, condition, !in.get(SCAN_INDEX_FORWARD, true)));
+  }
+}

@@ -1,0 +1,115 @@
+package dev.evenkeel.frontend.api.item;
+
+import dev.evenkeel.cluster.message.Page;
+import dev.evenkeel.cluster.message.PageRead;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.KeySchema.KeyAttribute;
+import dev.evenkeel.data.model.Partitioning;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedCollection;
+import org.jspecify.annotations.Nullable;
+
+/// The stored keys that a Query or Scan reads, from a table or local index ([QueryRange]) or from a
+/// global index ([GlobalRange]).
+public sealed interface SearchRange permits QueryRange, GlobalRange {
+  String INVALID = "The provided starting key is invalid";
+
+  /// Returns the partitions that hold the keys.
+  Partitioning partitioning();
+
+  /// Returns one of `segments` equal parts of the whole key range.
+  StoredKeys.Range segment(int segment, int segments);
+
+  /// Returns the attributes of an ExclusiveStartKey or LastEvaluatedKey: the table's keys, then the
+  /// index's.
+  SequencedCollection<KeyAttribute> keyAttributes();
+
+  /// Returns the stored key for these key attributes.
+  ///
+  /// @throws ApiException a ValidationException if a value is not a valid key
+  byte[] storedKey(Map<String, AttributeValue> keyAttributes);
+
+  /// Returns how to fetch the base item of an index entry, or null if no fetch is needed.
+  PageRead.@Nullable Fetch fetch(Selection selection);
+
+  /// Returns the capacity consumed by reading a page.
+  ConsumedCapacity consumed(String tableName, Page page, boolean consistent);
+
+  /// Returns the part of a range that follows an ExclusiveStartKey.
+  ///
+  /// @param range the requested range
+  /// @param collection the range of all entries with the requested partition key
+  /// @throws ApiException a ValidationException if the key does not match the schema or is outside
+  ///   the range
+  default StoredKeys.Range after(
+      BinaryItem startKey,
+      StoredKeys.Range range,
+      StoredKeys.Range collection,
+      boolean descending) {
+    byte[] stored = storedKey(startKey);
+    if (!isWithin(stored, range)) {
+      throw ApiException.validation(
+          isWithin(stored, collection)
+              ? "The provided starting key does not match the range key predicate"
+              : "The provided starting key is outside query boundaries based on provided"
+                  + " conditions");
+    }
+    return descending
+        ? new StoredKeys.Range(range.from(), stored)
+        : new StoredKeys.Range(StoredKeys.successor(stored), range.to());
+  }
+
+  /// Returns the part of a segment that follows an ExclusiveStartKey.
+  ///
+  /// @return null if the key is in another segment
+  /// @throws ApiException a ValidationException if the key does not match the schema
+  default StoredKeys.@Nullable Range after(BinaryItem startKey, StoredKeys.Range segment) {
+    byte[] stored = storedKey(startKey);
+    return isWithin(stored, segment)
+        ? new StoredKeys.Range(StoredKeys.successor(stored), segment.to())
+        : null;
+  }
+
+  /// Returns the LastEvaluatedKey for an item.
+  default BinaryItem keyOf(BinaryItem item) {
+    return BinaryItem.of(keyAttributes(item));
+  }
+
+  private byte[] storedKey(BinaryItem startKey) {
+    for (KeyAttribute attribute : keyAttributes()) {
+      if (startKey.type(attribute.name()) != attribute.type()) {
+        throw ApiException.validation(INVALID);
+      }
+    }
+    Map<String, AttributeValue> given = keyAttributes(startKey);
+    if (given.size() != startKey.count()) {
+      throw ApiException.validation(INVALID);
+    }
+    try {
+      return storedKey(given);
+    } catch (ApiException error) {
+      throw ApiException.validation(INVALID + ": " + error.getMessage());
+    }
+  }
+
+  private Map<String, AttributeValue> keyAttributes(BinaryItem item) {
+    Map<String, AttributeValue> attributes = new LinkedHashMap<>();
+    for (KeyAttribute attribute : keyAttributes()) {
+      attributes.put(
+          attribute.name(),
+          Objects.requireNonNull(item.get(attribute.name()), "missing key attribute"));
+    }
+    return attributes;
+  }
+
+  private static boolean isWithin(byte[] stored, StoredKeys.Range range) {
+    return Arrays.compareUnsigned(stored, range.from()) >= 0
+        && Arrays.compareUnsigned(stored, range.to()) < 0;
+  }
+}

@@ -1,0 +1,72 @@
+package dev.evenkeel.frontend.api.item;
+
+import dev.evenkeel.cluster.message.ReadOutcome;
+import dev.evenkeel.cluster.message.TransactionAction;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.Capacity;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Computes a transaction's consumed capacity, keyed by the table names given in the request. A
+/// transaction costs twice as much as the same individual reads or writes. Each method takes the
+/// table name of every action, in order.
+public final class TransactionCapacity {
+  private TransactionCapacity() {}
+
+  /// @param effects one per action
+  public static SequencedMap<String, ConsumedCapacity> written(
+      List<String> tables, List<TransactionAction> actions, List<WriteOutcome.Effect> effects) {
+    SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
+    for (int i = 0; i < effects.size(); i++) {
+      WriteOutcome.Effect effect = effects.get(i);
+      long halves = Capacity.writeHalves(effect.bytesBefore(), effect.bytesAfter());
+      consumed
+          .computeIfAbsent(
+              tables.get(i), name -> new ConsumedCapacity(name).of("WriteCapacityUnits"))
+          .table(Capacity.HALVES * halves)
+          .indexes(actions.get(i).write().table(), effect.indexHalves());
+    }
+    return consumed;
+  }
+
+  /// @param items one per action; null for an item that does not exist
+  public static SequencedMap<String, ConsumedCapacity> read(
+      List<String> tables, List<@Nullable BinaryItem> items) {
+    SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
+    for (int i = 0; i < items.size(); i++) {
+      BinaryItem item = items.get(i);
+      consumed
+          .computeIfAbsent(
+              tables.get(i), name -> new ConsumedCapacity(name).of("ReadCapacityUnits"))
+          .table(Capacity.HALVES * Capacity.readHalves(BinaryItem.sizeOf(item), true));
+    }
+    return consumed;
+  }
+
+  /// Returns the cost of an idempotent retry of a committed transaction, which is the cost of
+  /// reading its items. Blocks.
+  public static SequencedMap<String, ConsumedCapacity> repeated(
+      List<String> tables, List<TransactionAction> actions, AdmittedRouter router) {
+    List<CompletableFuture<ReadOutcome>> reads = new ArrayList<>();
+    for (TransactionAction action : actions) {
+      CompletableFuture<ReadOutcome> read = new CompletableFuture<>();
+      router.read(
+          action.write().table(),
+          action.write().partition(),
+          action.write().sort(),
+          false,
+          read::complete);
+      reads.add(read);
+    }
+    List<@Nullable BinaryItem> items = new ArrayList<>();
+    for (CompletableFuture<ReadOutcome> read : reads) {
+      items.add(read.join() instanceof ReadOutcome.Item(var found) ? found : null);
+    }
+    return read(tables, items);
+  }
+}

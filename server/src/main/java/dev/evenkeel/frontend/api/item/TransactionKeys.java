@@ -1,0 +1,50 @@
+package dev.evenkeel.frontend.api.item;
+
+import dev.evenkeel.cluster.message.WriteOutcome.Reason;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.TableSchema;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Collects a transaction's keys to detect duplicate and invalid ones. Like AWS, it reports only
+/// the first invalid key as a cancellation reason.
+public final class TransactionKeys {
+  private record Item(long table, ItemKeys.Key key) {}
+
+  private final Set<Item> items = new HashSet<>();
+  private final List<Reason> reasons = new ArrayList<>();
+  private boolean allValid = true;
+  private boolean hasDuplicate;
+
+  /// @return null if the key does not match the table's schema
+  public ItemKeys.@Nullable Key add(TableSchema table, Supplier<ItemKeys.Key> read) {
+    try {
+      ItemKeys.Key key = read.get();
+      hasDuplicate |= !items.add(new Item(table.id(), key));
+      reasons.add(Reason.None.INSTANCE);
+      return key;
+    } catch (ApiException error) {
+      reasons.add(allValid ? new Reason.Rejected(error) : Reason.None.INSTANCE);
+      allValid = false;
+      return null;
+    }
+  }
+
+  /// Reports any invalid or duplicate key. Call after adding all keys.
+  ///
+  /// @throws ApiException a TransactionCanceledException for an invalid key, or a
+  ///   ValidationException for a duplicate
+  public void check() {
+    if (!allValid) {
+      throw TransactionErrors.canceled(reasons);
+    }
+    if (hasDuplicate) {
+      throw ApiException.validation(
+          "Transaction request cannot include multiple operations on one item");
+    }
+  }
+}

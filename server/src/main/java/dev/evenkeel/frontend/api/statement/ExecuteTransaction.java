@@ -1,0 +1,199 @@
+package dev.evenkeel.frontend.api.statement;
+
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.TransactionAction;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.partiql.BoundStatement;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.item.AdmittedTransactions;
+import dev.evenkeel.frontend.api.item.ConsumedCapacity;
+import dev.evenkeel.frontend.api.item.ItemKeys;
+import dev.evenkeel.frontend.api.item.ItemService;
+import dev.evenkeel.frontend.api.item.ItemShapes;
+import dev.evenkeel.frontend.api.item.TransactGetItems;
+import dev.evenkeel.frontend.api.item.TransactionCapacity;
+import dev.evenkeel.frontend.api.item.TransactionErrors;
+import dev.evenkeel.frontend.api.item.TransactionKeys;
+import dev.evenkeel.frontend.api.item.WriteResponse;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.service.transaction.Coordinator;
+import dev.evenkeel.service.transaction.ItemKey;
+import dev.evenkeel.service.transaction.WriteResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Runs up to 100 single-item PartiQL statements as one transaction: either an atomic read, or
+/// atomic writes and condition checks.
+///
+/// Source:
+/// [ExecuteTransaction](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_ExecuteTransaction.html)
+public final class ExecuteTransaction implements Operation.Budgeted {
+  private static final Structure.Builder STATEMENT_INPUT = Structure.of("ParameterizedStatement");
+  private static final Member<String> STATEMENT =
+      STATEMENT_INPUT.required("Statement", StatementShapes.STATEMENT);
+  private static final Member<List<AttributeValue>> PARAMETERS =
+      STATEMENT_INPUT.optional("Parameters", StatementShapes.PARAMETERS);
+  private static final Member<String> RETURN_ON_FAILURE =
+      STATEMENT_INPUT.optional(
+          "ReturnValuesOnConditionCheckFailure",
+          ItemShapes.RETURN_VALUES_ON_CONDITION_CHECK_FAILURE);
+  private static final Structure.Builder INPUT = Structure.of("ExecuteTransactionInput");
+  private static final Member<List<Members>> STATEMENTS =
+      INPUT.required(
+          "TransactStatements",
+          Shape.list(STATEMENT_INPUT.build(), 1, Limits.TRANSACTION_ACTIONS_MAX));
+  private static final Member<String> CLIENT_REQUEST_TOKEN =
+      INPUT.optional("ClientRequestToken", Shape.string(1, Limits.REQUEST_TOKEN_CHARS_MAX));
+  private static final Member<String> RETURN_CONSUMED_CAPACITY =
+      INPUT.optional("ReturnConsumedCapacity", ItemShapes.RETURN_CONSUMED_CAPACITY);
+  private static final Structure SHAPE = INPUT.build();
+
+  private final ItemService service;
+  private final AdmittedTransactions transactions;
+  private final StatementPreparation preparation;
+
+  ExecuteTransaction(ItemService service, Coordinator coordinator) {
+    this.service = service;
+    this.transactions = service.admitted(coordinator);
+    this.preparation = new StatementPreparation(service);
+  }
+
+  @Override
+  public String name() {
+    return "ExecuteTransaction";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public Response run(Members in, ResponseBudget budget) {
+    List<Members> requests = in.need(STATEMENTS);
+    List<BoundStatement> statements = new ArrayList<>();
+    for (int i = 0; i < requests.size(); i++) {
+      Members request = requests.get(i);
+      statements.add(
+          atPosition(
+              i,
+              () ->
+                  BoundStatement.of(request.need(STATEMENT), request.get(PARAMETERS, List.of()))));
+    }
+    long reads = statements.stream().filter(BoundStatement.Select.class::isInstance).count();
+    if (reads > 0 && reads < statements.size()) {
+      throw ApiException.validation(
+          "A transaction must contain either only reads, or only writes and EXISTS checks");
+    }
+    return reads > 0 ? read(in, statements, budget) : write(in, requests, statements);
+  }
+
+  /// Runs a validation step and prefixes any validation error with the statement's position.
+  private static <T> T atPosition(int position, Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (ApiException problem) {
+      if (problem.kind() != ApiException.Kind.VALIDATION) {
+        throw problem;
+      }
+      throw ApiException.validation(
+          "Validation failed in TransactStatements[" + position + "]: " + problem.getMessage());
+    }
+  }
+
+  private PreparedStatement.ItemRead itemRead(BoundStatement statement) {
+    if (preparation.prepare(statement, false) instanceof PreparedStatement.ItemRead read) {
+      return read;
+    }
+    throw ApiException.validation(
+        "Select statements within ExecuteTransaction must specify the primary key in the where"
+            + " clause.");
+  }
+
+  private Response read(Members in, List<BoundStatement> statements, ResponseBudget budget) {
+    List<PreparedStatement.ItemRead> reads = new ArrayList<>();
+    List<ItemKey> keys = new ArrayList<>();
+    TransactionKeys distinct = new TransactionKeys();
+    for (int i = 0; i < statements.size(); i++) {
+      BoundStatement statement = statements.get(i);
+      PreparedStatement.ItemRead read = atPosition(i, () -> itemRead(statement));
+      distinct.add(read.table(), read::key);
+      reads.add(read);
+      keys.add(new ItemKey(read.table(), read.key().partition(), read.key().sort()));
+    }
+    distinct.check();
+    List<@Nullable BinaryItem> items = transactions.read(keys);
+    List<@Nullable BinaryItem> shown = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      BinaryItem item = items.get(i);
+      shown.add(item == null ? null : reads.get(i).columns().apply(item));
+    }
+    List<String> tables = reads.stream().map(PreparedStatement::tableName).toList();
+    TransactGetItems.checkSize(items, budget);
+    return response(in, shown, TransactionCapacity.read(tables, items));
+  }
+
+  private Response write(Members in, List<Members> requests, List<BoundStatement> statements) {
+    List<TransactionAction> actions = new ArrayList<>();
+    TransactionKeys keys = new TransactionKeys();
+    for (int i = 0; i < statements.size(); i++) {
+      BoundStatement statement = statements.get(i);
+      ItemWrite write = atPosition(i, () -> write(statement));
+      boolean returnsItem = "ALL_OLD".equals(requests.get(i).get(RETURN_ON_FAILURE));
+      keys.add(write.table(), () -> new ItemKeys.Key(write.partition(), write.sort()));
+      actions.add(new TransactionAction(write, returnsItem));
+    }
+    keys.check();
+    List<String> tables = statements.stream().map(BoundStatement::table).toList();
+    WriteResult result = transactions.write(in.get(CLIENT_REQUEST_TOKEN), actions);
+    return switch (result) {
+      case WriteResult.Committed(var effects) ->
+          response(in, List.of(), TransactionCapacity.written(tables, actions, effects));
+      case WriteResult.Repeated _ ->
+          response(in, List.of(), TransactionCapacity.repeated(tables, actions, service.router()));
+      default -> throw TransactionErrors.of(result);
+    };
+  }
+
+  private ItemWrite write(BoundStatement statement) {
+    if (statement instanceof BoundStatement.Check check) {
+      return preparation.check(check);
+    }
+    if (preparation.prepare(statement, false) instanceof PreparedStatement.Write write
+        && write.returned().equals(WriteResponse.Attributes.NONE)) {
+      return write.write();
+    }
+    throw ApiException.validation("RETURNING is not supported in a transaction");
+  }
+
+  private static Response response(
+      Members in,
+      List<@Nullable BinaryItem> items,
+      SequencedMap<String, ConsumedCapacity> consumed) {
+    JsonOut out = JsonOut.start();
+    out.array("Responses");
+    for (BinaryItem item : items) {
+      out.object();
+      if (item != null) {
+        out.name("Item");
+        out.item(item);
+      }
+      out.end();
+    }
+    out.endArray();
+    ConsumedCapacity.write(out, consumed.values(), in.get(RETURN_CONSUMED_CAPACITY));
+    return Response.ok(out);
+  }
+}

@@ -1,0 +1,185 @@
+package dev.evenkeel.frontend.api.statement;
+
+import dev.evenkeel.cluster.message.Page;
+import dev.evenkeel.cluster.message.PageRead;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.expression.Condition;
+import dev.evenkeel.data.expression.IndexCondition;
+import dev.evenkeel.data.expression.KeyCondition;
+import dev.evenkeel.data.expression.Ordering;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.partiql.ReadPlan;
+import dev.evenkeel.frontend.api.item.AdmittedRouter;
+import dev.evenkeel.frontend.api.item.ConditionParameters;
+import dev.evenkeel.frontend.api.item.ConsumedCapacity;
+import dev.evenkeel.frontend.api.item.GlobalRange;
+import dev.evenkeel.frontend.api.item.QueryRange;
+import dev.evenkeel.frontend.api.item.Selection;
+import dev.evenkeel.frontend.api.item.WriteFailures;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Reads one page of a SELECT, range by range, in the same way as Query and Scan.
+///
+/// @param consistent the request's ConsistentRead
+/// @param abandoned whether the client has disconnected
+record StatementSearch(
+    AdmittedRouter router,
+    PreparedStatement.Search search,
+    boolean consistent,
+    BooleanSupplier abandoned) {
+  /// The most ranges that one request reads. A plan can have thousands of ranges, all of them
+  /// empty.
+  private static final int RANGES_MAX = 200;
+
+  /// One range of the plan.
+  private record Part(
+      @Nullable AttributeValue partition, StoredKeys.Range range, @Nullable Condition filter) {}
+
+  /// The result of one request.
+  ///
+  /// @param next where the next request resumes, or null if there are no more results
+  record Found(List<BinaryItem> items, ConsumedCapacity consumed, @Nullable StatementToken next) {}
+
+  /// Reads one page. Blocks, so call it from a virtual thread.
+  ///
+  /// @param limit the maximum number of items to evaluate
+  /// @param bytesMax the page size limit
+  /// @param from where to resume, or null to start at the beginning
+  /// @throws ApiException a ValidationException if the token does not match the statement
+  Found run(int limit, long bytesMax, @Nullable StatementToken from) {
+    List<Part> parts = parts();
+    boolean descending = false;
+    int left = limit;
+    if (search.plan() instanceof ReadPlan.Ranges ranges) {
+      descending = ranges.descending();
+      left = Math.min(limit, ranges.itemsMax());
+    }
+    PageRead.Fetch fetch =
+        search.range().fetch(new Selection(false, search.columns().attributes(), false));
+    List<BinaryItem> items = new ArrayList<>();
+    ConsumedCapacity consumed = new ConsumedCapacity(search.tableName());
+    long bytesLeft = bytesMax;
+    int first = from == null ? 0 : from.range();
+    if (from != null && first >= parts.size()) {
+      throw StatementToken.mismatch();
+    }
+    for (int i = first; i < parts.size(); i++) {
+      boolean enough = left <= 0 || bytesLeft <= 0 || i - first >= RANGES_MAX;
+      if (enough || (i > first && abandoned.getAsBoolean())) {
+        return new Found(items, consumed, new StatementToken(i, null));
+      }
+      Part part = parts.get(i);
+      @Nullable BinaryItem last = from == null || i > first ? null : from.last();
+      StoredKeys.Range range =
+          last == null
+              ? part.range
+              : search.range().after(last, part.range, part.range, descending);
+      PageRead read = new PageRead(range, descending, left, bytesLeft, part.filter, fetch);
+      @Nullable Page page = page(part, read, i > first);
+      if (page == null) {
+        return new Found(items, consumed, new StatementToken(i, null));
+      }
+      page.items().forEach(item -> items.add(search.columns().apply(item)));
+      consumed.add(search.range().consumed(search.tableName(), page, consistent));
+      if (page.last() != null) {
+        BinaryItem key = search.range().keyOf(page.last());
+        return new Found(items, consumed, new StatementToken(i, key));
+      }
+      left -= page.evaluated();
+      bytesLeft -= page.bytes() + page.fetchedBytes();
+    }
+    return new Found(items, consumed, null);
+  }
+
+  /// @param mayEnd whether earlier ranges were already read and charged, in which case throttling
+  ///   only ends the page
+  /// @return null if throttling ended the page
+  private @Nullable Page page(Part part, PageRead read, boolean mayEnd) {
+    @Nullable AttributeValue key = search.range() instanceof QueryRange ? part.partition : null;
+    try {
+      return router.admit(search.table(), search.range(), key, consistent).read(read, abandoned);
+    } catch (ApiException error) {
+      if (mayEnd && WriteFailures.isThrottle(error)) {
+        return null;
+      }
+      throw error;
+    }
+  }
+
+  private List<Part> parts() {
+    return switch (search.plan()) {
+      case ReadPlan.Whole(@Nullable Condition filter) ->
+          List.of(new Part(null, search.range().segment(0, 1), scalars(filter)));
+      case ReadPlan.Ranges ranges -> parts(ranges);
+      case ReadPlan.Item _ -> throw new IllegalStateException("a single-item read has no pages");
+    };
+  }
+
+  /// @throws ApiException a ValidationException if ranges overlap in a way that AWS rejects
+  private List<Part> parts(ReadPlan.Ranges plan) {
+    List<Part> parts = sorted(plan, plan.ranges());
+    if (!overlap(parts)) {
+      return parts;
+    }
+    if (plan.merged() == null) {
+      throw ApiException.validation(
+          "Overlapping conditions with range keys are not supported in where clause");
+    }
+    return sorted(plan, plan.merged());
+  }
+
+  private List<Part> sorted(ReadPlan.Ranges plan, List<ReadPlan.KeyRange> ranges) {
+    List<Part> parts = new ArrayList<>(ranges.size());
+    for (ReadPlan.KeyRange range : ranges) {
+      StoredKeys.Range stored = stored(range.keys());
+      if (Arrays.compareUnsigned(stored.from(), stored.to()) < 0) {
+        parts.add(new Part(range.keys().partition(), stored, scalars(range.filter())));
+      }
+    }
+    Comparator<Part> byPartition =
+        (a, b) ->
+            a.partition == null || b.partition == null
+                ? 0
+                : Ordering.compare(a.partition, b.partition);
+    Comparator<Part> within = (a, b) -> Arrays.compareUnsigned(a.range.from(), b.range.from());
+    parts.sort(
+        (plan.partitionsDescending() ? byPartition.reversed() : byPartition)
+            .thenComparing(plan.descending() ? within.reversed() : within));
+    return parts;
+  }
+
+  private StoredKeys.Range stored(KeyCondition keys) {
+    return switch (search.range()) {
+      case QueryRange range -> range.of(keys);
+      case GlobalRange range ->
+          range.of(
+              new IndexCondition(
+                  List.of(keys.partition()),
+                  keys.sort() == null ? List.of() : List.of(keys.sort())));
+    };
+  }
+
+  /// Whether any ranges overlap. They are sorted, so comparing neighbours is enough.
+  private static boolean overlap(List<Part> parts) {
+    for (int i = 1; i < parts.size(); i++) {
+      StoredKeys.Range a = parts.get(i - 1).range;
+      StoredKeys.Range b = parts.get(i).range;
+      if (Arrays.compareUnsigned(a.from(), b.to()) < 0
+          && Arrays.compareUnsigned(b.from(), a.to()) < 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private @Nullable Condition scalars(@Nullable Condition filter) {
+    return ConditionParameters.on(filter, search.table());
+  }
+}

@@ -1,0 +1,75 @@
+package dev.evenkeel.frontend.api.table;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.schema.TableShapes;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Structure;
+import org.jspecify.annotations.Nullable;
+
+/// Marks a table for deletion. Autoadmin then drops its partitions and removes it from the
+/// catalogue.
+final class DeleteTable implements Operation.Blocking {
+  private static final TableShapes.TableNameInput INPUT =
+      new TableShapes.TableNameInput("DeleteTableInput");
+
+  private final TableResolver tables;
+  private final TableJson json;
+  private final TableWaiter waiter;
+
+  DeleteTable(TableResolver tables, TableJson json, TableWaiter waiter) {
+    this.tables = tables;
+    this.json = json;
+    this.waiter = waiter;
+  }
+
+  @Override
+  public String name() {
+    return "DeleteTable";
+  }
+
+  @Override
+  public Structure input() {
+    return INPUT.shape;
+  }
+
+  @Override
+  public Response run(Members request) {
+    Table deleted =
+        waiter.change(
+            tables,
+            request.need(INPUT.tableName),
+            table -> {
+              @Nullable RestoreState restoration = table.restoreState();
+              if (restoration != null && restoration.isStalled()) {
+                return abandonRestore(table);
+              }
+              TableStates.checkChangeable(table);
+              TableStates.checkNoIndexCreating(table);
+              checkUnprotected(table);
+              return table.with(Table.Status.DELETING);
+            });
+    waiter.await(deleted);
+    return json.deleted(deleted);
+  }
+
+  private static void checkUnprotected(Table table) {
+    if (table.settings().deletionProtected()) {
+      throw ApiException.validation(
+          "Resource cannot be deleted as it is currently protected against deletion. Disable"
+              + " deletion protection first.");
+    }
+  }
+
+  /// Abandons a stalled restore, which would otherwise hold on to its table name and backup
+  /// forever.
+  private static Table abandonRestore(Table table) {
+    return table
+        .withRestoreState(null)
+        .withSettings(settings -> settings.withRecovery(null))
+        .with(Table.Status.DELETING);
+  }
+}

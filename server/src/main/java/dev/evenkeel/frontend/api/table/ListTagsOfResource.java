@@ -1,0 +1,52 @@
+package dev.evenkeel.frontend.api.table;
+
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.schema.TableShapes;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/// Lists all of a table's tags in one page, ordered by key. There are few tags, and some tools read
+/// only the first page. A NextToken is interpreted as the last key seen, although none is ever
+/// returned.
+final class ListTagsOfResource implements Operation.Blocking {
+  private static final Structure.Builder INPUT = Structure.of("ListTagsOfResourceInput");
+  private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
+  private static final Member<String> TOKEN = INPUT.optional("NextToken", Shape.string());
+  private static final Structure SHAPE = INPUT.build();
+
+  private final TableResolver tables;
+
+  ListTagsOfResource(TableResolver tables) {
+    this.tables = tables;
+  }
+
+  @Override
+  public String name() {
+    return "ListTagsOfResource";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public Response run(Members request) {
+    tables.arns().resource(request.need(ARN));
+    Table table = TagRules.tagged(tables, request.need(ARN));
+    @Nullable String token = request.get(TOKEN);
+    // Appending NUL gives the smallest string greater than the token.
+    SortedMap<String, String> rest =
+        token == null ? table.tags() : table.tags().tailMap(token + "\0");
+    JsonOut out = JsonOut.start().array("Tags");
+    rest.forEach((key, value) -> out.object().string("Key", key).string("Value", value).end());
+    return Response.ok(out.endArray());
+  }
+}

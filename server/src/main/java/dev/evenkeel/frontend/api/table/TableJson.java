@@ -1,0 +1,261 @@
+package dev.evenkeel.frontend.api.table;
+
+import dev.evenkeel.cluster.catalogue.TableStatistics;
+import dev.evenkeel.data.model.GlobalIndex;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.LocalIndex;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.StreamSettings;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableCapacity;
+import dev.evenkeel.data.model.TableCapacity.OnDemandMaximum;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.data.model.TableSettings;
+import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.service.stream.TableStream;
+import java.util.Comparator;
+import java.util.List;
+
+/// Writes table descriptions as JSON.
+public final class TableJson {
+  private final TableStatistics statistics;
+  private final Clock clock;
+  private final Arns arns;
+
+  TableJson(TableStatistics statistics, Clock clock, Arns arns) {
+    this.statistics = statistics;
+    this.clock = clock;
+    this.arns = arns;
+  }
+
+  /// Returns a response with the table's description in the member `name`.
+  public Response respond(String name, Table table) {
+    JsonOut out = JsonOut.start();
+    write(name, table, out);
+    return Response.ok(out);
+  }
+
+  /// Returns the DeleteTable response, which omits the table's keys, indexes and creation time.
+  Response deleted(Table table) {
+    JsonOut out = JsonOut.start().object("TableDescription");
+    out.string("TableName", table.name()).string("TableStatus", table.status().name());
+    billing(table.settings(), out);
+    identity(table, out);
+    out.bool("DeletionProtectionEnabled", table.settings().deletionProtected());
+    return Response.ok(out.end());
+  }
+
+  private void write(String name, Table table, JsonOut out) {
+    out.object(name);
+    definitions(table, out);
+    out.string("TableName", table.name());
+    keys(table.schema().keys(), out);
+    out.string("TableStatus", table.status().name());
+    out.seconds("CreationDateTime", table.identity().createdMillis());
+    capacity(table, out);
+    identity(table, out);
+    localIndexes(table, out);
+    globalIndexes(table, out);
+    stream(table.derivedState().streams(), table.arn(), out);
+    TableSettings.ChosenClass chosen = table.settings().tableClass();
+    if (chosen != null) {
+      out.object("TableClassSummary").string("TableClass", chosen.tableClass().name());
+      optionalSeconds("LastUpdateDateTime", chosen.changedMillis(), out);
+      out.end();
+    }
+    if (table.settings().keyed()) {
+      out.object("SSEDescription")
+          .string("Status", "ENABLED")
+          .string("SSEType", "KMS")
+          .string("KMSMasterKeyArn", arns.tableKey())
+          .end();
+    }
+    RestoreState restoration = table.restoreState();
+    if (restoration != null) {
+      out.object("RestoreSummary");
+      if (!restoration.backupArn().isEmpty()) {
+        out.string("SourceBackupArn", restoration.backupArn());
+      }
+      out.string("SourceTableArn", restoration.sourceArn())
+          .seconds("RestoreDateTime", restoration.restoreMillis())
+          .bool("RestoreInProgress", true)
+          .end();
+    }
+    out.bool("DeletionProtectionEnabled", table.settings().deletionProtected());
+    out.end();
+  }
+
+  private static void definitions(Table table, JsonOut out) {
+    out.array("AttributeDefinitions");
+    table.definitions().stream()
+        .sorted(Comparator.comparing(KeySchema.KeyAttribute::name))
+        .forEach(attribute ->
+            out.object()
+                .string("AttributeName", attribute.name())
+                .string("AttributeType", attribute.type().name())
+                .end());
+    out.endArray();
+  }
+
+  private void identity(Table table, JsonOut out) {
+    TableStatistics.Size size = statistics.items(table);
+    out.number("TableSizeBytes", size.bytes()).number("ItemCount", size.items());
+    out.string("TableArn", table.arn()).string("TableId", table.identity().uuid());
+  }
+
+  private void capacity(Table table, JsonOut out) {
+    TableCapacity capacity = table.settings().capacity();
+    billing(table.settings(), out);
+    maximum(capacity.maximum(), out);
+    warm(capacity, warmStatus(table).name(), out);
+  }
+
+  private void billing(TableSettings settings, JsonOut out) {
+    TableCapacity capacity = settings.capacity();
+    TableSettings.History history = settings.history();
+    provisioned(capacity, history, out);
+    if (capacity.onDemand() || history.lastOnDemandMillis() != 0) {
+      out.object("BillingModeSummary").string("BillingMode", capacity.mode().name());
+      optionalSeconds("LastUpdateToPayPerRequestDateTime", history.lastOnDemandMillis(), out);
+      out.end();
+    }
+  }
+
+  private void provisioned(TableCapacity capacity, TableSettings.History history, JsonOut out) {
+    out.object("ProvisionedThroughput");
+    optionalSeconds("LastIncreaseDateTime", history.lastIncreaseMillis(), out);
+    optionalSeconds("LastDecreaseDateTime", history.lastDecreaseMillis(), out);
+    out.number("NumberOfDecreasesToday", history.decreasesOn(clock.wallMillis()));
+    out.number("ReadCapacityUnits", capacity.readUnits());
+    out.number("WriteCapacityUnits", capacity.writeUnits());
+    out.end();
+  }
+
+  private static void warm(TableCapacity capacity, String status, JsonOut out) {
+    out.object("WarmThroughput")
+        .number("ReadUnitsPerSecond", capacity.warm().readUnits())
+        .number("WriteUnitsPerSecond", capacity.warm().writeUnits())
+        .string("Status", status)
+        .end();
+  }
+
+  private static Table.Status warmStatus(Table table) {
+    TableCapacity pending = table.settings().pending();
+    boolean changing =
+        pending != null && !pending.warm().equals(table.settings().capacity().warm());
+    return table.status() == Table.Status.UPDATING && !changing
+        ? Table.Status.ACTIVE
+        : table.status();
+  }
+
+  private static void maximum(OnDemandMaximum maximum, JsonOut out) {
+    if (!maximum.equals(OnDemandMaximum.NONE)) {
+      out.object("OnDemandThroughput");
+      bound("MaxReadRequestUnits", maximum.readUnits(), out);
+      bound("MaxWriteRequestUnits", maximum.writeUnits(), out);
+      out.end();
+    }
+  }
+
+  private static void bound(String name, long units, JsonOut out) {
+    if (units != OnDemandMaximum.UNBOUNDED) {
+      out.number(name, units);
+    }
+  }
+
+  private void localIndexes(Table table, JsonOut out) {
+    if (table.schema().localIndexes().isEmpty()) {
+      return;
+    }
+    out.array("LocalSecondaryIndexes");
+    for (LocalIndex index : table.schema().localIndexes()) {
+      TableStatistics.Size size = statistics.entries(table, index.number());
+      out.object().string("IndexName", index.name());
+      keys(index.keys(), out);
+      projection(index.projection(), index.nonKeyAttributes(), out);
+      out.number("IndexSizeBytes", size.bytes()).number("ItemCount", size.items());
+      out.string("IndexArn", table.indexArn(index.name())).end();
+    }
+    out.endArray();
+  }
+
+  private static void stream(TableStreams streams, String tableArn, JsonOut out) {
+    StreamSettings current = streams.current();
+    if (current != null) {
+      out.object("StreamSpecification")
+          .bool("StreamEnabled", true)
+          .string("StreamViewType", current.view().name())
+          .end();
+    }
+    StreamSettings latest = streams.latest();
+    if (latest != null) {
+      out.string("LatestStreamLabel", latest.label());
+      out.string("LatestStreamArn", TableStream.arn(tableArn, latest.label()));
+    }
+  }
+
+  public static void projection(
+      LocalIndex.Projection projection, List<String> nonKeyAttributes, JsonOut out) {
+    out.object("Projection").string("ProjectionType", projection.name());
+    if (!nonKeyAttributes.isEmpty()) {
+      out.strings("NonKeyAttributes", nonKeyAttributes.stream().sorted().toList());
+    }
+    out.end();
+  }
+
+  private void globalIndexes(Table table, JsonOut out) {
+    if (table.derivedState().globalIndexes().isEmpty()) {
+      return;
+    }
+    out.array("GlobalSecondaryIndexes");
+    for (TableIndex index : table.derivedState().globalIndexes()) {
+      globalIndex(table, index, out);
+    }
+    out.endArray();
+  }
+
+  private void globalIndex(Table table, TableIndex index, JsonOut out) {
+    GlobalIndex definition = index.definition();
+    TableStatistics.Size size = statistics.entries(index);
+    out.object().string("IndexName", index.name());
+    out.array("KeySchema");
+    definition.keys().partition().forEach(attribute -> key(attribute, "HASH", out));
+    definition.keys().sort().forEach(attribute -> key(attribute, "RANGE", out));
+    out.endArray();
+    projection(definition.projection(), definition.nonKeyAttributes(), out);
+    out.string("IndexStatus", index.status().name());
+    if (index.status() == TableIndex.Status.CREATING && table.status() != Table.Status.CREATING) {
+      out.bool("Backfilling", index.backfilling());
+    }
+    provisioned(index.capacity(), index.history(), out);
+    maximum(index.capacity().maximum(), out);
+    boolean settled = index.status() == TableIndex.Status.ACTIVE;
+    warm(index.capacity(), settled ? "ACTIVE" : index.status().name(), out);
+    out.number("IndexSizeBytes", size.bytes()).number("ItemCount", size.items());
+    out.string("IndexArn", table.indexArn(index.name())).end();
+  }
+
+  public static void keys(KeySchema keys, JsonOut out) {
+    out.array("KeySchema");
+    key(keys.partition(), "HASH", out);
+    KeySchema.KeyAttribute sort = keys.sort();
+    if (sort != null) {
+      key(sort, "RANGE", out);
+    }
+    out.endArray();
+  }
+
+  public static void key(KeySchema.KeyAttribute attribute, String type, JsonOut out) {
+    out.object().string("AttributeName", attribute.name()).string("KeyType", type).end();
+  }
+
+  private static void optionalSeconds(String name, long millis, JsonOut out) {
+    if (millis != 0) {
+      out.seconds(name, millis);
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package dev.evenkeel.frontend.api.table;
+
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.platform.environment.Environment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/// Creates the table, tag, policy and service operations, which run on virtual threads.
+public final class TableOperations {
+  private TableOperations() {}
+
+  /// The client-facing properties of this server.
+  ///
+  /// @param address the host and port at which clients reach it
+  /// @param requiresAccessKey whether requests currently require an access key
+  public record Endpoint(Supplier<String> address, BooleanSupplier requiresAccessKey) {}
+
+  /// @param enforces whether throughput limits are enforced
+  public static List<Operation> of(TableService service, Endpoint endpoint, boolean enforces) {
+    Environment environment = service.environment();
+    TableResolver tables = service.tables();
+    TableJson json = service.json();
+    TableWaiter waiter = service.waiter();
+    PolicyRules policies = new PolicyRules(endpoint.requiresAccessKey());
+    List<Operation.Blocking> operations = new ArrayList<>(PlaceholderOperations.operations(tables));
+    operations.addAll(
+        List.of(
+            new CreateTable(service, policies),
+            new DescribeTable(tables, json, waiter),
+            new UpdateTable(service, enforces),
+            new DeleteTable(tables, json, waiter),
+            new ListTables(tables.catalogue()),
+            new TagResource(tables),
+            new UntagResource(tables),
+            new ListTagsOfResource(tables),
+            new DescribeLimits(),
+            new DescribeEndpoints(endpoint.address()),
+            new DescribeTimeToLive(tables),
+            new UpdateTimeToLive(tables, waiter),
+            new DescribeContributorInsights(tables),
+            new UpdateContributorInsights(environment.clock(), tables),
+            new ListContributorInsights(tables),
+            new DescribeKinesisStreamingDestination(tables),
+            new PutResourcePolicy(tables, policies, environment.clock()),
+            new GetResourcePolicy(tables),
+            new DeleteResourcePolicy(tables)));
+    return operations.stream()
+        .map(operation -> Operation.onVirtualThread(operation, environment.tasks()))
+        .toList();
+  }
+}

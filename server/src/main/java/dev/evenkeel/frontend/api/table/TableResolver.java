@@ -1,0 +1,47 @@
+package dev.evenkeel.frontend.api.table;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Arns;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Resolves the tables named in control-plane requests, by name or ARN. Tag and policy requests
+/// accept only ARNs. Invalid names and ARNs are rejected as on AWS.
+public record TableResolver(Catalogue catalogue, Arns arns) {
+  /// @throws ApiException a ResourceNotFoundException if the table does not exist
+  public Table named(String nameOrArn) {
+    return catalogue.named(arns.tableName(nameOrArn));
+  }
+
+  public @Nullable Table find(String nameOrArn) {
+    return catalogue.find(arns.tableName(nameOrArn));
+  }
+
+  /// @throws ApiException a LimitExceededException if the table quota has been reached
+  public void checkTableQuota() {
+    if (catalogue.tables().size() >= Limits.TABLES_MAX) {
+      throw ApiException.of(
+          ApiException.Kind.LIMIT_EXCEEDED,
+          "Subscriber limit exceeded: There is a limit of "
+              + Limits.TABLES_MAX
+              + " tables per subscriber");
+    }
+  }
+
+  /// See [Catalogue#change]. A table that is being deleted counts as not found, because its
+  /// deletion has already decided from its settings what to keep.
+  public Table change(String nameOrArn, UnaryOperator<Table> change) {
+    return catalogue.change(
+        arns.tableName(nameOrArn),
+        table -> {
+          Table next = change.apply(table);
+          if (table.status() == Table.Status.DELETING) {
+            throw Catalogue.notFound(table.name());
+          }
+          return next;
+        });
+  }
+}

@@ -1,0 +1,79 @@
+package dev.evenkeel.frontend.api.table;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.TableStatistics;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.schema.InitialPartitions;
+import dev.evenkeel.platform.environment.Environment;
+
+/// Dependencies shared by the table and backup operations.
+public final class TableService {
+  private final Environment environment;
+  private final TableResolver tables;
+  private final TableJson json;
+  private final TableWaiter waiter;
+  private final InitialPartitions partitions;
+  private final ResourceIds ids;
+
+  private TableService(
+      Environment environment,
+      TableResolver tables,
+      TableStatistics statistics,
+      TableWaiter waiter,
+      int partitions) {
+    this.environment = environment;
+    this.tables = tables;
+    this.json = new TableJson(statistics, environment.clock(), tables.arns());
+    this.waiter = waiter;
+    this.partitions = new InitialPartitions(partitions);
+    this.ids = new ResourceIds(environment);
+  }
+
+  /// Creates a service whose operations respond as soon as the catalogue is updated.
+  public static TableService of(
+      Environment environment, Catalogue catalogue, TableStatistics statistics, Arns arns) {
+    return new TableService(
+        environment, new TableResolver(catalogue, arns), statistics, TableWaiter.none(), 1);
+  }
+
+  /// Creates a service whose operations also wait briefly for autoadmin to complete the change.
+  ///
+  /// @param partitions the minimum partition count of new tables and indexes
+  public static TableService settled(
+      Environment environment,
+      Catalogue catalogue,
+      TableStatistics statistics,
+      Arns arns,
+      int partitions) {
+    return new TableService(
+        environment,
+        new TableResolver(catalogue, arns),
+        statistics,
+        TableWaiter.of(environment.tasks(), catalogue),
+        partitions);
+  }
+
+  public Environment environment() {
+    return environment;
+  }
+
+  public TableResolver tables() {
+    return tables;
+  }
+
+  public ResourceIds ids() {
+    return ids;
+  }
+
+  public TableJson json() {
+    return json;
+  }
+
+  public TableWaiter waiter() {
+    return waiter;
+  }
+
+  public InitialPartitions partitions() {
+    return partitions;
+  }
+}

@@ -1,0 +1,56 @@
+package dev.evenkeel.frontend.api.table;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.schema.TableShapes;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Adds tags to a table, overwriting existing tags with the same keys. The response has no body.
+final class TagResource implements Operation.Blocking {
+  private static final Structure.Builder INPUT = Structure.of("TagResourceInput");
+  private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
+  private static final Member<List<Members>> TAGS = INPUT.required("Tags", TableShapes.Tag.LIST);
+  private static final Structure SHAPE = INPUT.build();
+
+  private final TableResolver tables;
+
+  TagResource(TableResolver tables) {
+    this.tables = tables;
+  }
+
+  @Override
+  public String name() {
+    return "TagResource";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public Response run(Members request) {
+    tables.arns().resource(request.need(ARN));
+    if (request.need(TAGS).isEmpty()) {
+      throw ApiException.validation("Atleast one Tag needs to be provided as Input.");
+    }
+    SortedMap<String, String> added = TagRules.tags(request.need(TAGS));
+    Table tagged = TagRules.tagged(tables, request.need(ARN));
+    tables.change(
+        tagged.arn(),
+        table -> {
+          SortedMap<String, String> tags = new TreeMap<>(table.tags());
+          tags.putAll(added);
+          TagRules.checkCount(tags.size());
+          return table.withTags(tags);
+        });
+    return Response.empty();
+  }
+}

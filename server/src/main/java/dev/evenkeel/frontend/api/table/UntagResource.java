@@ -1,0 +1,59 @@
+package dev.evenkeel.frontend.api.table;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.schema.TableShapes;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/// Removes tags from a table, ignoring keys that are not present. The response has no body.
+final class UntagResource implements Operation.Blocking {
+  private static final Structure.Builder INPUT = Structure.of("UntagResourceInput");
+  private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
+  private static final Member<List<String>> KEYS =
+      INPUT.required("TagKeys", Shape.list(TableShapes.Tag.KEY_SHAPE));
+  private static final Structure SHAPE = INPUT.build();
+
+  private final TableResolver tables;
+
+  UntagResource(TableResolver tables) {
+    this.tables = tables;
+  }
+
+  @Override
+  public String name() {
+    return "UntagResource";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public Response run(Members request) {
+    tables.arns().resource(request.need(ARN));
+    List<String> keys = request.need(KEYS);
+    if (keys.isEmpty()) {
+      throw ApiException.validation("Atleast one Tag Key needs to be provided as Input.");
+    }
+    TagRules.checkCount(keys.size());
+    keys.forEach(TagRules::key);
+    Table tagged = TagRules.tagged(tables, request.need(ARN));
+    tables.change(
+        tagged.arn(),
+        table -> {
+          NavigableMap<String, String> tags = new TreeMap<>(table.tags());
+          keys.forEach(tags::remove);
+          return table.withTags(tags);
+        });
+    return Response.empty();
+  }
+}

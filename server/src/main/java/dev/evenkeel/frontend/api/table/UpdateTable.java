@@ -1,0 +1,214 @@
+package dev.evenkeel.frontend.api.table;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableCapacity;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.data.model.TableSettings;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.schema.CapacityRules;
+import dev.evenkeel.frontend.api.schema.DecreaseQuota;
+import dev.evenkeel.frontend.api.schema.EncryptionRules;
+import dev.evenkeel.frontend.api.schema.GlobalIndexShape;
+import dev.evenkeel.frontend.api.schema.GlobalIndexUpdates;
+import dev.evenkeel.frontend.api.schema.InitialPartitions;
+import dev.evenkeel.frontend.api.schema.StreamRules;
+import dev.evenkeel.frontend.api.schema.TableShapes;
+import dev.evenkeel.frontend.api.schema.UnsupportedParameters;
+import dev.evenkeel.frontend.api.schema.UnsupportedShapes;
+import dev.evenkeel.frontend.api.table.RequestedChanges.Part;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.environment.Clock;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Changes a table's settings. A capacity change takes effect when autoadmin makes the table ACTIVE
+/// again. On-demand maximums, deletion protection, table class and encryption take effect
+/// immediately. Global indexes are created, backfilled and deleted while the table stays available.
+///
+/// As on AWS, attribute definitions are ignored unless an index is created.
+final class UpdateTable implements Operation.Blocking {
+  private static final Structure.Builder INPUT = Structure.of("UpdateTableInput");
+  private static final Member<List<Members>> DEFINITIONS =
+      INPUT.optional("AttributeDefinitions", TableShapes.Definition.LIST);
+  private static final Member<String> TABLE_NAME = INPUT.required("TableName", Shape.tableName());
+  private static final Member<String> BILLING_MODE =
+      INPUT.optional("BillingMode", TableShapes.BILLING_MODE);
+  private static final Member<Members> PROVISIONED =
+      INPUT.optional("ProvisionedThroughput", TableShapes.Throughput.SHAPE);
+  private static final Member<List<Members>> GLOBAL_INDEX_UPDATES =
+      INPUT.optional("GlobalSecondaryIndexUpdates", GlobalIndexShape.Updates.LIST);
+  private static final Member<Members> STREAM =
+      INPUT.optional("StreamSpecification", TableShapes.Stream.SHAPE);
+  private static final Member<Members> ENCRYPTION =
+      INPUT.optional("SSESpecification", TableShapes.Encryption.SHAPE);
+  private static final Member<List<Members>> REPLICA_UPDATES =
+      INPUT.optional("ReplicaUpdates", UnsupportedShapes.REPLICA_UPDATES);
+  private static final Member<String> TABLE_CLASS =
+      INPUT.optional("TableClass", TableShapes.TABLE_CLASS);
+  private static final Member<Boolean> DELETION_PROTECTION =
+      INPUT.optional("DeletionProtectionEnabled", Shape.bool());
+  private static final Member<String> CONSISTENCY =
+      INPUT.optional("MultiRegionConsistency", Shape.enumeration("EVENTUAL", "STRONG"));
+  private static final Member<List<Members>> WITNESS_UPDATES =
+      INPUT.optional("GlobalTableWitnessUpdates", UnsupportedShapes.WITNESS_UPDATES);
+  private static final Member<Members> ON_DEMAND =
+      INPUT.optional("OnDemandThroughput", TableShapes.OnDemand.SHAPE);
+  private static final Member<Members> WARM =
+      INPUT.optional("WarmThroughput", TableShapes.Warm.SHAPE);
+  private static final Member<String> GLOBAL_MODE =
+      INPUT.optional("GlobalTableSettingsReplicationMode", TableShapes.REPLICATION_MODE);
+  private static final Member<List<Members>> VECTOR_INDEX_UPDATES =
+      INPUT.optional("VectorIndexUpdates", UnsupportedShapes.VECTOR_INDEX_UPDATES);
+  private static final Member<Boolean> DISASSOCIATION_PROTECTION =
+      INPUT.optional("DisassociationProtectionEnabled", Shape.bool());
+  private static final Structure SHAPE = INPUT.build();
+
+  private final Clock clock;
+  private final TableResolver tables;
+  private final TableJson json;
+  private final TableWaiter waiter;
+  private final InitialPartitions partitions;
+  private final boolean limitsDecreases;
+
+  UpdateTable(TableService service, boolean limitsDecreases) {
+    this.clock = service.environment().clock();
+    this.tables = service.tables();
+    this.json = service.json();
+    this.waiter = service.waiter();
+    this.partitions = service.partitions();
+    this.limitsDecreases = limitsDecreases;
+  }
+
+  @Override
+  public String name() {
+    return "UpdateTable";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public Response run(Members request) {
+    rejectUnsupportedFeatures(request);
+    CapacityRules capacity =
+        new CapacityRules(
+            CapacityRules.TABLE,
+            request.get(BILLING_MODE),
+            request.get(PROVISIONED),
+            request.get(ON_DEMAND),
+            request.get(WARM));
+    GlobalIndexUpdates indexes =
+        new GlobalIndexUpdates(
+            request.get(GLOBAL_INDEX_UPDATES, List.of()), request.get(DEFINITIONS));
+    RequestedChanges parts = parts(request, capacity, indexes);
+    checkAnythingGiven(request, parts);
+    capacity.checkChange();
+    StreamRules stream = StreamRules.ofUpdate(request, STREAM);
+    boolean usesKmsKey = EncryptionRules.requestsKmsKey(request, ENCRYPTION, tables.arns());
+    parts.checkCombination();
+    capacity.checkQuota(tables.arns().region());
+    long nowMillis = clock.wallMillis();
+    int count = partitions.count(indexes.requestedForNewIndex());
+    long newIndex = indexes.creates() ? tables.catalogue().newTableId(count) : 0;
+    Table updated =
+        waiter.change(
+            tables,
+            request.need(TABLE_NAME),
+            table -> {
+              indexes.checkOneAtATime(table);
+              TableStates.checkChangeable(table);
+              Table next =
+                  table
+                      .withSettings(settings -> changed(request, capacity, usesKmsKey, settings))
+                      .withDerivedState(before -> stream.updated(before, table.name(), nowMillis));
+              TableCapacity pending = next.settings().pending();
+              TableCapacity newCapacity = pending == null ? next.settings().capacity() : pending;
+              next =
+                  indexes.applied(
+                      next, newCapacity, new GlobalIndexUpdates.Allocation(newIndex, count));
+              if (limitsDecreases) {
+                DecreaseQuota.check(next, nowMillis);
+              }
+              boolean hasPendingWork = pending != null || stream.given() || !indexes.isEmpty();
+              return hasPendingWork ? next.with(Table.Status.UPDATING) : next;
+            });
+    waiter.await(updated, now -> isInProgress(now, newIndex));
+    return json.respond("TableDescription", updated);
+  }
+
+  private static RequestedChanges parts(
+      Members request, CapacityRules capacity, GlobalIndexUpdates indexes) {
+    boolean onDemand = "PAY_PER_REQUEST".equals(capacity.mode());
+    return new RequestedChanges()
+        .with(Part.ENCRYPTION, request.has(ENCRYPTION))
+        .with(Part.TABLE_CLASS, request.has(TABLE_CLASS))
+        .with(Part.DELETION_PROTECTION, request.has(DELETION_PROTECTION))
+        .with(Part.MAXIMA, capacity.maximum() != null)
+        .with(Part.WARM_THROUGHPUT, capacity.warm() != null)
+        .with(Part.STREAM, request.has(STREAM))
+        .with(Part.UNITS, capacity.provisioned() != null || (capacity.mode() != null && !onDemand))
+        .with(Part.ON_DEMAND, onDemand)
+        .with(Part.INDEX_CAPACITY, indexes.changesCapacity())
+        .with(Part.INDEX_SET, indexes.createsOrDeletes());
+  }
+
+  /// Whether the update is still in progress, which includes the time until a new index becomes
+  /// readable.
+  private static boolean isInProgress(Table table, long newIndex) {
+    return table.status() == Table.Status.UPDATING
+        || table.derivedState().globalIndexes().stream()
+            .anyMatch(
+                index -> index.id() == newIndex && index.status() == TableIndex.Status.CREATING);
+  }
+
+  private TableSettings changed(
+      Members request, CapacityRules capacity, boolean usesKmsKey, TableSettings settings) {
+    TableSettings next = settings;
+    if (capacity.isSpecified()) {
+      next = next.changing(capacity.changed(settings.capacity()));
+    }
+    @Nullable Boolean deletionProtected = request.get(DELETION_PROTECTION);
+    if (deletionProtected != null) {
+      next = next.withDeletionProtected(deletionProtected);
+    }
+    @Nullable String tableClass = request.get(TABLE_CLASS);
+    if (tableClass != null) {
+      next = next.withTableClass(TableSettings.TableClass.valueOf(tableClass), clock.wallMillis());
+    }
+    return request.has(ENCRYPTION) ? EncryptionRules.updated(next, usesKmsKey) : next;
+  }
+
+  private static void rejectUnsupportedFeatures(Members request) {
+    if (request.has(VECTOR_INDEX_UPDATES) && !request.need(VECTOR_INDEX_UPDATES).isEmpty()) {
+      UnsupportedParameters.reject(request, VECTOR_INDEX_UPDATES);
+    }
+    UnsupportedParameters.reject(request, REPLICA_UPDATES);
+    UnsupportedParameters.reject(request, CONSISTENCY);
+    UnsupportedParameters.reject(request, WITNESS_UPDATES);
+    UnsupportedParameters.reject(request, GLOBAL_MODE);
+    UnsupportedParameters.reject(request, DISASSOCIATION_PROTECTION);
+  }
+
+  private static void checkAnythingGiven(Members request, RequestedChanges parts) {
+    if (parts.isEmpty()) {
+      throw ApiException.validation(
+          "At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled,"
+              + " GlobalSecondaryIndexUpdates, SSESpecification, ReplicaUpdates,"
+              + " MultiAccountReplicaReady, ReplicaTransitRoleArn, MultiRegionConsistency,"
+              + " DeletionProtectionEnabled, OnDemandThroughput, WarmThroughput or TableClass is"
+              + " required");
+    }
+    if (request.has(GLOBAL_INDEX_UPDATES) && request.need(GLOBAL_INDEX_UPDATES).isEmpty()) {
+      throw ApiException.validation(
+          "One or more parameter values were invalid: List of GlobalSecondaryIndexUpdates is"
+              + " empty");
+    }
+  }
+}

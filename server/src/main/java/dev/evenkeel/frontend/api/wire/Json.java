@@ -1,0 +1,137 @@
+package dev.evenkeel.frontend.api.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Limits;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonEncoding;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+
+/// Creates JSON parsers and generators with this server's limits, and builds serialization errors.
+/// The messages were recorded from AWS, so they mention the Java types of AWS's implementation.
+public final class Json {
+  /// The maximum nesting of arrays and objects in a body. A 32-level attribute value needs about
+  /// 70. Deeper values must still parse, so that they get the same error as on AWS.
+  public static final int NESTING_MAX = 500;
+
+  private static final String MODEL = "com.amazonaws.dynamodb.v20120810.";
+  private static final int NUMBER_CHARS_MAX = 1_000;
+
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxNestingDepth(NESTING_MAX)
+                  .maxNumberLength(NUMBER_CHARS_MAX)
+                  .maxNameLength(Limits.BODY_BYTES_MAX)
+                  .maxStringLength(Limits.BODY_BYTES_MAX)
+                  .build())
+          .build();
+
+  private Json() {}
+
+  /// Returns a parser positioned before the first token.
+  ///
+  /// @throws ApiException a SerializationException if the body is not valid UTF-8
+  static JsonParser parser(byte[] body) {
+    if (looksLikeUtf16(body) || !UnicodeText.isWellFormed(body)) {
+      throw malformed();
+    }
+    return FACTORY.createParser(ObjectReadContext.empty(), body, 0, body.length);
+  }
+
+  static JsonGenerator generator(OutputStream out) {
+    return FACTORY.createGenerator(ObjectWriteContext.empty(), out, JsonEncoding.UTF8);
+  }
+
+  /// Extracts a member from an already parsed body, as compact JSON.
+  static String member(byte[] body, String name) {
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    try (JsonParser parser = parser(body);
+        JsonGenerator out = generator(text)) {
+      parser.nextToken();
+      while (!name.equals(parser.nextName())) {
+        parser.nextToken();
+        parser.skipChildren();
+      }
+      parser.nextToken();
+      out.copyCurrentStructure(parser);
+    }
+    return text.toString(UTF_8);
+  }
+
+  /// Returns the error for invalid JSON. As on AWS, it has no message.
+  static ApiException malformed() {
+    return ApiException.of(ApiException.Kind.SERIALIZATION, null);
+  }
+
+  static ApiException duplicate(String name) {
+    return ApiException.serialization("Duplicate member: " + name);
+  }
+
+  static ApiException unexpectedStructure() {
+    return ApiException.serialization("Start of structure or map found where not expected");
+  }
+
+  /// Returns the error for a list where a value of this Java type was expected.
+  static ApiException unexpectedList(String javaType) {
+    return ApiException.serialization("Unrecognized collection type " + javaType);
+  }
+
+  /// Returns the error for a scalar where a list, map or structure was expected.
+  static ApiException unexpectedScalar(boolean element) {
+    return ApiException.serialization(
+        element ? "Unexpected value type in payload" : "Unexpected field type");
+  }
+
+  /// Returns the error for a token that cannot be converted to this scalar Java type.
+  static ApiException unexpected(JsonParser parser, String javaClass) {
+    String simple = javaClass.substring(javaClass.lastIndexOf('.') + 1);
+    return switch (parser.currentToken()) {
+      case START_OBJECT -> unexpectedStructure();
+      case START_ARRAY -> unexpectedList("class " + javaClass);
+      case VALUE_STRING -> converted("STRING_VALUE", simple);
+      case VALUE_NUMBER_INT -> converted("NUMBER_VALUE", simple);
+      case VALUE_NUMBER_FLOAT -> converted("DECIMAL_VALUE", simple);
+      case VALUE_TRUE -> converted("TRUE_VALUE", simple);
+      case VALUE_FALSE -> converted("FALSE_VALUE", simple);
+      case null, default -> malformed();
+    };
+  }
+
+  static String modelClass(String shape) {
+    return MODEL + shape;
+  }
+
+  /// Converts a member name to the form used in error messages: `TableName` becomes `tableName`.
+  static String lowerCamel(@Nullable String name) {
+    if (name == null || name.isEmpty()) {
+      return "";
+    }
+    return Character.toLowerCase(name.charAt(0)) + name.substring(1);
+  }
+
+  private static ApiException converted(String token, String simple) {
+    return ApiException.serialization(token + " cannot be converted to " + simple);
+  }
+
+  /// Detects UTF-16 and UTF-32 by their zero bytes or byte order marks. The parser would accept
+  /// them, but the protocol allows only UTF-8.
+  private static boolean looksLikeUtf16(byte[] body) {
+    if (body.length < 2) {
+      return false;
+    }
+    int first = body[0] & 0xff;
+    int second = body[1] & 0xff;
+    boolean mark = (first == 0xfe && second == 0xff) || (first == 0xff && second == 0xfe);
+    return mark || first == 0 || second == 0;
+  }
+}

@@ -1,0 +1,57 @@
+package dev.evenkeel.frontend.api.wire;
+
+import dev.evenkeel.data.model.Limits;
+import java.util.List;
+import tools.jackson.core.JsonParser;
+
+/// A table name or ARN. The service model only limits it to 1–1024 characters. AWS additionally
+/// applies the naming rules to any value that is not an ARN.
+///
+/// Table operations measure the length in UTF-16 units. Item operations measure it in code points,
+/// and check for an empty name first.
+final class TableNameShape extends Shape<String> {
+  static final TableNameShape OF_TABLES = new TableNameShape(false);
+  static final TableNameShape OF_ITEMS = new TableNameShape(true);
+  private static final String ARN_PREFIX = "arn:";
+
+  private final boolean ofItems;
+
+  private TableNameShape(boolean ofItems) {
+    this.ofItems = ofItems;
+  }
+
+  @Override
+  String read(JsonParser parser, boolean element) {
+    return StringShape.text(parser);
+  }
+
+  @Override
+  List<String> constraints() {
+    List<String> constraints =
+        Violations.lengthBetween(Limits.TABLE_NAME_CHARS_MIN, Limits.TABLE_NAME_CHARS_MAX);
+    constraints.add(StringShape.patternConstraint());
+    return constraints;
+  }
+
+  @Override
+  List<String> violated(String value) {
+    if (value.startsWith(ARN_PREFIX) || (ofItems && value.isEmpty())) {
+      return Violations.ofLength(value.length(), 1, Limits.TABLE_ARN_CHARS_MAX);
+    }
+    int length = ofItems ? value.codePointCount(0, value.length()) : value.length();
+    return StringShape.withPattern(
+        Violations.ofLength(length, Limits.TABLE_NAME_CHARS_MIN, Limits.TABLE_NAME_CHARS_MAX),
+        value);
+  }
+
+  static boolean isName(String value) {
+    return StringShape.isName(value)
+        && value.length() >= Limits.TABLE_NAME_CHARS_MIN
+        && value.length() <= Limits.TABLE_NAME_CHARS_MAX;
+  }
+
+  @Override
+  String javaType() {
+    return "java.lang.String";
+  }
+}

@@ -1,0 +1,190 @@
+package dev.evenkeel.frontend.api.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Comparator.comparing;
+import static java.util.Comparator.naturalOrder;
+
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.ItemWriter;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Numbers;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.JsonStringEncoder;
+
+/// Builds an item during parsing, and stops writing at the first validation error. The error is
+/// deferred so that the rest of the input can still be checked for JSON type errors, which take
+/// precedence.
+final class ValidatingItemWriter {
+  private static final String INVALID = "One or more parameter values were invalid: ";
+
+  private final ItemWriter writer = new ItemWriter();
+  private @Nullable ApiException problem;
+
+  /// Collects numbers as spelled in the request; null if not needed.
+  private final @Nullable List<String> numbers;
+
+  ValidatingItemWriter() {
+    this(null);
+  }
+
+  /// @param numbers receives the numbers as spelled in the request
+  ValidatingItemWriter(@Nullable List<String> numbers) {
+    this.numbers = numbers;
+  }
+
+  /// @param error a ValidationException; only the first is kept
+  void reject(ApiException error) {
+    if (error.kind() != ApiException.Kind.VALIDATION) {
+      throw error;
+    }
+    if (problem == null) {
+      problem = error;
+    }
+  }
+
+  void reject(String text) {
+    reject(ApiException.validation(text));
+  }
+
+  /// Prefixes the error message, if there is one, with context.
+  void prefixError(String prefix) {
+    if (problem != null) {
+      problem = ApiException.validation(prefix + problem.getMessage());
+    }
+  }
+
+  /// @throws ApiException a ValidationException if the item is invalid, or a SerializationException
+  ///   if it has a duplicate name
+  BinaryItem finish() {
+    if (problem != null) {
+      throw problem;
+    }
+    return writer.finish();
+  }
+
+  void name(String name) {
+    if (problem == null) {
+      try {
+        writer.name(name);
+      } catch (ApiException error) {
+        reject(error);
+      }
+    }
+  }
+
+  void string(String text) {
+    write(() -> writer.string(text));
+  }
+
+  void number(String text) {
+    if (numbers != null) {
+      numbers.add(text);
+    }
+    write(() -> writer.number(Numbers.parse(text)));
+  }
+
+  void binary(byte[] blob) {
+    write(() -> writer.binary(blob));
+  }
+
+  void bool(boolean value) {
+    write(() -> writer.bool(value));
+  }
+
+  void nul(boolean value) {
+    if (!value) {
+      reject(INVALID + "Null attribute value types must have the value of true");
+    }
+    write(writer::nul);
+  }
+
+  void startMap() {
+    write(writer::startMap);
+  }
+
+  void startList() {
+    write(writer::startList);
+  }
+
+  void end() {
+    write(writer::end);
+  }
+
+  void strings(List<String> elements) {
+    write(writer::startStringSet);
+    if (new HashSet<>(elements).size() < elements.size()) {
+      List<String> shown =
+          repeating(elements, comparing(each -> new AttributeValue.Bytes(each.getBytes(UTF_8))));
+      reject(INVALID + "Input collection [" + quoted(shown, ", ") + "] contains duplicates.");
+    }
+    write(() -> elements.forEach(each -> writer.element(each.getBytes(UTF_8))));
+    end();
+  }
+
+  void numbers(List<String> elements) {
+    write(writer::startNumberSet);
+    write(() -> {
+      List<BigDecimal> numbers = new ArrayList<>(elements.size());
+      elements.forEach(each -> numbers.add(Numbers.parse(each)));
+      if (new HashSet<>(numbers).size() < numbers.size()) {
+        throw ApiException.validation(INVALID + "Input collection contains duplicates.");
+      }
+      numbers.forEach(writer::element);
+    });
+    end();
+  }
+
+  void binaries(List<byte[]> elements) {
+    write(writer::startBinarySet);
+    List<AttributeValue.Bytes> bytes = elements.stream().map(AttributeValue.Bytes::new).toList();
+    if (new HashSet<>(bytes).size() < bytes.size()) {
+      List<String> shown =
+          repeating(bytes, naturalOrder()).stream()
+              .map(each -> Base64.getEncoder().encodeToString(each.array()))
+              .toList();
+      reject(
+          INVALID + "Input collection [" + quoted(shown, ",") + "]of type BS contains duplicates.");
+    }
+    write(() -> elements.forEach(writer::element));
+    end();
+  }
+
+  /// Orders the elements of a set with a duplicate as AWS's error message does: sorted up to the
+  /// first repetition, then in their original order.
+  private static <T> List<T> repeating(List<T> elements, Comparator<T> order) {
+    Set<T> sorted = new TreeSet<>(order);
+    int repeated = 0;
+    while (sorted.add(elements.get(repeated))) {
+      repeated++;
+    }
+    List<T> shown = new ArrayList<>(sorted);
+    shown.addAll(elements.subList(repeated, elements.size()));
+    return shown;
+  }
+
+  private static String quoted(List<String> texts, String between) {
+    return texts.stream()
+        .map(text -> '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"')
+        .collect(Collectors.joining(between));
+  }
+
+  private void write(Runnable step) {
+    if (problem == null) {
+      try {
+        step.run();
+      } catch (ApiException error) {
+        reject(error);
+      }
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package dev.evenkeel.frontend.api.wire;
+
+import dev.evenkeel.data.model.ApiException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Formats validation errors as AWS does for each operation. This class alone decides which errors
+/// get the prefix `1 validation error detected: `, which violated constraints are reported, and how
+/// member names are spelled.
+///
+/// ```
+/// kind of error                            operations that add the prefix
+/// a member violates a constraint           all
+/// other errors in the request itself       PutItem, UpdateItem, DeleteItem
+/// errors that depend on a table or item    none
+/// ```
+public final class ValidationMessages {
+  /// The values that UpdateItem lists when `ReturnValues` is invalid.
+  private static final List<String> UPDATE_RETURN_VALUES =
+      List.of("ALL_OLD", "UPDATED_OLD", "ALL_NEW", "UPDATED_NEW", "NONE");
+
+  private final String operation;
+  private final boolean isItemOperation;
+
+  private ValidationMessages(String operation) {
+    this.operation = operation;
+    this.isItemOperation =
+        switch (operation) {
+          case "GetItem", "PutItem", "UpdateItem", "DeleteItem", "Query", "Scan" -> true;
+          case "BatchGetItem", "BatchWriteItem", "TransactGetItems", "TransactWriteItems" -> true;
+          case "ExecuteStatement", "BatchExecuteStatement", "ExecuteTransaction" -> true;
+          default -> false;
+        };
+  }
+
+  /// @param operation the part of `X-Amz-Target` after the dot
+  public static ValidationMessages of(String operation) {
+    return new ValidationMessages(operation);
+  }
+
+  /// Formats an error that was detected from the request alone.
+  public ApiException ofRequest(ApiException error) {
+    return switch (operation) {
+      case "PutItem", "UpdateItem", "DeleteItem" -> error.counted();
+      default -> error;
+    };
+  }
+
+  /// Returns the error for a constraint that AWS enforces but the service model does not declare.
+  ///
+  /// @param value the value as shown in the message, or null if it is absent
+  /// @param path the member's path, using wire names
+  public static ApiException ofConstraint(@Nullable String value, String path, String constraint) {
+    String at =
+        Arrays.stream(path.split("\\.")).map(Json::lowerCamel).collect(Collectors.joining("."));
+    return ApiException.counted(List.of(Violation.text(value, at, constraint)));
+  }
+
+  /// Whether all constraints that a value violates are reported, instead of only the first.
+  boolean reportsAllConstraints() {
+    return !isItemOperation;
+  }
+
+  /// Returns the error for one or more violations.
+  ///
+  /// Item operations check some members before the service model's constraints, and report such an
+  /// error on its own. Only a missing required member takes precedence over it.
+  ApiException ofConstraints(List<Violation> violations) {
+    if (isItemOperation && violations.stream().noneMatch(Violation::isAbsence)) {
+      for (Violation violation : violations) {
+        @Nullable String seenFirst = earlyCheckMessage(violation);
+        if (seenFirst != null) {
+          return ApiException.counted(List.of(seenFirst));
+        }
+      }
+    }
+    return ApiException.counted(violations.stream().map(Violation::text).toList());
+  }
+
+  /// Returns the message for a violation that AWS checks before the service model's constraints, or
+  /// null for any other violation.
+  private @Nullable String earlyCheckMessage(Violation violation) {
+    boolean seenFirst =
+        switch (violation.member()) {
+          case "TableName" -> "".equals(violation.value());
+          case "Limit", "Segment" ->
+              violation.isBelowMinimum() && (operation.equals("Query") || operation.equals("Scan"));
+          case "RequestItems", "Keys", "TransactItems", "ClientRequestToken" ->
+              violation.isOutOfBounds();
+          default -> false;
+        };
+    if (seenFirst) {
+      return violation.bareText();
+    }
+    return operation.equals("UpdateItem") && violation.member().equals("ReturnValues")
+        ? "Failed to satisfy constraint: " + ApiException.enumConstraint(UPDATE_RETURN_VALUES)
+        : null;
+  }
+}

@@ -1,0 +1,235 @@
+package dev.evenkeel.frontend.auth;
+
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Tasks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// A server's access keys, stored in files shared by the running server and the CLI.
+public final class AccessKeys {
+  private static final System.Logger LOG = System.getLogger(AccessKeys.class.getName());
+  private static final Pattern ID = Pattern.compile("\\w{4,128}");
+  private static final Pattern SECRET = Pattern.compile("[\\x21-\\x7E]{16,128}");
+  private static final String ID_PREFIX = "AKIA";
+  private static final String ID_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+  private static final int ID_CHARS = 20;
+  private static final String SECRET_ALPHABET =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+  private static final int SECRET_CHARS = 40;
+
+  private final KeyFiles files;
+  private final Clock clock;
+  private final SecureRandom random;
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /// The contents of the key file when it was last read.
+  private volatile KeyRing ring = KeyRing.NONE;
+
+  /// The active keys in `ring`, by ID, in insertion order.
+  private volatile Map<String, AccessKey> keys = Map.of();
+
+  /// The version of the key file when it was last read. Guarded by `lock`.
+  private @Nullable Object version;
+
+  private AccessKeys(KeyFiles files, Clock clock, SecureRandom random) {
+    this.files = files;
+    this.clock = clock;
+    this.random = random;
+  }
+
+  /// Loads the keys in `directory`. A missing directory counts as empty and is created by the first
+  /// [#add()].
+  ///
+  /// @throws IOException with a message for the operator if the files are unusable
+  public static AccessKeys open(Path directory, Clock clock) throws IOException {
+    SecureRandom random = new SecureRandom();
+    AccessKeys keys = new AccessKeys(new KeyFiles(directory, random), clock, random);
+    keys.refresh();
+    return keys;
+  }
+
+  /// Whether `directory` contains at least one key.
+  ///
+  /// @throws IOException for the same reasons as [#open]
+  public static boolean existIn(Path directory) throws IOException {
+    return !new KeyFiles(directory, new SecureRandom()).read().keys().isEmpty();
+  }
+
+  /// Adds a key with a random ID (`AKIA` plus 16 characters) and a random 40-character secret.
+  public AccessKey add() throws IOException {
+    String id = ID_PREFIX + random(ID_ALPHABET, ID_CHARS - ID_PREFIX.length());
+    return add(id, random(SECRET_ALPHABET, SECRET_CHARS));
+  }
+
+  /// Adds a key with the given ID and secret.
+  ///
+  /// @param id 4 to 128 letters, digits and underscores
+  /// @param secret 16 to 128 visible ASCII characters
+  /// @throws IllegalArgumentException with a message for the operator if either value is malformed
+  ///   or the ID already exists
+  public AccessKey add(String id, String secret) throws IOException {
+    require(
+        ID.matcher(id).matches(),
+        "an access key ID must be 4 to 128 letters, digits or underscores");
+    require(
+        SECRET.matcher(secret).matches(), "a secret must be 16 to 128 visible ASCII characters");
+    Instant now = Instant.ofEpochSecond(Math.floorDiv(clock.wallMillis(), 1_000L));
+    AccessKey key = new AccessKey(id, secret, now);
+    change(all -> {
+      require(!all.keys().containsKey(id), "access key " + id + " already exists");
+      return all.with(key, clock.wallMillis());
+    });
+    return key;
+  }
+
+  /// Returns all keys in the order they were added.
+  public List<AccessKey> list() {
+    return new ArrayList<>(keys.values());
+  }
+
+  /// Removes a key. Returns false if no key has this ID.
+  public boolean remove(String id) throws IOException {
+    return change(all -> all.keys().containsKey(id) ? all.without(id, clock.wallMillis()) : all);
+  }
+
+  public boolean isEmpty() {
+    return keys.isEmpty();
+  }
+
+  KeyRing ring() {
+    return ring;
+  }
+
+  /// Reads the master key, which is created by the first change to the keys. Blocks on disk I/O.
+  byte[] masterKey() throws IOException {
+    return files.masterKey();
+  }
+
+  /// Returns the key with this ID, or null.
+  public @Nullable AccessKey find(String id) {
+    return keys.get(id);
+  }
+
+  /// Merges another node's keys into the local keys. Blocks on disk I/O.
+  ///
+  /// @param others the other node's keys in the format this method returns; may be empty
+  /// @return the merged keys
+  /// @throws IOException if the files are unusable or the text is malformed
+  public String merge(String others) throws IOException {
+    KeyRing remote;
+    try {
+      remote = KeyRing.parse(others);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("received access keys in an unsupported format", e);
+    }
+    if (!ring.merge(remote).equals(ring)) {
+      change(all -> all.merge(remote));
+    }
+    return ring.toString();
+  }
+
+  /// Reloads the key file if it has been replaced, and returns whether it was. Blocks on disk I/O.
+  ///
+  /// @throws IOException if the files are unusable; the loaded keys remain unchanged
+  public boolean refresh() throws IOException {
+    lock.lock();
+    try {
+      Object current = files.version();
+      if (Objects.equals(current, version)) {
+        return false;
+      }
+      KeyRing read = files.read();
+      ring = read;
+      keys = read.keys();
+      version = current;
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Reloads the keys periodically on a virtual thread until the environment shuts down.
+  ///
+  /// @param changed called after a changed key file has been loaded
+  public void watch(Tasks tasks, Duration interval, Runnable changed) {
+    tasks.fork(
+        "access-keys",
+        () -> {
+          while (sleep(tasks, interval)) {
+            if (refreshOrLog()) {
+              changed.run();
+            }
+          }
+        });
+  }
+
+  /// Sleeps for the given time. Returns false if the environment is shutting down.
+  private static boolean sleep(Tasks tasks, Duration time) {
+    try {
+      tasks.pause(time);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private boolean refreshOrLog() {
+    try {
+      boolean isNew = refresh();
+      if (isNew) {
+        LOG.log(System.Logger.Level.INFO, "access keys reloaded; {0} active", keys.size());
+      }
+      return isNew;
+    } catch (IOException e) {
+      LOG.log(
+          System.Logger.Level.ERROR, "failed to reload access keys; keeping the current keys", e);
+      return false;
+    }
+  }
+
+  /// Applies a change under the file lock. Returns whether it modified the keys.
+  private boolean change(UnaryOperator<KeyRing> change) throws IOException {
+    boolean[] changed = new boolean[1];
+    lock.lock();
+    try {
+      files.exclusively(() -> {
+        refresh();
+        KeyRing next = change.apply(ring);
+        changed[0] = !next.equals(ring);
+        if (changed[0]) {
+          files.write(next);
+          refresh();
+        }
+      });
+    } finally {
+      lock.unlock();
+    }
+    return changed[0];
+  }
+
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+
+  private String random(String alphabet, int chars) {
+    StringBuilder text = new StringBuilder(chars);
+    for (int at = 0; at < chars; at++) {
+      text.append(alphabet.charAt(random.nextInt(alphabet.length())));
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,109 @@
+package dev.evenkeel.frontend.auth;
+
+import dev.evenkeel.platform.environment.ObjectStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// Stores a node's access keys in the archive, encrypted with the node's master key. The master key
+/// itself is never archived. All methods block.
+///
+/// ```
+/// keys/<16 digits of the master key's SHA-256> = nonce (12) ‖ AES-256-GCM (KeyRing)
+/// ```
+public final class ArchivedKeys {
+  private static final System.Logger LOG = System.getLogger(ArchivedKeys.class.getName());
+  private static final int NAME_DIGITS = 16;
+
+  private final AccessKeys keys;
+  private final ObjectStore archive;
+
+  /// The keys last archived, and whether the last attempt failed. Accessed only by [#save].
+  private KeyRing saved = KeyRing.NONE;
+
+  private boolean hasFailed;
+
+  public ArchivedKeys(AccessKeys keys, ObjectStore archive) {
+    this.keys = keys;
+    this.archive = archive;
+  }
+
+  /// Archives the keys if they have changed. Call this periodically.
+  public void save() {
+    KeyRing ring = keys.ring();
+    if (ring.equals(saved)) {
+      return;
+    }
+    try {
+      byte[] master = keys.masterKey();
+      SecretBox.Sealed sealed =
+          box(master).seal(ring.merge(readArchived(master)).toString(), objectName(master));
+      archive.put(
+          objectName(master),
+          ByteBuffer.allocate(sealed.nonce().length + sealed.text().length)
+              .put(sealed.nonce())
+              .put(sealed.text())
+              .array());
+      saved = ring;
+      hasFailed = false;
+    } catch (IOException e) {
+      if (!hasFailed) {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "failed to archive access keys, will retry: " + e.getMessage());
+      }
+      hasFailed = true;
+    }
+  }
+
+  /// Imports the keys that another node archived.
+  ///
+  /// @param masterKey a copy of that node's `master.key`
+  /// @throws IOException with a message for the operator
+  public void restore(Path masterKey) throws IOException {
+    if (!Files.isReadable(masterKey) || Files.isDirectory(masterKey)) {
+      throw new IOException(masterKey + " is not a readable file");
+    }
+    byte[] master = KeyFiles.masterKey(masterKey);
+    byte @Nullable [] object = archive.get(objectName(master));
+    if (object == null) {
+      throw new IOException("the archive has no access keys encrypted with " + masterKey);
+    }
+    keys.merge(decrypt(object, master));
+  }
+
+  /// Reads the keys already archived, so that saving preserves them. This node may have started
+  /// with a copy of a lost node's master key.
+  private KeyRing readArchived(byte[] master) throws IOException {
+    byte @Nullable [] object = archive.get(objectName(master));
+    try {
+      return object == null ? KeyRing.NONE : KeyRing.parse(decrypt(object, master));
+    } catch (IOException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "replacing unreadable access keys in the archive: " + e.getMessage());
+      return KeyRing.NONE;
+    }
+  }
+
+  private static String decrypt(byte[] object, byte[] master) throws IOException {
+    if (object.length < SecretBox.SEALED_BYTES_MIN) {
+      throw new IOException("archive object " + objectName(master) + " is damaged");
+    }
+    byte[] nonce = Arrays.copyOf(object, SecretBox.NONCE_BYTES);
+    byte[] text = Arrays.copyOfRange(object, nonce.length, object.length);
+    return box(master).open(new SecretBox.Sealed(nonce, text), objectName(master));
+  }
+
+  private static SecretBox box(byte[] master) {
+    return new SecretBox(master, new SecureRandom());
+  }
+
+  private static String objectName(byte[] master) {
+    return "keys/" + Digests.forCurrentThread().sha256(master).substring(0, NAME_DIGITS);
+  }
+}

@@ -1,0 +1,189 @@
+package dev.evenkeel.frontend.auth;
+
+import dev.evenkeel.platform.text.DecodedText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// File storage for [AccessKeys]. Every method may block on disk I/O.
+final class KeyFiles {
+  private static final Set<OpenOption> CREATE_NEW =
+      Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+
+  /// Upper bound on the size of a master key file in any text encoding.
+  private static final int MASTER_BYTES_MAX = 1_024;
+
+  private final Path directory;
+  private final Path keys;
+  private final Path master;
+  private final SecureRandom random;
+
+  KeyFiles(Path directory, SecureRandom random) {
+    this.directory = directory;
+    this.keys = directory.resolve("access-keys.json");
+    this.master = directory.resolve("master.key");
+    this.random = random;
+  }
+
+  /// Returns a token that changes whenever the key file is replaced, or null if there is no file.
+  @Nullable Object version() throws IOException {
+    try {
+      BasicFileAttributes file = Files.readAttributes(keys, BasicFileAttributes.class);
+      return List.of(file.lastModifiedTime(), file.size(), String.valueOf(file.fileKey()));
+    } catch (NoSuchFileException e) {
+      return null;
+    }
+  }
+
+  /// Reads the key file. Returns an empty key ring if there is no file.
+  ///
+  /// @throws IOException with a message for the operator if a file is corrupt
+  KeyRing read() throws IOException {
+    byte[] content;
+    try {
+      content = Files.readAllBytes(keys);
+    } catch (NoSuchFileException e) {
+      return KeyRing.NONE;
+    }
+    if (!Files.exists(master)) {
+      throw new IOException(
+          master + " is missing; without it the secrets in " + keys + " cannot be read");
+    }
+    try {
+      return KeyFileFormat.parse(content, new SecretBox(masterKey(), random));
+    } catch (IOException e) {
+      throw new IOException(keys + " cannot be used: " + e.getMessage(), e);
+    }
+  }
+
+  /// Replaces the file atomically and durably.
+  void write(KeyRing all) throws IOException {
+    createMasterKey();
+    byte[] content = KeyFileFormat.format(all, new SecretBox(masterKey(), random));
+    Path temporary = directory.resolve("access-keys.json.new");
+    Files.deleteIfExists(temporary);
+    writeNew(temporary, content);
+    Files.move(
+        temporary, keys, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    sync(directory);
+  }
+
+  /// Runs `change` under a lock that excludes writers in other processes.
+  void exclusively(Change change) throws IOException {
+    createKeyDirectory();
+    Path lockFile = directory.resolve("access-keys.lock");
+    try (FileChannel channel =
+            FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock lock = channel.lock()) {
+      if (!lock.isValid()) {
+        throw new IOException("lost the lock on " + lockFile);
+      }
+      transferOwnership(lockFile);
+      change.run();
+    }
+  }
+
+  /// A modification of the key files.
+  interface Change {
+    void run() throws IOException;
+  }
+
+  private void createKeyDirectory() throws IOException {
+    Path parent = Objects.requireNonNull(directory.toAbsolutePath().getParent());
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(parent);
+      Files.createDirectory(directory, permissions("rwx------"));
+      transferOwnership(directory);
+    }
+    sync(parent);
+  }
+
+  private void createMasterKey() throws IOException {
+    byte[] key = new byte[SecretBox.KEY_BYTES];
+    random.nextBytes(key);
+    try {
+      writeNew(master, Base64.getEncoder().encode(key));
+      sync(directory);
+    } catch (FileAlreadyExistsException e) {
+      // Keep the existing master key.
+      return;
+    }
+  }
+
+  byte[] masterKey() throws IOException {
+    return masterKey(master);
+  }
+
+  static byte[] masterKey(Path master) throws IOException {
+    String text;
+    try (InputStream in = Files.newInputStream(master)) {
+      text = DecodedText.of(in.readNBytes(MASTER_BYTES_MAX)).text().strip();
+    }
+    byte[] key;
+    try {
+      key = Base64.getDecoder().decode(text);
+    } catch (IllegalArgumentException e) {
+      throw new IOException(master + " is not valid Base64", e);
+    }
+    if (key.length != SecretBox.KEY_BYTES) {
+      throw new IOException(master + " does not contain a " + SecretBox.KEY_BYTES + "-byte key");
+    }
+    return key;
+  }
+
+  /// Transfers a new file to the owner of the data directory. Root may add keys for a server that
+  /// runs as another user, and that user must be able to read them.
+  private void transferOwnership(Path created) throws IOException {
+    Path dataDirectory = Objects.requireNonNull(directory.toAbsolutePath().getParent());
+    UserPrincipal owner = Files.getOwner(dataDirectory);
+    if (!Files.getOwner(created).equals(owner)) {
+      try {
+        Files.setOwner(created, owner);
+      } catch (FileSystemException e) {
+        // Only root can change ownership. Any other user is the one who will read the file.
+        return;
+      }
+    }
+  }
+
+  private void writeNew(Path file, byte[] content) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, CREATE_NEW, permissions("rw-------"))) {
+      ByteBuffer bytes = ByteBuffer.wrap(content);
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+      channel.force(true);
+    }
+    transferOwnership(file);
+  }
+
+  private static void sync(Path directory) throws IOException {
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+
+  private static FileAttribute<?> permissions(String text) {
+    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
+  }
+}

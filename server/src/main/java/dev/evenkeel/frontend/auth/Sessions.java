@@ -1,0 +1,161 @@
+package dev.evenkeel.frontend.auth;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.platform.environment.Clock;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+
+/// Console sessions. The user enters an access key once, and the browser stores a cookie from which
+/// the secret cannot be recovered.
+///
+/// ```
+/// evenkeel-session=<access key id>.<expiry, epoch s>.<hex HMAC-SHA-256 of both under the secret>
+/// ```
+///
+/// Sessions are stateless, so any node that has the key can verify them. A session ends when it
+/// expires or its key is removed.
+public final class Sessions implements Authenticator {
+  private static final JsonFactory JSON = new JsonFactory();
+  private static final String COOKIE = "evenkeel-session=";
+  private static final Duration SESSION_DURATION = Duration.ofHours(12);
+  private static final String PURPOSE = "evenkeel console session\n";
+
+  private final Function<String, @Nullable AccessKey> keys;
+  private final BooleanSupplier signInRequired;
+  private final Clock clock;
+
+  /// @param keys returns the access key for an ID, or null
+  /// @param signInRequired whether sign-in is currently required
+  public Sessions(
+      Function<String, @Nullable AccessKey> keys, BooleanSupplier signInRequired, Clock clock) {
+    this.keys = keys;
+    this.signInRequired = signInRequired;
+    this.clock = clock;
+  }
+
+  /// Whether sign-in is required.
+  public boolean isSignInRequired() {
+    return signInRequired.getAsBoolean();
+  }
+
+  /// A newly created session.
+  ///
+  /// @param user the access key ID
+  /// @param cookie the value of the `Set-Cookie` header
+  public record NewSession(String user, String cookie) {}
+
+  /// Creates a session for the given access key ID and secret.
+  ///
+  /// @param body `{"id":"…","secret":"…"}`
+  /// @throws ApiException if the credentials are invalid
+  public NewSession signIn(RequestHead head, byte[] body) {
+    requireSameOrigin(head);
+    Credentials sent = Credentials.read(body);
+    AccessKey key = keys.apply(sent.id());
+    if (key == null || !constantTimeEquals(key.secret(), sent.secret())) {
+      throw AuthErrors.unknownKey();
+    }
+    long expiry = clock.wallMillis() / 1_000 + SESSION_DURATION.toSeconds();
+    return new NewSession(key.id(), cookie(key.id() + "." + expiry + "." + mac(key, expiry)));
+  }
+
+  /// Returns the `Set-Cookie` value that ends a browser's session.
+  public static String signOut() {
+    return cookie("") + "; Max-Age=0";
+  }
+
+  /// Builds a cookie that scripts cannot read and that is sent only with the console's own
+  /// requests.
+  private static String cookie(String value) {
+    return COOKIE + value + "; Path=/console; HttpOnly; SameSite=Strict";
+  }
+
+  /// Returns the ID of the signed-in access key, or null if the request has no valid session.
+  public @Nullable String user(RequestHead head) {
+    for (String header : head.headers("Cookie")) {
+      for (String cookie : header.split("; ?", -1)) {
+        if (cookie.startsWith(COOKIE)) {
+          return verifiedKeyId(cookie.substring(COOKIE.length()));
+        }
+      }
+    }
+    return null;
+  }
+
+  private @Nullable String verifiedKeyId(String value) {
+    String[] parts = value.split("\\.", -1);
+    if (parts.length != 3 || !parts[1].matches("\\d{1,12}")) {
+      return null;
+    }
+    AccessKey key = keys.apply(parts[0]);
+    long expiry = Long.parseLong(parts[1]);
+    boolean valid =
+        key != null
+            && expiry > clock.wallMillis() / 1_000
+            && constantTimeEquals(mac(key, expiry), parts[2]);
+    return valid ? parts[0] : null;
+  }
+
+  private static String mac(AccessKey key, long expiry) {
+    byte[] secret = key.secret().getBytes(StandardCharsets.UTF_8);
+    byte[] mac =
+        Digests.forCurrentThread().hmac(Digests.key(secret), PURPOSE + key.id() + "\n" + expiry);
+    return HexFormat.of().formatHex(mac);
+  }
+
+  /// Compares two strings in constant time.
+  private static boolean constantTimeEquals(String expected, String sent) {
+    return MessageDigest.isEqual(
+        expected.getBytes(StandardCharsets.UTF_8), sent.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /// Accepts same-origin requests, provided that the user is signed in if sign-in is required.
+  @Override
+  public void authenticate(RequestHead head, byte[] body) {
+    requireSameOrigin(head);
+    if (isSignInRequired() && user(head) == null) {
+      throw AuthErrors.missingToken();
+    }
+  }
+
+  /// Guards against cross-site requests. A page served from another port of this machine can even
+  /// make the browser send the cookie, but the `Origin` header identifies that page.
+  private static void requireSameOrigin(RequestHead head) {
+    String origin = head.header("Origin");
+    if (origin != null && !origin.replaceFirst("^https?://", "").equals(head.header("Host"))) {
+      throw ApiException.of(
+          ApiException.Kind.ACCESS_DENIED, "The console does not accept cross-origin requests.");
+    }
+  }
+
+  private record Credentials(String id, String secret) {
+    /// Parses the credentials. Missing members become empty strings, which match no key.
+    static Credentials read(byte[] body) {
+      String id = "";
+      String secret = "";
+      try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), body)) {
+        json.nextToken();
+        while (json.nextToken() == JsonToken.PROPERTY_NAME) {
+          String name = json.currentName();
+          boolean isString = json.nextToken() == JsonToken.VALUE_STRING;
+          id = isString && name.equals("id") ? json.getString() : id;
+          secret = isString && name.equals("secret") ? json.getString() : secret;
+          json.skipChildren();
+        }
+      } catch (JacksonException e) {
+        throw ApiException.validation("The access key must be sent as JSON");
+      }
+      return new Credentials(id, secret);
+    }
+  }
+}

@@ -1,0 +1,22 @@
+/// The data browser: the static files of a web page that uses the DynamoDB API like any other
+/// client.
+///
+/// ```
+/// browser ──▶ GET /console/…      ConsoleFiles: HTML, CSS and modules, served unmodified
+///         ──▶ POST /console/api   an operation, like `POST /` but authenticated by a session
+///         ──▶ /console/session    the current user, sign-in and sign-out (Sessions)
+/// ```
+///
+/// - The page consists of plain JavaScript modules, with no build step and no external resources.
+///   The only library is `vendor/preact.js` (Preact with htm). `console/README.md` in the
+///   repository explains how that file was produced and how the page is tested.
+/// - User data is always rendered as text. The content security policy,
+///   [ConsoleFiles#CONTENT_SECURITY_POLICY], ensures that only the page's own scripts run, whatever
+///   an item contains.
+/// - The browser stores only a session cookie, which scripts cannot read.
+///
+/// HTTP handling and sessions are in other packages. Nothing here knows about tables.
+@NullMarked
+package dev.evenkeel.frontend.console;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,107 @@
+package dev.evenkeel.frontend.http;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.auth.Sessions;
+import dev.evenkeel.frontend.console.ConsoleFiles;
+import io.netty.handler.codec.http.HttpMethod;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+
+/// Serves the console's static files and sign-in session. Its API operations are routed like all
+/// others.
+final class ConsolePages {
+  /// The path to which the console sends operations, instead of `/`.
+  static final String API = "/console/api";
+
+  /// The prefix of all console paths.
+  static final String HOME = "/console";
+
+  private static final String SESSION = "/console/session";
+  private static final int OK = 200;
+  private static final int MOVED = 302;
+  private static final int FORBIDDEN = 403;
+  private static final int NOT_FOUND = 404;
+
+  /// Browsers must revalidate on every load, because the files change with each release.
+  private static final String FILE_HEADERS =
+      "Cache-Control: no-cache\r\nX-Content-Type-Options: nosniff\r\nReferrer-Policy: no-referrer"
+          + "\r\nContent-Security-Policy: "
+          + ConsoleFiles.CONTENT_SECURITY_POLICY;
+
+  private final String region;
+  private final Supplier<Sessions> sessions;
+
+  /// Extra attributes appended to every cookie.
+  private final String cookieAttributes;
+
+  private final ConsoleFiles files = new ConsoleFiles();
+
+  /// @param isEncrypted whether clients use TLS, in which case cookies are marked `Secure`
+  ConsolePages(String region, Supplier<Sessions> sessions, boolean isEncrypted) {
+    this.region = region;
+    this.sessions = sessions;
+    this.cookieAttributes = isEncrypted ? "; Secure" : "";
+  }
+
+  /// Serves a console request. Returns false if the path does not belong to the console.
+  boolean serve(Exchange exchange, HttpMethod method, ParsedHead head, byte[] body) {
+    String path = head.path();
+    boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
+    if (path.equals(SESSION)) {
+      session(exchange, method, head, body);
+    } else if (reads && path.equals(HOME)) {
+      exchange.setHeaders("Location: /console/");
+      exchange.respond(MOVED, MediaTypes.TEXT, new byte[0]);
+    } else if (reads && path.startsWith(HOME + "/")) {
+      file(exchange, path.substring(HOME.length() + 1));
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void file(Exchange exchange, String path) {
+    ConsoleFiles.File file = files.find(path);
+    if (file == null) {
+      exchange.respond(NOT_FOUND, MediaTypes.TEXT, utf8("File not found.\n"));
+      return;
+    }
+    exchange.setHeaders(FILE_HEADERS);
+    exchange.respond(OK, utf8(file.type()), file.content());
+  }
+
+  private void session(Exchange exchange, HttpMethod method, ParsedHead head, byte[] body) {
+    String user = sessions.get().user(head);
+    String headers = "Cache-Control: no-store";
+    if (method.equals(HttpMethod.POST)) {
+      try {
+        Sessions.NewSession session = sessions.get().signIn(head, body);
+        user = session.user();
+        headers += "\r\nSet-Cookie: " + session.cookie() + cookieAttributes;
+      } catch (ApiException error) {
+        exchange.respond(FORBIDDEN, MediaTypes.TEXT, utf8(error.getMessage() + "\n"));
+        return;
+      }
+    } else if (method.equals(HttpMethod.DELETE)) {
+      user = null;
+      headers += "\r\nSet-Cookie: " + Sessions.signOut() + cookieAttributes;
+    }
+    exchange.setHeaders(headers);
+    exchange.respond(OK, MediaTypes.JSON, utf8(state(user == null ? "" : user)));
+  }
+
+  /// Formats the session state as JSON. Region names and key IDs never need escaping.
+  private String state(String user) {
+    return "{\"region\":\""
+        + region
+        + "\",\"keys\":"
+        + sessions.get().isSignInRequired()
+        + ",\"user\":\""
+        + user
+        + "\"}\n";
+  }
+
+  private static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+}

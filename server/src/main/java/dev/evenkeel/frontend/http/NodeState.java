@@ -1,0 +1,34 @@
+package dev.evenkeel.frontend.http;
+
+import dev.evenkeel.data.model.ApiException;
+import java.util.function.Consumer;
+
+/// The node's health and status, as served by the endpoint. Unless documented otherwise, methods
+/// are called on an event loop and must not block.
+@FunctionalInterface
+public interface NodeState {
+  /// Serves `GET /health`. Called off the event loop; blocks until the first check has finished.
+  Health health();
+
+  /// Serves `GET /health/ready` by checking whether writes through this process can succeed.
+  ///
+  /// @param done called once, on any thread
+  default void checkReadiness(Consumer<Health> done) {
+    done.accept(health());
+  }
+
+  /// Returns the JSON object for `GET /status`. Called off the event loop; blocks for a fresh
+  /// check.
+  default String status() {
+    return "{}";
+  }
+
+  /// Serves `POST /ttl/sweep` by deleting a table's expired items. Called off the event loop;
+  /// blocks.
+  ///
+  /// @return the number of items deleted
+  /// @throws ApiException if the sweep is not possible; its message is returned to the client
+  default long sweep(String table) {
+    throw ApiException.resourceNotFound();
+  }
+}

@@ -1,0 +1,179 @@
+package dev.evenkeel.frontend.http;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.admin.AdminOperations;
+import dev.evenkeel.frontend.auth.Authenticator;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.util.AsciiString;
+import java.nio.charset.StandardCharsets;
+
+/// Routes a complete request to its handler.
+final class Routes {
+  private static final System.Logger LOG = System.getLogger(Routes.class.getName());
+  private static final AsciiString TARGET = AsciiString.cached("x-amz-target");
+  private static final byte[] UNKNOWN =
+      "<UnknownOperationException/>\n".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] FORBIDDEN_ORIGIN =
+      ("{\"__type\":\"com.amazon.coral.service#AccessDeniedException\",\"message\":\"This server has"
+              + " no access keys and rejects requests from this Origin. Allow it with --cors-origin.\"}\n")
+          .getBytes(StandardCharsets.US_ASCII);
+  private static final int FORBIDDEN = 403;
+  private static final int NOT_FOUND = 404;
+
+  /// Bodies of at least this size are parsed off the event loop. Parsing them takes milliseconds,
+  /// which would delay all other clients of the loop.
+  private static final int OFFLOAD_BYTES_MIN = 512 << 10;
+
+  /// The operation label in metrics for requests with an unknown target.
+  private static final String UNKNOWN_OPERATION = "Unknown";
+
+  private final EventLoopState loop;
+  private final StatusPages pages;
+
+  Routes(EventLoopState loop) {
+    this.loop = loop;
+    this.pages = loop.service().pages();
+  }
+
+  /// @param body the body as received, before decompression
+  void serve(Exchange exchange, HttpRequest request, byte[] body) {
+    HttpMethod method = request.method();
+    ParsedHead head = new ParsedHead(request);
+    Backend backend = loop.service().backend();
+    if (isFromForbiddenOrigin(request.headers(), backend)) {
+      exchange.denyCors();
+      exchange.respond(FORBIDDEN, MediaTypes.JSON, FORBIDDEN_ORIGIN);
+    } else if (Starting.is(backend)) {
+      if (!isRead(method) || !pages.serveHealth(exchange, head.path())) {
+        Starting.reject(exchange, method, head.path(), backend);
+      }
+    } else if (method.equals(HttpMethod.POST)
+        && isApiPath(head.path())
+        && isOperation(request, body)) {
+      operation(exchange, request.headers(), head, body, backend.authenticator());
+    } else if (method.equals(HttpMethod.POST) && head.path().equals(ConsolePages.API)) {
+      operation(exchange, request.headers(), head, body, backend.sessions());
+    } else if (method.equals(HttpMethod.OPTIONS)) {
+      exchange.allowPreflight(preflight(request.headers()));
+    } else if (!servePage(exchange, method, head, body)) {
+      exchange.respond(NOT_FOUND, MediaTypes.XML, UNKNOWN);
+    }
+  }
+
+  /// With access keys, a page needs a signature or a session, so every origin is allowed.
+  private boolean isFromForbiddenOrigin(HttpHeaders headers, Backend backend) {
+    return headers.contains(HttpHeaderNames.ORIGIN)
+        && !backend.sessions().isSignInRequired()
+        && !loop.service().options().origins().allow(headers.getAll(HttpHeaderNames.ORIGIN));
+  }
+
+  private boolean servePage(Exchange exchange, HttpMethod method, ParsedHead head, byte[] body) {
+    if (head.path().startsWith(ConsolePages.HOME)) {
+      return loop.service().console().serve(exchange, method, head, body);
+    }
+    return isRead(method)
+        ? pages.serve(exchange, head.path())
+        : method.equals(HttpMethod.POST) && pages.serveAction(exchange, head.path(), head.query());
+  }
+
+  private static boolean isRead(HttpMethod method) {
+    return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
+  }
+
+  private static boolean isApiPath(String path) {
+    return path.equals("/") || AdminOperations.PATHS.containsKey(path);
+  }
+
+  private static boolean isOperation(HttpRequest request, byte[] body) {
+    return body.length == 0
+        || MediaTypes.isOperation(request.headers().get(HttpHeaderNames.CONTENT_TYPE));
+  }
+
+  private void operation(
+      Exchange exchange,
+      HttpHeaders headers,
+      ParsedHead head,
+      byte[] body,
+      Authenticator authenticator) {
+    String target = AdminOperations.PATHS.getOrDefault(head.path(), headers.get(TARGET));
+    String operation = target == null ? "" : dispatcher().operation(target);
+    boolean known = !operation.isEmpty();
+    exchange.start(loop.meter(known ? operation : UNKNOWN_OPERATION), loop.nanos());
+    if (!known) {
+      fail(exchange, ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null));
+      return;
+    }
+    try {
+      authenticator.authenticate(head, body);
+    } catch (ApiException error) {
+      fail(exchange, error);
+      return;
+    }
+    String coding = headers.get(HttpHeaderNames.CONTENT_ENCODING);
+    if (coding == null) {
+      dispatch(exchange, operation, body);
+    } else {
+      inflate(exchange, operation, body, coding);
+    }
+  }
+
+  private void inflate(Exchange exchange, String operation, byte[] body, String coding) {
+    loop.service()
+        .decompressor()
+        .start(
+            body,
+            coding,
+            inflated -> loop.execute(() -> dispatchInflated(exchange, operation, inflated)),
+            error -> fail(exchange, error));
+  }
+
+  private void dispatchInflated(Exchange exchange, String operation, byte[] body) {
+    if (exchange.holdBody(body.length)) {
+      dispatch(exchange, operation, body);
+    } else {
+      fail(exchange, RequestDecompressor.busy());
+    }
+  }
+
+  private void dispatch(Exchange exchange, String operation, byte[] body) {
+    if (body.length < OFFLOAD_BYTES_MIN) {
+      run(exchange, operation, body);
+    } else {
+      loop.service().offloadExecutor().execute(() -> run(exchange, operation, body));
+    }
+  }
+
+  private void run(Exchange exchange, String operation, byte[] body) {
+    try {
+      dispatcher().dispatch(operation, body, exchange);
+    } catch (ApiException error) {
+      fail(exchange, error);
+    } catch (RuntimeException | Error bug) {
+      LOG.log(System.Logger.Level.ERROR, operation + " failed", bug);
+      if (!exchange.hasResponse()) {
+        fail(exchange, ApiException.internal("Internal server error"));
+      }
+      if (bug instanceof Error error) {
+        throw error;
+      }
+    }
+  }
+
+  private void fail(Exchange exchange, ApiException error) {
+    exchange.accept(dispatcher().error(error));
+  }
+
+  private Dispatcher dispatcher() {
+    return loop.service().backend().dispatcher();
+  }
+
+  private static Exchange.Preflight preflight(HttpHeaders headers) {
+    return new Exchange.Preflight(
+        headers.get(HttpHeaderNames.ACCESS_CONTROL_REQUEST_HEADERS),
+        headers.get(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD));
+  }
+}

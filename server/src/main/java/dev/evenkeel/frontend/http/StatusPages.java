@@ -1,0 +1,149 @@
+package dev.evenkeel.frontend.http;
+
+import dev.evenkeel.data.model.ApiException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/// Serves the health, status and metrics pages for load balancers, monitoring and operators.
+final class StatusPages {
+  private static final System.Logger LOG = System.getLogger(StatusPages.class.getName());
+  private static final int OK = 200;
+  private static final int FAILED = 500;
+  private static final int UNAVAILABLE = 503;
+  private static final String TABLE = "table=";
+
+  private final Supplier<Backend> backend;
+  private final Executor offloadExecutor;
+  private final byte[] healthLine;
+
+  /// Metrics requests waiting for the next rendering.
+  private final Queue<Exchange> waiting = new ConcurrentLinkedQueue<>();
+
+  private final AtomicBoolean rendering = new AtomicBoolean();
+
+  StatusPages(String region, Supplier<Backend> backend, Executor offloadExecutor) {
+    this.backend = backend;
+    this.offloadExecutor = offloadExecutor;
+    this.healthLine = utf8("healthy: dynamodb." + region + ".amazonaws.com ");
+  }
+
+  /// Serves a read-only page. Returns false if the path is unknown.
+  boolean serve(Exchange exchange, String path) {
+    switch (path) {
+      case "/" -> exchange.respond(OK, MediaTypes.TEXT, healthLine);
+      case "/status" -> offloadExecutor.execute(() -> status(exchange));
+      case "/metrics" -> metrics(exchange);
+      default -> {
+        return serveHealth(exchange, path);
+      }
+    }
+    return true;
+  }
+
+  /// Serves the health pages, which are also available during startup. Returns false for other
+  /// paths.
+  boolean serveHealth(Exchange exchange, String path) {
+    NodeState state = backend.get().state();
+    switch (path) {
+      case "/health" ->
+          offloadExecutor.execute(() -> health(exchange, state.health(), "ready", "starting"));
+      case "/health/live" -> health(exchange, Health.READY, "live", "");
+      case "/health/ready" ->
+          state.checkReadiness(result -> health(exchange, result, "ready", "not ready"));
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Serves a page that performs an action. Returns false if the path is unknown.
+  boolean serveAction(Exchange exchange, String path, String query) {
+    if (!path.equals("/ttl/sweep")) {
+      return false;
+    }
+    offloadExecutor.execute(
+        () -> sweep(exchange, query.startsWith(TABLE) ? query.substring(TABLE.length()) : ""));
+    return true;
+  }
+
+  /// Runs a TTL sweep. The table name is not URL-decoded, because valid names never need escaping.
+  private void sweep(Exchange exchange, String table) {
+    try {
+      StringBuilder json = new StringBuilder("{\"table\":");
+      long deleted = backend.get().state().sweep(table);
+      appendString(json, table);
+      json.append(",\"deleted\":").append(deleted).append("}\n");
+      exchange.respond(OK, MediaTypes.JSON, utf8(json.toString()));
+    } catch (ApiException error) {
+      exchange.respond(error.kind().status(), MediaTypes.TEXT, utf8(error.getMessage() + "\n"));
+    } catch (RuntimeException bug) {
+      LOG.log(System.Logger.Level.ERROR, "TTL sweep failed", bug);
+      exchange.respond(FAILED, MediaTypes.TEXT, utf8("Internal server error\n"));
+    }
+  }
+
+  private void status(Exchange exchange) {
+    exchange.respond(OK, MediaTypes.JSON, utf8(backend.get().state().status() + "\n"));
+  }
+
+  private static void health(Exchange exchange, Health health, String passed, String failed) {
+    StringBuilder json = new StringBuilder("{\"status\":");
+    appendString(json, health.ready() ? passed : failed);
+    health
+        .details()
+        .forEach((name, value) -> {
+          json.append(',');
+          appendString(json, name);
+          json.append(':');
+          appendString(json, value);
+        });
+    byte[] body = utf8(json.append("}\n").toString());
+    exchange.respond(health.ready() ? OK : UNAVAILABLE, MediaTypes.JSON, body);
+  }
+
+  /// Queues a metrics request. Rendering takes milliseconds, so it runs off the event loop. Because
+  /// the page is unauthenticated, only one rendering runs at a time and all waiting requests share
+  /// it.
+  private void metrics(Exchange exchange) {
+    waiting.add(exchange);
+    if (rendering.compareAndSet(false, true)) {
+      offloadExecutor.execute(this::render);
+    }
+  }
+
+  private void render() {
+    do {
+      List<Exchange> served = new ArrayList<>();
+      for (Exchange next = waiting.poll(); next != null; next = waiting.poll()) {
+        served.add(next);
+      }
+      byte[] body = utf8(backend.get().telemetry().scrape());
+      served.forEach(exchange -> exchange.respond(OK, MediaTypes.PROMETHEUS, body));
+      rendering.set(false);
+    } while (!waiting.isEmpty() && rendering.compareAndSet(false, true));
+  }
+
+  private static void appendString(StringBuilder json, String text) {
+    json.append('"');
+    for (int at = 0; at < text.length(); at++) {
+      char character = text.charAt(at);
+      if (character == '"' || character == '\\') {
+        json.append('\\').append(character);
+      } else {
+        json.append(character < ' ' ? ' ' : character);
+      }
+    }
+    json.append('"');
+  }
+
+  private static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+}

@@ -1,8 +1,0 @@
-package dev.evenkeel.message;
-
-/// A summary of the partition map entries whose keys share a prefix.
-///
-/// @param prefix the common key prefix
-/// @param hash the sum of the entries' hashes
-@SuppressWarnings("ArrayRecordComponent")
-public record MapPart(byte[] prefix, int size, long hash) {}

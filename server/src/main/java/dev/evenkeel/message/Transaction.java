@@ -1,6 +1,0 @@
-package dev.evenkeel.message;
-
-/// Identifies a transaction to the participating partitions.
-///
-/// @param ledgerKey the key of the ledger record that holds the transaction's outcome
-public record Transaction(TransactionId id, String ledgerKey) {}

@@ -1,0 +1,207 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.cluster.message.ArchiveReport;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.config.ArchiveLimits;
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.control.autoadmin.Autoadmin;
+import dev.evenkeel.control.autoadmin.table.RegionPartitionAdmin;
+import dev.evenkeel.control.fleet.RegionRestorer;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.backup.BackupOperations;
+import dev.evenkeel.node.directory.ScratchDirectory;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.FileObjectStore;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.platform.runtime.S3Bucket;
+import dev.evenkeel.platform.runtime.S3ObjectStore;
+import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.ArchiveBacklog;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.service.archive.ArchiveCleaner;
+import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.service.archive.ArchivedRegions;
+import dev.evenkeel.service.archive.LogArchiver;
+import dev.evenkeel.service.archive.RecoveryWindowCache;
+import dev.evenkeel.service.archive.RegionArchive;
+import dev.evenkeel.service.archive.RestoreVerifier;
+import dev.evenkeel.service.archive.ScratchStore;
+import dev.evenkeel.service.backup.BackupWriter;
+import dev.evenkeel.service.backup.Preloader;
+import dev.evenkeel.service.backup.RestoreCoordinator;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Configures the archive and starts its background tasks in this process.
+final class ArchiveWiring {
+  /// By default, an archive in the data directory may use the disk's size divided by this number.
+  private static final int DISK_DIVISOR = 5;
+
+  private final Environment environment;
+  private final RegionView region;
+  private final Options options;
+  private final RegionArchive archive;
+  private final Partitioning ledger;
+  private final RecoveryWindowCache windows;
+
+  /// Creates the wiring for one region.
+  ///
+  /// @param id the region's ID
+  /// @param ledger the partitioning of the transaction ledger
+  ArchiveWiring(
+      Environment environment, RegionView region, Options options, String id, Partitioning ledger) {
+    this.environment = environment;
+    this.region = region;
+    this.options = options;
+    this.archive = new RegionArchive(options.objects, id);
+    this.ledger = ledger;
+    this.windows = new RecoveryWindowCache(environment.tasks(), archive, options.log, ledger);
+  }
+
+  /// Returns the storage options that the given settings imply.
+  static StorageOptions storage(Settings settings) {
+    StorageOptions options = StorageOptions.DEFAULT.withCopiedPerSecond(settings.copiedPerSecond());
+    return settings.archive() instanceof ArchiveLocation.None
+        ? options
+        : options.withArchiveBacklog(backlog(settings.archiveLimits()));
+  }
+
+  private static ArchiveBacklog backlog(ArchiveLimits limits) {
+    long segments = limits.backlogBytesMax() / LogOptions.DEFAULT.segmentBytes();
+    return new ArchiveBacklog(
+        Math.toIntExact(Math.min(segments, Integer.MAX_VALUE)), limits.rejectsWrites());
+  }
+
+  /// Opens the configured object store, or returns null if there is no archive.
+  ///
+  /// @param lifecycle takes ownership of the store if it needs closing
+  static @Nullable ObjectStore open(Settings settings, Lifecycle lifecycle) {
+    return switch (settings.archive()) {
+      case ArchiveLocation.None() -> null;
+      case ArchiveLocation.Memory() -> new MemoryObjectStore();
+      case ArchiveLocation.Directory(var path) -> new FileObjectStore(path, bytesMax(settings));
+      case ArchiveLocation.Bucket(var name, var prefix, var endpoint) ->
+          lifecycle.add(new S3ObjectStore(new S3Bucket(name, prefix, endpoint)));
+    };
+  }
+
+  /// Returns the size limit of a directory-based archive, or 0 for no limit.
+  private static long bytesMax(Settings settings) {
+    long configured = settings.archiveLimits().bytesMax();
+    if (configured > 0 || settings.isArchiveConfigured()) {
+      return configured;
+    }
+    return settings.dataDirectory().toAbsolutePath().toFile().getTotalSpace() / DISK_DIVISOR;
+  }
+
+  /// Returns the archive options. An archive in the data directory cannot survive the loss of that
+  /// disk, so by default it covers only tables with point-in-time recovery.
+  static Options options(Settings settings, ObjectStore objects) throws IOException {
+    ArchiveOptions log =
+        settings.isArchiveConfigured()
+            ? ArchiveOptions.DEFAULT
+            : ArchiveOptions.DEFAULT.recoverableTablesOnly();
+    return new Options(
+        objects,
+        log.withVerifyInterval(settings.archiveLimits().verifyInterval()),
+        settings.inMemory()
+            ? ScratchStore::inMemory
+            : new ScratchDirectory(settings.dataDirectory().toAbsolutePath()));
+  }
+
+  /// The archive's object store and settings.
+  ///
+  /// @param stores opens scratch stores for rebuilding tables
+  record Options(ObjectStore objects, ArchiveOptions log, ScratchStore.Opener stores) {}
+
+  /// See [RecoveryWindowCache#awaitEnd].
+  boolean awaitEnd(Table table, long neededMicros) {
+    return windows.awaitEnd(table, neededMicros);
+  }
+
+  /// Returns the view of the archive that backup operations need.
+  BackupOperations.Archive forBackups(Autoadmin autoadmin) {
+    return new BackupOperations.Archive(
+        autoadmin.backups(), archive.region(), ledger, region.peers().time(), windows::of);
+  }
+
+  RegionRestorer restorer(Autoadmin autoadmin, Arns arns) {
+    return new RegionRestorer(
+        environment,
+        region.catalogue(),
+        autoadmin,
+        new ArchivedRegions(options.objects, options.stores),
+        arns,
+        archive.region());
+  }
+
+  /// The running archive tasks.
+  ///
+  /// @param tasks the tasks, which the caller must close
+  /// @param status reports the archive's state; thread-safe and non-blocking
+  record Running(List<AutoCloseable> tasks, Supplier<ArchiveReport> status) {}
+
+  /// Starts the archive tasks. Called only in processes that store replicas.
+  Running start(Telemetry telemetry, Autoadmin autoadmin, RequestRouter router) {
+    ArchiveContext context =
+        new ArchiveContext(
+            environment,
+            telemetry,
+            NodeIdentity.node(region.localNodes().getFirst().self()),
+            region.localNodes(),
+            region.catalogue(),
+            autoadmin.backups(),
+            ledger,
+            archive,
+            options.log,
+            options.stores,
+            region::isSystemLeader);
+    LogArchiver archiver = new LogArchiver(context);
+    archiver.start();
+    BackupWriter writer = new BackupWriter(context);
+    writer.start();
+    Preloader preloader = new Preloader(context);
+    preloader.start();
+    RestoreCoordinator restores =
+        new RestoreCoordinator(context, router, new GroupFactory(autoadmin.partitions()));
+    restores.start();
+    ArchiveCleaner cleaner = new ArchiveCleaner(context);
+    cleaner.start();
+    RestoreVerifier verifier = new RestoreVerifier(context);
+    verifier.start();
+    return new Running(
+        List.of(archiver, writer, preloader, restores, cleaner, verifier),
+        () -> status(archiver, verifier.lastResult()));
+  }
+
+  private static ArchiveReport status(LogArchiver archiver, RestoreVerifier.Result last) {
+    return new ArchiveReport(
+        Math.round(archiver.lagSeconds()), last.millis(), last.partitions(), last.problem());
+  }
+
+  private record GroupFactory(RegionPartitionAdmin partitions)
+      implements RestoreCoordinator.Groups {
+    @Override
+    public @Nullable Supplier<NodeMessage.Preloaded> preload(Partitioning table)
+        throws IOException {
+      return partitions.preload(table);
+    }
+
+    @Override
+    public void open(Partitioning table) throws IOException, InterruptedException {
+      partitions.create(table);
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package dev.evenkeel.node.directory;
+
+import dev.evenkeel.cluster.message.Roster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/// Persists the latest known list of the region's nodes in the data directory. This lets a node
+/// find its peers even if all the nodes it was configured with are gone.
+///
+/// The file is only a hint for discovery, so it is not synced.
+public record RosterFile(Path directory) {
+  private static final System.Logger LOGGER = System.getLogger(RosterFile.class.getName());
+  private static final String NAME = "nodes";
+
+  /// Returns the stored list, or [Roster#NONE] if the file is missing or damaged.
+  public Roster read() throws IOException {
+    try {
+      return Roster.parse(Files.readString(directory.resolve(NAME)));
+    } catch (NoSuchFileException _) {
+      return Roster.NONE;
+    } catch (IllegalArgumentException e) {
+      LOGGER.log(System.Logger.Level.WARNING, "ignoring the damaged file '" + NAME + "'");
+      return Roster.NONE;
+    }
+  }
+
+  public void write(Roster roster) {
+    Path next = directory.resolve(NAME + ".new");
+    try {
+      Files.writeString(next, roster.toString());
+      Files.move(next, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      LOGGER.log(System.Logger.Level.WARNING, "cannot save the node list: " + e.getMessage());
+    }
+  }
+}

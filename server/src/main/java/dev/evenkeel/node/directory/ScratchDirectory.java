@@ -1,0 +1,77 @@
+package dev.evenkeel.node.directory;
+
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.storage.RocksItemStore;
+import dev.evenkeel.engine.storage.RocksSettings;
+import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.service.archive.ScratchStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/// Opens temporary on-disk stores, each in a directory that is deleted when the store closes.
+/// Leftovers of a crashed process are deleted on the next start.
+public final class ScratchDirectory implements ScratchStore.Opener {
+  static final String NAME = "restoring";
+
+  /// Memory budget per store. It can be small because a store is only used for one long scan.
+  private static final long MEMORY_BYTES = 64L << 20;
+
+  /// Kept small because a scratch store fills faster than it flushes, so all its memtables are
+  /// full.
+  private static final long MEMTABLE_BYTES = 8L << 20;
+
+  private final Path root;
+  private final AtomicInteger opened = new AtomicInteger();
+
+  /// Deletes any leftover scratch stores.
+  ///
+  /// @param dataDirectory the process's data directory
+  public ScratchDirectory(Path dataDirectory) throws IOException {
+    this.root = dataDirectory.resolve(NAME);
+    delete(root);
+  }
+
+  @Override
+  public ScratchStore open() throws IOException {
+    Path directory = root.resolve(Integer.toString(opened.incrementAndGet()));
+    Files.createDirectories(directory);
+    StoreMemory memory = StoreMemory.of(MEMORY_BYTES);
+    RocksItemStore store =
+        RocksItemStore.open(
+            RocksSettings.of(directory).withMemtableBytes(MEMTABLE_BYTES), memory, _ -> {});
+    return new ScratchStore() {
+      @Override
+      public ItemStore store() {
+        return store;
+      }
+
+      @Override
+      public void close() {
+        store.retire();
+        store.close();
+        memory.close();
+        try {
+          delete(directory);
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    };
+  }
+
+  private static void delete(Path directory) throws IOException {
+    if (!Files.exists(directory)) {
+      return;
+    }
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+}

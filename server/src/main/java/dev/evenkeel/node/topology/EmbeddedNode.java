@@ -1,0 +1,129 @@
+package dev.evenkeel.node.topology;
+
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.engine.rpc.LocalExchange;
+import dev.evenkeel.engine.rpc.LocalMessenger;
+import dev.evenkeel.engine.rpc.RpcLimits;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.storage.MemoryItemStore;
+import dev.evenkeel.engine.storage.StoppedStoreException;
+import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.node.directory.Quarantine;
+import dev.evenkeel.node.directory.StoreDirectory;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.NodeFile;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// One storage node of a single-process region. Each time it is opened it gets a new environment,
+/// whose threads end when it is closed.
+public final class EmbeddedNode implements AutoCloseable {
+  /// The fraction of the heap that all in-memory nodes together may fill with data. Beyond it,
+  /// writes are rejected as if the disk were full. The remainder is left for requests and
+  /// uncollected garbage.
+  private static final double DATA_HEAP_FRACTION = 0.6;
+
+  private final Shared shared;
+  private final int number;
+  private final Quarantine quarantine;
+  private @Nullable RealEnvironment environment;
+
+  /// Dependencies shared by all nodes in the process.
+  ///
+  /// @param region the region name
+  /// @param memory the memory budget of the stores; null if the items are kept on the heap
+  /// @param fatal called with the first unexpected exception
+  public record Shared(
+      String region,
+      Zones zones,
+      StorageOptions storage,
+      @Nullable StoreMemory memory,
+      LocalExchange<NodeMessage> exchange,
+      Telemetry telemetry,
+      Consumer<Throwable> fatal) {}
+
+  /// The current item store of an in-memory node.
+  private @Nullable MemoryItemStore items;
+
+  public EmbeddedNode(Shared shared, int number, Quarantine quarantine) {
+    this.shared = shared;
+    this.number = number;
+    this.quarantine = quarantine;
+  }
+
+  Quarantine quarantine() {
+    return quarantine;
+  }
+
+  /// Opens the node at process start, when no other node of the region can be running.
+  ///
+  /// @param stopped called when the store stops accepting writes, on any thread and possibly more
+  ///   than once
+  public StorageNode open(Consumer<StoppedStoreException> stopped) throws IOException {
+    RealEnvironment current = newEnvironment();
+    return open(current, NodeFile.open(current, shared.region, number, true), stopped);
+  }
+
+  /// Reopens the node while its peers kept running, so leases that it granted earlier may still be
+  /// valid.
+  public StorageNode reopen(Consumer<StoppedStoreException> stopped) throws IOException {
+    RealEnvironment current = newEnvironment();
+    NodeFile file = NodeFile.open(current, shared.region, number, true).forReopen();
+    return open(current, file, stopped);
+  }
+
+  private RealEnvironment newEnvironment() throws IOException {
+    close();
+    RealEnvironment current =
+        shared.memory == null ? inMemory() : RealEnvironment.open(quarantine.path(), shared.fatal);
+    environment = current;
+    return current;
+  }
+
+  private RealEnvironment inMemory() {
+    MemoryItemStore store = MemoryItemStore.create();
+    items = store;
+    double heap = Runtime.getRuntime().maxMemory();
+    long capacity = (long) (DATA_HEAP_FRACTION * heap / shared.zones.zones().size());
+    return RealEnvironment.inMemory(capacity, store::heldBytes, shared.fatal);
+  }
+
+  private StorageNode open(
+      RealEnvironment current, NodeFile file, Consumer<StoppedStoreException> stopped)
+      throws IOException {
+    StoreMemory memory = shared.memory;
+    ItemStore store =
+        memory == null
+            ? Objects.requireNonNull(items, "the in-memory store is not initialized")
+            : StoreDirectory.open(file, quarantine, memory, stopped);
+    Telemetry telemetry = shared.telemetry.ofNode(number);
+    StorageNode node =
+        StorageNode.open(
+            new StorageNode.Setup(
+                current,
+                telemetry,
+                store,
+                new LocalMessenger<>(
+                    shared.exchange, current, telemetry, RpcLimits.DEFAULT, file.identity()),
+                file,
+                shared.zones,
+                memory == null ? LogOptions.DEFAULT.inMemory() : LogOptions.DEFAULT,
+                shared.storage));
+    return memory == null ? node : quarantine.watch(node);
+  }
+
+  /// Stops the threads of the current environment. The storage node must already be closed.
+  @Override
+  public void close() {
+    if (environment != null) {
+      environment.close();
+    }
+  }
+}

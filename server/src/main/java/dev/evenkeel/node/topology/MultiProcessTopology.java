@@ -1,0 +1,274 @@
+package dev.evenkeel.node.topology;
+
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.NodeMessageCodec;
+import dev.evenkeel.cluster.message.Roster;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.engine.rpc.Hello;
+import dev.evenkeel.engine.rpc.NetworkMessenger;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.engine.rpc.RpcLimits;
+import dev.evenkeel.engine.storage.CorruptStoreException;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.storage.MemoryItemStore;
+import dev.evenkeel.engine.storage.StoppedStoreException;
+import dev.evenkeel.engine.wal.CorruptLogException;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.node.directory.Quarantine;
+import dev.evenkeel.node.directory.RosterFile;
+import dev.evenkeel.node.directory.StoreDirectory;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.runtime.NetworkOptions;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.platform.task.LogThrottle;
+import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.NodeFile;
+import dev.evenkeel.replication.storagenode.Peers;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// One node of a multi-node cluster. A router-only node keeps no log or store on disk and gets a
+/// new identity on each start.
+///
+/// ```
+/// <data directory>/ nodes  keys/  node  log/  store/
+/// ```
+public final class MultiProcessTopology implements Topology {
+  private static final System.Logger LOGGER =
+      System.getLogger(MultiProcessTopology.class.getName());
+
+  /// Capacity of a router-only node's in-memory log, which holds no entries.
+  private static final long ROUTER_BYTES = 64L << 20;
+
+  private static final Duration KEY_RESEND_INTERVAL = Duration.ofSeconds(10);
+
+  private final Setup setup;
+  private final MemberSettings member;
+  private final StopHandlers stopHandlers;
+  private final Lifecycle lifecycle;
+  private final RosterFile rosterFile;
+  private final Zones zones;
+
+  /// This field and the next are set when the node opens.
+  private @Nullable PeerDiscovery discovery;
+
+  private @Nullable StorageNode storage;
+
+  /// The settings of the node.
+  ///
+  /// @param region the region name
+  /// @param directory this node's own data directory
+  public record Setup(
+      String region,
+      MemberSettings member,
+      Path directory,
+      Telemetry telemetry,
+      StorageOptions storage) {}
+
+  /// Creates the topology without opening the node.
+  ///
+  /// @param lifecycle takes ownership of the environment, which outlives the node
+  /// @throws IOException if the directory cannot be read
+  public MultiProcessTopology(Setup setup, StopHandlers stopHandlers, Lifecycle lifecycle)
+      throws IOException {
+    this.setup = setup;
+    this.member = setup.member;
+    this.stopHandlers = stopHandlers;
+    this.lifecycle = lifecycle;
+    this.rosterFile = new RosterFile(setup.directory);
+    this.zones = Zones.of(configuredRoster(), member.self().zone());
+    zones.learn(rosterFile.read());
+  }
+
+  private Roster configuredRoster() {
+    SortedMap<Integer, Roster.Location> places = new TreeMap<>();
+    member
+        .nodes()
+        .forEach((number, peer) ->
+            places.put(number, new Roster.Location(peer.zone(), peer.host(), peer.port())));
+    if (member.isRouterOnly()) {
+      // Leaving a router out of the node list ensures that no replica is placed on it.
+      places.remove(member.number());
+    }
+    return new Roster(0, places);
+  }
+
+  @Override
+  public Zones zones() {
+    return zones;
+  }
+
+  @Override
+  public Opened open() throws IOException {
+    if (member.isRouterOnly()) {
+      RealEnvironment environment =
+          lifecycle.add(RealEnvironment.inMemory(ROUTER_BYTES, network(), stopHandlers.fatal()));
+      LogOptions log = LogOptions.DEFAULT.inMemory();
+      return opened(environment, open(environment, _ -> MemoryItemStore.create(), log));
+    }
+    Quarantine quarantine =
+        new Quarantine(
+            setup.directory, zones.places().size() + member.joins().size(), stopHandlers.stop());
+    quarantine.quarantineIfMarked();
+    try {
+      RealEnvironment environment =
+          lifecycle.add(RealEnvironment.open(setup.directory, network(), stopHandlers.fatal()));
+      return opened(
+          environment, quarantine.watch(open(environment, stores(quarantine), LogOptions.DEFAULT)));
+    } catch (CorruptLogException | CorruptStoreException e) {
+      throw quarantine.markDamaged(e);
+    }
+  }
+
+  /// Opens a node's store.
+  @FunctionalInterface
+  private interface StoreOpener {
+    ItemStore open(NodeFile file) throws IOException;
+  }
+
+  private StoreOpener stores(Quarantine quarantine) {
+    return file ->
+        StoreDirectory.open(
+            file, quarantine, lifecycle.add(StoreDirectory.memory()), this::onStoreStopped);
+  }
+
+  private StorageNode open(RealEnvironment environment, StoreOpener stores, LogOptions log)
+      throws IOException {
+    NodeFile file = NodeFile.open(environment, setup.region, member.number(), false);
+    NetworkMessenger<NodeMessage> messenger = messenger(environment, file);
+    SelfFencing fencing =
+        new SelfFencing(environment.clock(), messenger::connected, stopHandlers.stop());
+    messenger.onRejection(fencing::onRejected);
+    LogThrottle logThrottle = new LogThrottle();
+    messenger.onUnidentifiedFailure(failure -> {
+      if (logThrottle.isNew(failure.message(), environment.clock().monotonicNanos())) {
+        LOGGER.log(
+            System.Logger.Level.WARNING,
+            "a connection between nodes failed, " + failure.kind() + ": " + failure.message());
+      }
+    });
+    discovery =
+        lifecycle.add(
+            new PeerDiscovery(
+                member, zones, rosterFile, environment, messenger, stopHandlers.stop()));
+    return StorageNode.open(
+        new StorageNode.Setup(
+            environment,
+            setup.telemetry.ofNode(member.number()),
+            stores.open(file),
+            messenger,
+            file,
+            zones,
+            log,
+            setup.storage.withRoles(member.hasMemdsRole(), member.hasAdmissionRole())));
+  }
+
+  private Opened opened(RealEnvironment environment, StorageNode node) throws IOException {
+    storage = node;
+    if (!member.joins().isEmpty()) {
+      node.disableBootstrap();
+    }
+    Objects.requireNonNull(discovery).start();
+    return new Opened(environment, List.of(node));
+  }
+
+  /// Stops the process after its store has stopped. The node must not continue without its writes,
+  /// and its peers have the data.
+  private void onStoreStopped(StoppedStoreException reason) {
+    stopHandlers
+        .stop()
+        .accept(
+            reason.getMessage() + (reason.mayReopen() ? "; restart the node" : "; check the disk"));
+  }
+
+  @Override
+  public void ready() {
+    Objects.requireNonNull(discovery).ready();
+  }
+
+  /// Starts exchanging access keys with peers. A joining node has none yet and receives them
+  /// immediately.
+  @Override
+  public void shareKeys(AccessKeys keys, Tasks tasks) throws IOException {
+    Peers peers = Objects.requireNonNull(storage).peers();
+    peers.exchangeKeys(keys::merge);
+    lifecycle
+        .add(
+            new Routine(
+                tasks, "access-keys-of-the-region", KEY_RESEND_INTERVAL, () -> resendKeys(peers)))
+        .start();
+  }
+
+  private static void resendKeys(Peers peers) {
+    try {
+      peers.resendKeys();
+    } catch (IOException e) {
+      LOGGER.log(
+          System.Logger.Level.WARNING, "cannot send access keys to peers: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public void keysChanged() throws IOException {
+    Objects.requireNonNull(storage).peers().broadcastKeys();
+  }
+
+  private NetworkMessenger<NodeMessage> messenger(RealEnvironment environment, NodeFile file) {
+    long process = environment.entropy().stream("process").nextLong();
+    return new NetworkMessenger<>(
+        environment,
+        setup.telemetry.ofNode(member.number()),
+        new NodeMessageCodec(),
+        RpcLimits.DEFAULT,
+        Hello.of(setup.region, file.identity(), file.startCount(), process));
+  }
+
+  private NetworkOptions network() {
+    InetSocketAddress bind = member.bindAddress();
+    if (member.tls() == null
+        && bind != null
+        && !bind.isUnresolved()
+        && !bind.getAddress().isLoopbackAddress()) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "the node port "
+              + bind.getHostString()
+              + ":"
+              + bind.getPort()
+              + " is reachable beyond loopback without TLS: anyone who can connect to it can read and"
+              + " change all data and access keys; set --node-cert, --node-key and --node-ca");
+    }
+    return new NetworkOptions(
+        member.number(), bind, this::socketAddress, tls(), NetworkOptions.QUEUE_BYTES_MAX);
+  }
+
+  private NetworkOptions.@Nullable TlsFiles tls() {
+    MemberSettings.Tls tls = member.tls();
+    return tls == null
+        ? null
+        : new NetworkOptions.TlsFiles(tls.certificate(), tls.key(), tls.authority());
+  }
+
+  /// Returns a node's address unresolved. The network resolves it on each attempt, so that nodes
+  /// can change IP address.
+  private @Nullable InetSocketAddress socketAddress(int number) {
+    if (number >= NodeIdentity.NODES_MAX) {
+      return member.joins().get(number - NodeIdentity.NODES_MAX);
+    }
+    Roster.@Nullable Location place = zones.place(number);
+    return place == null ? null : InetSocketAddress.createUnresolved(place.host(), place.port());
+  }
+}

@@ -1,0 +1,184 @@
+package dev.evenkeel.node.topology;
+
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.Roster;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.engine.rpc.NetworkMessenger;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.node.directory.RosterFile;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.Routine;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Discovers the region's other nodes and keeps a connection to each. Stops this node if the
+/// region's node list rejects it.
+final class PeerDiscovery implements AutoCloseable {
+  private static final System.Logger LOGGER = System.getLogger(PeerDiscovery.class.getName());
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
+
+  /// Delay between attempts to contact a node of the region.
+  private static final Duration JOIN_RETRY_DELAY = Duration.ofMillis(500);
+
+  private final MemberSettings member;
+  private final Zones zones;
+  private final RealEnvironment environment;
+  private final NetworkMessenger<NodeMessage> messenger;
+  private final Consumer<String> stop;
+  private final Routine rosterWriter;
+
+  /// The nodes to which a connection is maintained.
+  private final Set<Integer> peers = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean ready;
+
+  /// Creates the discovery service.
+  ///
+  /// @param file persists the latest known node list
+  /// @param stop called with the reason if this node must not run
+  PeerDiscovery(
+      MemberSettings member,
+      Zones zones,
+      RosterFile file,
+      RealEnvironment environment,
+      NetworkMessenger<NodeMessage> messenger,
+      Consumer<String> stop) {
+    this.member = member;
+    this.zones = zones;
+    this.environment = environment;
+    this.messenger = messenger;
+    this.stop = stop;
+    this.rosterWriter =
+        Routine.onDemand(environment.tasks(), "nodes-file", () -> file.write(zones.published()));
+  }
+
+  /// Starts connecting to peers. If this node is joining a cluster, blocks until it has found the
+  /// cluster.
+  void start() throws IOException {
+    rosterWriter.start();
+    zones.onChange(this::onRosterChanged);
+    onRosterChanged();
+    if (!member.joins().isEmpty()) {
+      join();
+    }
+    environment.tasks().after(POLL_INTERVAL, () -> logStartupProgress(""));
+  }
+
+  @Override
+  public void close() {
+    rosterWriter.close();
+  }
+
+  /// Signals that the region has responded, which ends the startup progress messages.
+  void ready() {
+    ready = true;
+  }
+
+  /// Handles a change of the region's nodes or their addresses. May run on the network thread, so
+  /// the file is written by a separate task.
+  private void onRosterChanged() {
+    Roster roster = zones.published();
+    @Nullable String rejectionReason = rejectionReason(roster);
+    if (rejectionReason != null) {
+      stop.accept(rejectionReason);
+      return;
+    }
+    connect();
+    rosterWriter.wake();
+    messenger.connected().forEach(peer -> messenger.send(peer, new NodeMessage.Nodes(roster)));
+  }
+
+  /// Returns why the region's node list forbids this node to run, or null if it may run.
+  private @Nullable String rejectionReason(Roster roster) {
+    int number = member.number();
+    if (roster.removed().contains(number)) {
+      return "node "
+          + number
+          + " was removed from the cluster: restart it with a new number and an empty directory";
+    }
+    Roster.@Nullable Location known = member.joins().isEmpty() ? null : roster.location(number);
+    String zone = member.self().zone();
+    return known == null || known.zone().equals(zone)
+        ? null
+        : "node "
+            + number
+            + " is registered in zone "
+            + known.zone()
+            + " but was started in zone "
+            + zone
+            + ": its replicas count for the registered zone. Correct --zone, or join with a new"
+            + " number and an empty directory";
+  }
+
+  /// Connects to every other known node and disconnects from removed nodes.
+  private void connect() {
+    Set<Integer> others = new TreeSet<>(zones.places().keySet());
+    others.remove(member.number());
+    for (int other : others) {
+      if (peers.add(other)) {
+        messenger.connect(other);
+      }
+    }
+    for (int removed : zones.published().removed()) {
+      if (peers.remove(removed)) {
+        messenger.forget(removed);
+      }
+    }
+  }
+
+  /// Contacts the join addresses in turn until a node returns the region's node list. Returns
+  /// immediately if the list is known from a previous run. Blocks.
+  private void join() throws IOException {
+    try {
+      for (int attempt = 0; peers.isEmpty(); attempt++) {
+        if (messenger.connected().isEmpty()) {
+          messenger.connectToSeed(NodeIdentity.NODES_MAX + attempt % member.joins().size());
+        }
+        environment.tasks().pause(JOIN_RETRY_DELAY);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("stopped before joining the cluster", e);
+    }
+  }
+
+  /// Logs what startup is waiting for whenever that changes, until the region responds.
+  private void logStartupProgress(String lastLogged) {
+    if (ready) {
+      return;
+    }
+    String missing =
+        messenger.unreachablePeers().stream()
+            .map(each ->
+                "node "
+                    + each.node()
+                    + " at "
+                    + address(each.node())
+                    + " ("
+                    + each.cause().kind()
+                    + ": "
+                    + each.cause().message()
+                    + ")")
+            .collect(Collectors.joining(", "));
+    String message =
+        missing.isEmpty()
+            ? "waiting for the system partition to have a leader"
+            : "waiting for the region: not connected to " + missing;
+    if (!message.equals(lastLogged)) {
+      LOGGER.log(System.Logger.Level.INFO, message);
+    }
+    environment.tasks().after(POLL_INTERVAL, () -> logStartupProgress(message));
+  }
+
+  private String address(int number) {
+    Roster.@Nullable Location place = zones.place(number);
+    return place == null ? "an unknown address" : place.address();
+  }
+}

@@ -1,0 +1,44 @@
+package dev.evenkeel.node.topology;
+
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// The part of a region that runs in this process.
+public interface Topology extends AutoCloseable {
+  /// Returns the assignment of nodes to zones.
+  Zones zones();
+
+  /// Opens this process's storage nodes. If one fails, those already opened are closed.
+  Opened open() throws IOException, CommandException;
+
+  /// Callbacks that stop this process's nodes early.
+  ///
+  /// @param fatal called with the first unexpected exception
+  /// @param stop called once with the reason if the region rejects the node or its data is damaged
+  record StopHandlers(Consumer<Throwable> fatal, Consumer<String> stop) {}
+
+  /// Starts synchronizing the access keys with the region's other nodes. Blocks.
+  default void shareKeys(AccessKeys keys, Tasks tasks) throws IOException {}
+
+  /// Notifies the other nodes that the access keys changed locally. Blocks.
+  default void keysChanged() throws IOException {}
+
+  /// Signals that the system partition has responded.
+  default void ready() {}
+
+  /// Stops reopening storage nodes. Call this before closing them.
+  @Override
+  default void close() {}
+
+  /// The open storage nodes and an environment for the components that use them.
+  ///
+  /// @param nodes a live view, in which a reopened node replaces its predecessor
+  record Opened(RealEnvironment environment, List<StorageNode> nodes) {}
+}

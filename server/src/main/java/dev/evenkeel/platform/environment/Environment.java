@@ -1,0 +1,20 @@
+package dev.evenkeel.platform.environment;
+
+/// A node's access to the outside world. Each node has its own injected instance.
+public interface Environment {
+  Clock clock();
+
+  Tasks tasks();
+
+  Disk disk();
+
+  Entropy entropy();
+
+  Network network();
+
+  /// Returns the longest time that a task recently waited for an event loop, a virtual thread or
+  /// the read pool. Each call starts the next measurement, so call it regularly while it matters.
+  default long queueDelayNanos() {
+    return 0;
+  }
+}

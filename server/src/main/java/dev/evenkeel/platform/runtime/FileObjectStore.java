@@ -1,0 +1,144 @@
+package dev.evenkeel.platform.runtime;
+
+import dev.evenkeel.platform.environment.ObjectStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Stores objects as files under a directory, which several processes may share. Partial files left
+/// by a crashed writer end in `.part` and are ignored.
+public final class FileObjectStore implements ObjectStore {
+  private static final String PART = ".part";
+
+  private final Path root;
+  private final DirectoryQuota quota;
+
+  /// @param root an absolute path; created by the first put
+  /// @param bytesMax the maximum total size of all objects, or 0 for no limit
+  public FileObjectStore(Path root, long bytesMax) {
+    this.root = root;
+    this.quota = new DirectoryQuota(root, bytesMax);
+  }
+
+  private Path path(String name) {
+    Path path = root.resolve(name).normalize();
+    if (!path.startsWith(root) || path.equals(root)) {
+      throw new IllegalArgumentException("invalid object name: " + name);
+    }
+    return path;
+  }
+
+  @Override
+  public void put(String name, byte[] content) throws IOException {
+    Path path = path(name);
+    Path directory = Objects.requireNonNull(path.getParent(), "object path has no parent");
+    quota.reserve(content.length);
+    if (!Files.isDirectory(directory)) {
+      DurableDirectories.create(directory);
+    }
+    Path part = directory.resolve(path.getFileName() + "-" + UUID.randomUUID() + PART);
+    try {
+      try (FileChannel channel =
+          FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        ByteBuffer remaining = ByteBuffer.wrap(content);
+        while (remaining.hasRemaining()) {
+          channel.write(remaining);
+        }
+        channel.force(true);
+      }
+      Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(part);
+    }
+    DurableDirectories.sync(directory);
+  }
+
+  @Override
+  public byte @Nullable [] get(String name) throws IOException {
+    try {
+      return Files.readAllBytes(path(name));
+    } catch (NoSuchFileException _) {
+      return null;
+    }
+  }
+
+  /// Walks the directories in name order, skipping those that sort entirely before `after`.
+  @Override
+  public List<String> list(String directory, String after) throws IOException {
+    List<String> found = new ArrayList<>();
+    list(path(directory), directory, after, found);
+    return found;
+  }
+
+  /// @param prefix the directory's object name, with a trailing slash
+  private static void list(Path directory, String prefix, String after, List<String> found)
+      throws IOException {
+    List<String> entries = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+      for (Path file : files) {
+        String name = prefix + file.getFileName();
+        if (name.compareTo(after) < 0 && !after.startsWith(name)) {
+          // This entry sorts before `after` whether it is a file or a directory, so skip the
+          // `stat`.
+          continue;
+        }
+        if (Files.isDirectory(file)) {
+          entries.add(name + "/");
+        } else if (!name.endsWith(PART)) {
+          entries.add(name);
+        }
+      }
+    } catch (NoSuchFileException | NotDirectoryException _) {
+      return;
+    }
+    Collections.sort(entries);
+    for (String name : entries) {
+      if (found.size() == LISTED_MAX) {
+        return;
+      }
+      boolean isDirectory = name.endsWith("/");
+      if (isDirectory && (name.compareTo(after) > 0 || after.startsWith(name))) {
+        list(directory.resolve(name.substring(prefix.length())), name, after, found);
+      } else if (!isDirectory && name.compareTo(after) > 0) {
+        found.add(name);
+      }
+    }
+  }
+
+  @Override
+  public void delete(List<String> names) throws IOException {
+    for (String name : names) {
+      Files.deleteIfExists(path(name));
+    }
+    quota.onDeleted();
+  }
+
+  @Override
+  public void deleteAll(String directory) throws IOException {
+    Path top = path(directory);
+    if (!Files.isDirectory(top)) {
+      return;
+    }
+    try (Stream<Path> files = Files.walk(top)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    }
+    quota.onDeleted();
+  }
+}

@@ -1,0 +1,128 @@
+package dev.evenkeel.platform.runtime;
+
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Disk;
+import dev.evenkeel.platform.environment.Entropy;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.Network;
+import dev.evenkeel.platform.environment.Tasks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// The production [Environment] of one node, backed by the local machine.
+public final class RealEnvironment implements Environment, AutoCloseable {
+  /// The clock of every real environment, for code that runs before one is open.
+  public static final Clock CLOCK = new SystemClock();
+
+  private final Entropy entropy = new SystemEntropy();
+  private final QueueProbe virtualThreads =
+      new QueueProbe(Thread::startVirtualThread, CLOCK::monotonicNanos);
+  private final QueueProbe reads;
+  private final SystemTasks tasks;
+  private final Disk disk;
+  private final Network network;
+
+  /// Null if the node has no network.
+  private final @Nullable NettyNetwork sockets;
+
+  private RealEnvironment(Disk disk, FatalErrors fatal, @Nullable NettyNetwork sockets) {
+    this.disk = disk;
+    this.tasks = new SystemTasks(fatal);
+    this.reads = new QueueProbe(tasks.reads(), CLOCK::monotonicNanos);
+    this.sockets = sockets;
+    this.network = sockets == null ? new NoNetwork(tasks.serial("no-network")) : sockets;
+    if (sockets != null) {
+      // Warn only in a multi-node cluster. Nodes in one process pause together, which is harmless.
+      HypervisorWarning.logIfVirtualized();
+    }
+  }
+
+  /// Opens an environment without a network that stores its files in the given directory, creating
+  /// it if necessary.
+  ///
+  /// @param fatal called once with the first exception that escapes a task, on that task's thread;
+  ///   should log it and stop the node
+  public static RealEnvironment open(Path dataDirectory, Consumer<Throwable> fatal)
+      throws IOException {
+    return new RealEnvironment(FileDisk.open(dataDirectory), new FatalErrors(fatal), null);
+  }
+
+  /// Opens an environment with files and a network, for a node of a multi-node cluster.
+  ///
+  /// @throws IOException if the directory or the certificates are unusable
+  public static RealEnvironment open(
+      Path dataDirectory, NetworkOptions network, Consumer<Throwable> fatal) throws IOException {
+    FatalErrors errors = new FatalErrors(fatal);
+    Disk disk = FileDisk.open(dataDirectory);
+    return new RealEnvironment(disk, errors, NettyNetwork.open(network, errors));
+  }
+
+  /// Creates an environment without a network that keeps its files in memory.
+  ///
+  /// @param capacityBytes the total capacity for all files
+  /// @param fatal as for [#open]
+  public static RealEnvironment inMemory(long capacityBytes, Consumer<Throwable> fatal) {
+    return inMemory(capacityBytes, () -> 0, fatal);
+  }
+
+  /// Creates an in-memory environment whose capacity is shared with other uses.
+  ///
+  /// @param others supplies the bytes currently used for other purposes; must be thread-safe
+  public static RealEnvironment inMemory(
+      long capacityBytes, LongSupplier others, Consumer<Throwable> fatal) {
+    return new RealEnvironment(new MemoryDisk(capacityBytes, others), new FatalErrors(fatal), null);
+  }
+
+  /// Creates an in-memory environment with a network, for a node of a multi-node cluster.
+  ///
+  /// @throws IOException if the certificates cannot be read
+  public static RealEnvironment inMemory(
+      long capacityBytes, NetworkOptions network, Consumer<Throwable> fatal) throws IOException {
+    FatalErrors errors = new FatalErrors(fatal);
+    return new RealEnvironment(
+        new MemoryDisk(capacityBytes, () -> 0), errors, NettyNetwork.open(network, errors));
+  }
+
+  @Override
+  public Clock clock() {
+    return CLOCK;
+  }
+
+  @Override
+  public Tasks tasks() {
+    return tasks;
+  }
+
+  @Override
+  public Disk disk() {
+    return disk;
+  }
+
+  @Override
+  public Entropy entropy() {
+    return entropy;
+  }
+
+  @Override
+  public Network network() {
+    return network;
+  }
+
+  @Override
+  public long queueDelayNanos() {
+    return Math.max(WakeupBatch.queueDelayNanos(), Math.max(virtualThreads.poll(), reads.poll()));
+  }
+
+  /// Stops the threads, then closes the connections. Later tasks are dropped and timers no longer
+  /// fire.
+  @Override
+  public void close() {
+    tasks.close();
+    if (sockets != null) {
+      sockets.close();
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package dev.evenkeel.platform.runtime;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.AbortedException;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
+import software.amazon.awssdk.core.exception.SdkException;
+
+/// Converts S3 errors into messages with advice for the operator. Messages contain only our own
+/// text and S3's error codes, because text from the SDK or the server may include sensitive data.
+final class S3Failure {
+  private static final String TIMED_OUT = "the request timed out; check the server and the network";
+
+  private S3Failure() {}
+
+  static IOException of(S3Bucket bucket, SdkException failure) {
+    String reason =
+        switch (failure) {
+          case AwsServiceException response -> serviceError(response);
+          case ApiCallTimeoutException _ -> TIMED_OUT;
+          case AbortedException _ -> "interrupted";
+          default -> connectionError(failure);
+        };
+    return new IOException(bucket + ": " + reason, failure);
+  }
+
+  /// @param code an S3 error code, such as `NoSuchBucket`
+  static IOException of(S3Bucket bucket, String code) {
+    return new IOException(bucket + ": " + advice(code, 0, Optional.empty()));
+  }
+
+  private static String serviceError(AwsServiceException response) {
+    @Nullable AwsErrorDetails details = response.awsErrorDetails();
+    String code = details == null ? "" : Objects.requireNonNullElse(details.errorCode(), "");
+    Optional<String> region =
+        details == null || details.sdkHttpResponse() == null
+            ? Optional.empty()
+            : details.sdkHttpResponse().firstMatchingHeader("x-amz-bucket-region");
+    return advice(code, response.statusCode(), region);
+  }
+
+  private static String advice(String code, int status, Optional<String> region) {
+    return switch (code) {
+      case "NoSuchBucket" -> "the bucket does not exist; create it, or correct --archive";
+      case "InvalidAccessKeyId" -> "unknown access key; check AWS_ACCESS_KEY_ID, or the profile";
+      case "SignatureDoesNotMatch" ->
+          "the secret does not match the access key; check AWS_SECRET_ACCESS_KEY, or the profile";
+      case "ExpiredToken", "InvalidToken", "TokenRefreshRequired" ->
+          "the credentials are no longer valid; refresh them";
+      case "RequestTimeTooSkewed" ->
+          "the clock skew to the server is too large; correct this machine's clock";
+      case "AccessDenied" ->
+          "access is denied; the credentials need s3:ListBucket for the bucket, and s3:GetObject,"
+              + " s3:PutObject and s3:DeleteObject for its objects";
+      case "PermanentRedirect", "TemporaryRedirect", "AuthorizationHeaderMalformed" ->
+          wrongRegion(region);
+      default -> status == 301 || status == 307 ? wrongRegion(region) : unexpected(code, status);
+    };
+  }
+
+  private static String wrongRegion(Optional<String> region) {
+    return "the bucket is in another region; set AWS_REGION" + region.map("="::concat).orElse("");
+  }
+
+  private static String unexpected(String code, int status) {
+    return code.isEmpty()
+        ? "the server returned HTTP "
+            + status
+            + " without an error code; check that it is an S3 endpoint"
+        : "the server returned " + code;
+  }
+
+  private static String connectionError(SdkException failure) {
+    @Nullable Throwable cause = failure;
+    while (cause != null) {
+      switch (cause) {
+        case ConnectException _ -> {
+          return "connection refused; start the server, or correct --archive-endpoint";
+        }
+        case UnknownHostException _ -> {
+          return "unknown host; check --archive-endpoint, or AWS_REGION";
+        }
+        case SocketTimeoutException _ -> {
+          return TIMED_OUT;
+        }
+        case SSLException _ -> {
+          return "TLS connection failed; if the server uses a private CA,"
+              + " set AWS_CA_BUNDLE to its PEM file";
+        }
+        default -> cause = cause.getCause();
+      }
+    }
+    return "the connection failed (" + failure.getClass().getSimpleName() + ")";
+  }
+}

@@ -1,0 +1,175 @@
+package dev.evenkeel.platform.runtime;
+
+import dev.evenkeel.platform.environment.ObjectStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.Delete;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.S3Error;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/// Stores objects in a bucket on Amazon S3 or an S3-compatible server.
+///
+/// The AWS SDK client is created on first use. If that fails, the next call retries, because
+/// credentials may have become available in the meantime.
+public final class S3ObjectStore implements ObjectStore, AutoCloseable {
+  /// The maximum number of objects that S3 deletes in one request.
+  private static final int DELETED_MAX = 1_000;
+
+  private final S3Bucket bucket;
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /// Guarded by the lock.
+  private @Nullable S3Client client;
+
+  /// Guarded by the lock.
+  private boolean closed;
+
+  public S3ObjectStore(S3Bucket bucket) {
+    this.bucket = bucket;
+  }
+
+  /// Stores the object with a CRC32C checksum. S3 verifies the checksum on upload, and the SDK
+  /// verifies it on download.
+  @Override
+  public void put(String name, byte[] content) throws IOException {
+    CRC32C crc = new CRC32C();
+    crc.update(content);
+    byte[] sum = ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array();
+    String checksum = Base64.getEncoder().encodeToString(sum);
+    call(s3 ->
+        s3.putObject(
+            put -> put.bucket(bucket.name()).key(key(name)).checksumCRC32C(checksum),
+            RequestBody.fromBytes(content)));
+  }
+
+  @Override
+  public byte @Nullable [] get(String name) throws IOException {
+    return call(s3 -> read(s3, name)).orElse(null);
+  }
+
+  private Optional<byte[]> read(S3Client s3, String name) {
+    try {
+      return Optional.of(
+          s3.getObjectAsBytes(get -> get.bucket(bucket.name()).key(key(name))).asByteArrayUnsafe());
+    } catch (NoSuchKeyException _) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public List<String> list(String prefix, String after) throws IOException {
+    requirePrefix(prefix);
+    List<String> found = new ArrayList<>();
+    ListObjectsV2Request.Builder next = page(prefix, after);
+    while (found.size() < LISTED_MAX) {
+      ListObjectsV2Request request = next.maxKeys(LISTED_MAX - found.size()).build();
+      ListObjectsV2Response page = call(s3 -> s3.listObjectsV2(request));
+      for (S3Object object : page.contents()) {
+        // Skip the empty marker objects that some tools create for directories.
+        if (!object.key().endsWith("/")) {
+          found.add(object.key().substring(bucket.root().length()));
+        }
+      }
+      if (!Boolean.TRUE.equals(page.isTruncated())) {
+        break;
+      }
+      next = request.toBuilder().continuationToken(page.nextContinuationToken());
+    }
+    return found;
+  }
+
+  private ListObjectsV2Request.Builder page(String prefix, String after) {
+    ListObjectsV2Request.Builder page =
+        ListObjectsV2Request.builder().bucket(bucket.name()).prefix(key(prefix));
+    return after.isEmpty() ? page : page.startAfter(key(after));
+  }
+
+  @Override
+  public void delete(List<String> names) throws IOException {
+    for (int from = 0; from < names.size(); from += DELETED_MAX) {
+      List<ObjectIdentifier> keys =
+          names.subList(from, Math.min(from + DELETED_MAX, names.size())).stream()
+              .map(name -> ObjectIdentifier.builder().key(key(name)).build())
+              .toList();
+      Delete all = Delete.builder().objects(keys).quiet(true).build();
+      List<S3Error> failed =
+          call(s3 -> s3.deleteObjects(delete -> delete.bucket(bucket.name()).delete(all))).errors();
+      if (!failed.isEmpty()) {
+        throw S3Failure.of(bucket, failed.getFirst().code());
+      }
+    }
+  }
+
+  @Override
+  public void deleteAll(String prefix) throws IOException {
+    List<String> names = list(prefix, "");
+    while (!names.isEmpty()) {
+      delete(names);
+      names = list(prefix, names.getLast());
+    }
+  }
+
+  private static void requirePrefix(String prefix) {
+    if (prefix.length() < 2 || !prefix.endsWith("/")) {
+      throw new IllegalArgumentException("invalid prefix: " + prefix);
+    }
+  }
+
+  private String key(String name) {
+    return bucket.root() + name;
+  }
+
+  private <T> T call(Function<S3Client, T> request) throws IOException {
+    S3Client s3 = client();
+    try {
+      return request.apply(s3);
+    } catch (SdkException e) {
+      throw S3Failure.of(bucket, e);
+    }
+  }
+
+  private S3Client client() throws IOException {
+    lock.lock();
+    try {
+      if (closed) {
+        throw new IOException(bucket + " is closed");
+      }
+      @Nullable S3Client current = client;
+      if (current == null) {
+        current = S3Connection.open(bucket);
+        client = current;
+      }
+      return current;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void close() {
+    lock.lock();
+    try {
+      closed = true;
+      if (client != null) {
+        client.close();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.evenkeel.platform.runtime;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/// Batches the thread wake-ups requested during one event loop iteration. Waking a thread costs a
+/// system call and often a context switch. Batching pays that once per iteration instead of once
+/// per request, and gives the woken thread more work at a time.
+final class WakeupBatch {
+  /// Static because it is a property of the thread, regardless of which environment requests a
+  /// wake-up.
+  private static final ThreadLocal<@Nullable WakeupBatch> CURRENT = new ThreadLocal<>();
+
+  /// The event loops of the process. An entry is removed once its thread has exited.
+  private static final Map<Thread, QueueProbe> PROBES = new ConcurrentHashMap<>();
+
+  private final Executor loop;
+  private final List<Thread> pending = new ArrayList<>();
+
+  private WakeupBatch(Executor loop) {
+    this.loop = loop;
+  }
+
+  /// Registers the calling thread as the event loop that runs the tasks of `loop` after its I/O
+  /// events.
+  static void register(Executor loop) {
+    CURRENT.set(new WakeupBatch(loop));
+    PROBES.keySet().removeIf(thread -> !thread.isAlive());
+    PROBES.put(Thread.currentThread(), new QueueProbe(loop, System::nanoTime));
+  }
+
+  /// Returns the longest time that a task recently waited for one of the process's event loops.
+  static long queueDelayNanos() {
+    PROBES.keySet().removeIf(thread -> !thread.isAlive());
+    return PROBES.values().stream().mapToLong(QueueProbe::poll).max().orElse(0);
+  }
+
+  /// Wakes a thread: at the end of the iteration if called from an event loop, otherwise
+  /// immediately.
+  static void wake(Thread thread) {
+    WakeupBatch batch = CURRENT.get();
+    if (batch == null) {
+      LockSupport.unpark(thread);
+    } else {
+      batch.add(thread);
+    }
+  }
+
+  private void add(Thread thread) {
+    if (pending.contains(thread)) {
+      return;
+    }
+    pending.add(thread);
+    if (pending.size() == 1) {
+      try {
+        loop.execute(this::flush);
+      } catch (RejectedExecutionException _) {
+        flush();
+      }
+    }
+  }
+
+  private void flush() {
+    pending.forEach(LockSupport::unpark);
+    pending.clear();
+  }
+}

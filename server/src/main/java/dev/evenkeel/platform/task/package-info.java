@@ -1,0 +1,5 @@
+/// Background tasks, component lifecycle and retry delays.
+@NullMarked
+package dev.evenkeel.platform.task;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,175 @@
+package dev.evenkeel.replication.partition;
+
+import dev.evenkeel.cluster.message.ChangeRecord;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.engine.storage.Batch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The payload of one log entry: a list of mutations to the ordered store. The package
+/// documentation describes the format.
+///
+/// @param commitMicros the commit time in epoch microseconds; taken from the leader's wall clock,
+///   but greater than that of every earlier command
+/// @param barrier the slot of the entry that started the proposer's leadership. The command was
+///   evaluated against the entries since then, so it has no effect if another leader took over in
+///   between
+/// @param statsDelta the change to the group's totals
+public record Command(
+    long commitMicros, long barrier, PartitionStats statsDelta, List<Mutation> mutations) {
+  private static final byte VERSION = 0x03;
+  private static final byte PUT = 0x01;
+  private static final byte DELETE = 0x02;
+  private static final byte DELETE_RANGE = 0x03;
+  private static final byte RECORD_CHANGE = 0x04;
+  private static final byte STAMP = 0x05;
+  private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
+
+  /// One change to the ordered store.
+  public sealed interface Mutation {
+    @SuppressWarnings("ArrayRecordComponent")
+    record Put(byte[] key, byte[] value) implements Mutation {}
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record Delete(byte[] key) implements Mutation {}
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record DeleteRange(byte[] from, byte[] to) implements Mutation {}
+
+    /// Stores a change record for an item that another mutation of this command changes.
+    ///
+    /// @param change the index of that mutation, which is a put or a delete
+    /// @param before the encoded old item, or null
+    /// @param byService see [ChangeRecord]
+    @SuppressWarnings("ArrayRecordComponent")
+    record RecordChange(int change, byte @Nullable [] before, boolean byService)
+        implements Mutation {}
+
+    /// Stores the value, prefixed with this command's slot (8 bytes) and commit time (8 bytes).
+    @SuppressWarnings("ArrayRecordComponent")
+    record Stamp(byte[] key, byte[] value) implements Mutation {}
+  }
+
+  /// Adds the mutations to a write batch.
+  ///
+  /// @param slot the slot for which the command was chosen
+  public void applyTo(Batch batch, long group, long slot) {
+    int records = 0;
+    for (Mutation mutation : mutations) {
+      switch (mutation) {
+        case Mutation.RecordChange(int change, var before, boolean byService) ->
+            batch.put(
+                StoredKeys.changeRecord(group, slot, records++),
+                ChangeRecord.encode(commitMicros, before, after(change), byService));
+        case Mutation.Stamp(var key, var value) -> batch.put(key, stamped(slot, value));
+        case Mutation.Put(var key, var value) -> batch.put(key, value);
+        case Mutation.Delete(var key) -> batch.delete(key);
+        case Mutation.DeleteRange(var from, var to) -> batch.deleteRange(from, to);
+      }
+    }
+  }
+
+  private byte[] stamped(long slot, byte[] value) {
+    return ByteBuffer.allocate(2 * Long.BYTES + value.length)
+        .putLong(slot)
+        .putLong(commitMicros)
+        .put(value)
+        .array();
+  }
+
+  private byte @Nullable [] after(int change) {
+    return switch (mutations.get(change)) {
+      case Mutation.Put(_, var value) -> value;
+      case Mutation.Delete _ -> null;
+      default -> throw new IllegalStateException("change record does not refer to a put or delete");
+    };
+  }
+
+  public byte[] encode() {
+    int length = HEADER_BYTES + statsDelta.encodedBytes();
+    for (Mutation mutation : mutations) {
+      length += bytes(mutation);
+    }
+    ByteBuffer out = ByteBuffer.allocate(length);
+    out.put(VERSION).putLong(commitMicros).putLong(barrier);
+    statsDelta.encode(out);
+    out.putInt(mutations.size());
+    for (Mutation mutation : mutations) {
+      switch (mutation) {
+        case Mutation.Put(var key, var value) -> part(part(out.put(PUT), key), value);
+        case Mutation.Stamp(var key, var value) -> part(part(out.put(STAMP), key), value);
+        case Mutation.Delete(var key) -> part(out.put(DELETE), key);
+        case Mutation.DeleteRange(var from, var to) -> part(part(out.put(DELETE_RANGE), from), to);
+        case Mutation.RecordChange(int change, var before, boolean byService) -> {
+          out.put(RECORD_CHANGE).putInt(change).put((byte) (byService ? 1 : 0));
+          out.put((byte) (before == null ? 0 : 1));
+          if (before != null) {
+            part(out, before);
+          }
+        }
+      }
+    }
+    return out.array();
+  }
+
+  /// Returns the commit time of an encoded command without decoding the rest.
+  public static long commitMicros(ByteBuffer encoded) {
+    return encoded.getLong(encoded.position() + 1);
+  }
+
+  /// @throws IllegalStateException if the format version or a mutation type is unknown
+  public static Command decode(ByteBuffer in) {
+    byte version = in.get();
+    if (version != VERSION) {
+      throw new IllegalStateException("unknown entry format version " + version);
+    }
+    long commitMicros = in.getLong();
+    long barrier = in.getLong();
+    PartitionStats statsDelta = PartitionStats.decode(in);
+    int count = in.getInt();
+    List<Mutation> mutations = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      byte kind = in.get();
+      mutations.add(
+          switch (kind) {
+            case PUT -> new Mutation.Put(part(in), part(in));
+            case DELETE -> new Mutation.Delete(part(in));
+            case DELETE_RANGE -> new Mutation.DeleteRange(part(in), part(in));
+            case RECORD_CHANGE -> recordChange(in);
+            case STAMP -> new Mutation.Stamp(part(in), part(in));
+            default -> throw new IllegalStateException("unknown mutation " + kind);
+          });
+    }
+    return new Command(commitMicros, barrier, statsDelta, mutations);
+  }
+
+  private static Mutation.RecordChange recordChange(ByteBuffer in) {
+    int change = in.getInt();
+    boolean byService = in.get() != 0;
+    return new Mutation.RecordChange(change, in.get() == 0 ? null : part(in), byService);
+  }
+
+  private static int bytes(Mutation mutation) {
+    return switch (mutation) {
+      case Mutation.Put(var key, var value) -> 1 + 2 * Integer.BYTES + key.length + value.length;
+      case Mutation.Stamp(var key, var value) -> 1 + 2 * Integer.BYTES + key.length + value.length;
+      case Mutation.Delete(var key) -> 1 + Integer.BYTES + key.length;
+      case Mutation.DeleteRange(var from, var to) ->
+          1 + 2 * Integer.BYTES + from.length + to.length;
+      case Mutation.RecordChange(_, var before, _) ->
+          3 + Integer.BYTES + (before == null ? 0 : Integer.BYTES + before.length);
+    };
+  }
+
+  private static ByteBuffer part(ByteBuffer out, byte[] bytes) {
+    return out.putInt(bytes.length).put(bytes);
+  }
+
+  private static byte[] part(ByteBuffer in) {
+    byte[] bytes = new byte[in.getInt()];
+    in.get(bytes);
+    return bytes;
+  }
+}

@@ -1,0 +1,202 @@
+package dev.evenkeel.replication.partition;
+
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.GlobalIndexEntry;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.LocalIndex;
+import dev.evenkeel.data.model.PartitionSchema;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Builds one command from writes to distinct items.
+public final class CommandBuilder {
+  private final List<Command.Mutation> mutations = new ArrayList<>(1);
+  private final long group;
+  private final boolean decided;
+  private PartitionStats statsDelta = PartitionStats.NONE;
+
+  /// The item collection sizes after the writes added so far, by stored key.
+  private final Map<Bytes, Long> collections = new HashMap<>(0);
+
+  private CommandBuilder(long group, boolean decided) {
+    this.group = group;
+    this.decided = decided;
+  }
+
+  /// Creates a builder for writes that may still be rejected.
+  public static CommandBuilder open(long group) {
+    return new CommandBuilder(group, false);
+  }
+
+  /// Creates a builder for writes that were evaluated earlier. They must succeed even if state
+  /// other than their items has changed since.
+  static CommandBuilder ofDecided(long group) {
+    return new CommandBuilder(group, true);
+  }
+
+  /// The state against which a write is evaluated.
+  ///
+  /// @param key the item's stored key
+  /// @param item the item's latest state, or null if it does not exist
+  /// @param collectionBytes the latest size of its item collection; −1 without local indexes
+  /// @param schema the partition's schema
+  @SuppressWarnings("ArrayRecordComponent")
+  public record ItemState(
+      byte[] key, @Nullable BinaryItem item, long collectionBytes, PartitionSchema schema) {}
+
+  /// Adds the write's mutations, or leaves the builder unchanged if the write fails. Either outcome
+  /// is valid only once the state it was evaluated against has been applied.
+  ///
+  /// @return `Applied`, `ConditionFailed` or `Rejected`
+  public WriteOutcome addWrite(ItemWrite write, ItemState state) {
+    BinaryItem before = state.item;
+    if (write.isTooLarge()) {
+      return tooLarge();
+    }
+    boolean renewed =
+        write.change() instanceof ItemWrite.Change.Expire(long now)
+            && !ItemExpiry.isDue(before, state.schema.expiryAttribute(), now);
+    if (renewed || !write.mayChange(before)) {
+      return new WriteOutcome.ConditionFailed(before);
+    }
+    long collection = collectionBytes(write, state.collectionBytes);
+    if (write.change() instanceof ItemWrite.Change.Check) {
+      return new WriteOutcome.Applied(before, before, Map.of(), collection);
+    }
+    BinaryItem after;
+    try {
+      after = write.applyTo(before);
+      if (after != null && !decided) {
+        write.check(after, state.schema.globalIndexes());
+      }
+    } catch (ApiException error) {
+      return new WriteOutcome.Rejected(error);
+    }
+    if (after != null && after.size() > Limits.ITEM_BYTES_MAX) {
+      return tooLarge();
+    }
+    if (before == null && after == null) {
+      return new WriteOutcome.Applied(null, null, Map.of(), collection);
+    }
+    return addMutations(write, state, after, collection);
+  }
+
+  private static WriteOutcome tooLarge() {
+    return new WriteOutcome.Rejected(ApiException.updateTooLarge());
+  }
+
+  private WriteOutcome addMutations(
+      ItemWrite write, ItemState state, @Nullable BinaryItem after, long collection) {
+    int mutationsBefore = mutations.size();
+    PartitionStats statsDeltaBefore = statsDelta;
+    byte[] key = state.key;
+    BinaryItem before = state.item;
+    PartitionSchema schema = state.schema;
+    add(
+        after == null
+            ? new Command.Mutation.Delete(key)
+            : new Command.Mutation.Put(key, after.bytes()));
+    if (schema.recordsChanges() && !Objects.equals(before, after)) {
+      byte[] oldBytes = before == null ? null : before.bytes();
+      boolean byService = write.change() instanceof ItemWrite.Change.Expire;
+      add(new Command.Mutation.RecordChange(mutations.size() - 1, oldBytes, byService));
+    }
+    if (schema.expiryAttribute() != null) {
+      ItemExpiry.change(
+          group, key, new ItemExpiry.Change(before, after), schema.expiryAttribute(), mutations);
+    }
+    long grown = (long) BinaryItem.sizeOf(after) - BinaryItem.sizeOf(before);
+    statsDelta =
+        statsDelta.plus(
+            PartitionStats.ofItems((after == null ? 0 : 1) - (before == null ? 0 : 1), grown));
+    Map<String, Long> halves = new HashMap<>();
+    if (!schema.globalIndexes().isEmpty()) {
+      GlobalIndexEntry.charge(schema.globalIndexes(), before, after, halves);
+    }
+    if (write.table().localIndexes().isEmpty()) {
+      return new WriteOutcome.Applied(before, after, halves, collection);
+    }
+    LocalIndexEntries entries = new LocalIndexEntries(write, mutations);
+    entries.change(before, after);
+    statsDelta = statsDelta.plus(entries.statsDelta());
+    for (LocalIndex index : write.table().localIndexes()) {
+      grown += entries.statsDelta().pair(index.number()).bytes();
+    }
+    long size = collection + grown;
+    if (!decided && size > Limits.ITEM_COLLECTION_BYTES_MAX && grown > 0) {
+      mutations.subList(mutationsBefore, mutations.size()).clear();
+      statsDelta = statsDeltaBefore;
+      return new WriteOutcome.Rejected(
+          ApiException.of(
+              ApiException.Kind.ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED, "Collection size exceeded."));
+    }
+    setCollectionBytes(write, size);
+    halves.putAll(entries.halves());
+    return new WriteOutcome.Applied(before, after, halves, size);
+  }
+
+  private long collectionBytes(ItemWrite write, long stored) {
+    return collections.isEmpty()
+        ? stored
+        : collections.getOrDefault(new Bytes(collectionKey(write)), stored);
+  }
+
+  private void setCollectionBytes(ItemWrite write, long bytes) {
+    byte[] key = collectionKey(write);
+    collections.put(new Bytes(key), bytes);
+    add(new Command.Mutation.Put(key, ByteBuffer.allocate(Long.BYTES).putLong(bytes).array()));
+  }
+
+  static byte[] collectionKey(ItemWrite write) {
+    return StoredKeys.itemCollectionSize(write.table().id(), write.partition());
+  }
+
+  boolean isEmpty() {
+    return mutations.isEmpty();
+  }
+
+  /// Returns the log entry built so far.
+  public Verdict.Entry entry(long micros) {
+    return new Verdict.Entry(micros, statsDelta, mutations);
+  }
+
+  /// Returns an empty builder for the next command, which sees this command's collection sizes.
+  CommandBuilder next() {
+    CommandBuilder next = new CommandBuilder(group, decided);
+    next.collections.putAll(collections);
+    return next;
+  }
+
+  /// Returns the approximate size of the entry.
+  long bytes() {
+    long bytes = 0;
+    for (Command.Mutation mutation : mutations) {
+      bytes += bytes(mutation);
+    }
+    return bytes;
+  }
+
+  private static long bytes(Command.Mutation mutation) {
+    return switch (mutation) {
+      case Command.Mutation.Put(var key, var value) -> (long) key.length + value.length;
+      case Command.Mutation.Delete(var key) -> key.length;
+      case Command.Mutation.DeleteRange(var from, var to) -> (long) from.length + to.length;
+      case Command.Mutation.RecordChange(_, var before, _) -> before == null ? 0 : before.length;
+      case Command.Mutation.Stamp(var key, var value) -> (long) key.length + value.length;
+    };
+  }
+
+  void add(Command.Mutation mutation) {
+    mutations.add(mutation);
+  }
+}

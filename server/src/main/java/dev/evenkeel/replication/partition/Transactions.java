@@ -1,0 +1,351 @@
+package dev.evenkeel.replication.partition;
+
+import dev.evenkeel.cluster.message.CommitMarker;
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.TransactionAction;
+import dev.evenkeel.cluster.message.TransactionId;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Limits;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Evaluates transaction requests for a partition. The protocol is described in
+/// `docs/internals/transactions.md`.
+final class Transactions {
+  private final WriteEvaluator evaluator;
+
+  Transactions(WriteEvaluator evaluator) {
+    this.evaluator = evaluator;
+  }
+
+  /// The results of evaluating a request's actions one by one against the latest state.
+  private final class ActionResults {
+    private final CommandBuilder builder = CommandBuilder.open(evaluator.group());
+    private final List<WriteOutcome.Reason> reasons = new ArrayList<>();
+    private final List<WriteOutcome.Effect> effects = new ArrayList<>();
+
+    /// The final write for each item.
+    private final List<ItemWrite> decided = new ArrayList<>();
+
+    private final long micros;
+    private boolean allSucceed = true;
+
+    /// The latest in-flight entry that the results depend on, or null.
+    private @Nullable Proposal dependsOn;
+
+    ActionResults(long micros) {
+      this.micros = micros;
+    }
+
+    void evaluate(
+        TransactionAction action,
+        PendingEvaluation evaluation,
+        byte[] key,
+        SpeculativeState.Known.Value known)
+        throws IOException {
+      ItemWrite write = action.write();
+      if (evaluator.locks().isLocked(key)) {
+        reject(WriteOutcome.Reason.Conflict.INSTANCE);
+        return;
+      }
+      dependsOn = Proposal.later(dependsOn, known.dependsOn());
+      WriteOutcome outcome =
+          evaluation.addTo(
+              builder,
+              new CommandBuilder.ItemState(
+                  key, known.item(), evaluator.collectionBytes(write), evaluator.schema()));
+      if (outcome instanceof WriteOutcome.Applied applied) {
+        reasons.add(WriteOutcome.Reason.None.INSTANCE);
+        effects.add(WriteOutcome.Effect.of(applied));
+        decided.add(Transactions.decided(write, applied.after()));
+      } else {
+        reject(reason(outcome, action));
+      }
+    }
+
+    private void reject(WriteOutcome.Reason reason) {
+      reasons.add(reason);
+      allSucceed = false;
+    }
+
+    /// Whether the items exceed the transaction size limit. For a cancelled transaction, only the
+    /// items that it would return count.
+    boolean isTooLarge() {
+      long bytes = 0;
+      if (allSucceed) {
+        for (WriteOutcome.Effect effect : effects) {
+          bytes += effect.transactionBytes();
+        }
+      } else {
+        bytes = new WriteOutcome.Canceled(reasons).itemBytes();
+      }
+      return bytes > Limits.TRANSACTION_BYTES_MAX;
+    }
+
+    WriteOutcome outcome() {
+      return new WriteOutcome.Transacted(micros, effects);
+    }
+  }
+
+  /// Produces the verdict when all actions of a request can succeed.
+  private interface OnSuccess {
+    Verdict verdict(ActionResults evaluated);
+  }
+
+  /// Evaluates the actions of one request, which succeed or fail together.
+  private final class AtomicActions implements WriteEvaluator.Evaluation {
+    private final List<TransactionAction> actions;
+    private final List<ItemWrite> writes;
+    private final OnSuccess onSuccess;
+    private List<PendingEvaluation> evaluations;
+
+    AtomicActions(List<TransactionAction> actions, OnSuccess onSuccess) {
+      this.actions = actions;
+      this.onSuccess = onSuccess;
+      this.writes = actions.stream().map(TransactionAction::write).toList();
+      this.evaluations = writes.stream().map(PendingEvaluation::new).toList();
+    }
+
+    @Override
+    public Verdict evaluate(long micros, boolean mayTouchDisk) throws IOException {
+      List<byte[]> keys = writes.stream().map(ItemWrite::storedKey).toList();
+      if (!evaluator.containsAll(keys)) {
+        return Verdict.WRONG_PARTITION;
+      }
+      List<SpeculativeState.Known.Value> known = evaluator.lookUpAll(writes, keys, mayTouchDisk);
+      if (known == null) {
+        return new Verdict.OnDisk(WriteEvaluator.keysToLoad(writes));
+      }
+      if (isExpensive(known)) {
+        return new Verdict.Expensive(() -> evaluations = evaluated(known));
+      }
+      ActionResults results = new ActionResults(micros);
+      for (int i = 0; i < keys.size(); i++) {
+        results.evaluate(actions.get(i), evaluations.get(i), keys.get(i), known.get(i));
+      }
+      if (results.isTooLarge()) {
+        return new Verdict.Respond(
+            new WriteOutcome.Rejected(ApiException.transactionTooLarge()), results.dependsOn);
+      }
+      return results.allSucceed
+          ? onSuccess.verdict(results)
+          : new Verdict.Respond(new WriteOutcome.Canceled(results.reasons), results.dependsOn);
+    }
+
+    private boolean isExpensive(List<SpeculativeState.Known.Value> known) {
+      for (int i = 0; i < evaluations.size(); i++) {
+        if (evaluations.get(i).isExpensive(known.get(i).item())) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    /// Evaluates the expensive conditions. May run on any thread.
+    private List<PendingEvaluation> evaluated(List<SpeculativeState.Known.Value> known) {
+      List<PendingEvaluation> evaluated = new ArrayList<>(evaluations.size());
+      for (int i = 0; i < evaluations.size(); i++) {
+        PendingEvaluation evaluation = evaluations.get(i);
+        @Nullable BinaryItem before = known.get(i).item();
+        evaluated.add(evaluation.isExpensive(before) ? evaluation.evaluate(before) : evaluation);
+      }
+      return evaluated;
+    }
+  }
+
+  private static WriteOutcome.Reason reason(WriteOutcome outcome, TransactionAction action) {
+    return switch (outcome) {
+      case WriteOutcome.ConditionFailed(var item) ->
+          new WriteOutcome.Reason.ConditionFailed(action.returnsItem() ? item : null);
+      case WriteOutcome.Rejected(var error) -> new WriteOutcome.Reason.Rejected(error);
+      default -> throw new IllegalStateException("unexpected evaluation outcome: " + outcome);
+    };
+  }
+
+  /// Returns the unconditional write to apply when the transaction commits.
+  private static ItemWrite decided(ItemWrite write, @Nullable BinaryItem after) {
+    ItemWrite.Change change =
+        write.change() instanceof ItemWrite.Change.Check
+            ? ItemWrite.Change.Check.INSTANCE
+            : after == null ? ItemWrite.Change.Delete.INSTANCE : new ItemWrite.Change.Put(after);
+    return new ItemWrite(write.table(), write.partition(), write.sort(), null, change);
+  }
+
+  /// Collects the log entries of one request, starting a new entry whenever one is full.
+  private final class Entries {
+    private final List<Verdict.Entry> all = new ArrayList<>(1);
+    private final long micros;
+    private CommandBuilder builder = CommandBuilder.ofDecided(evaluator.group());
+
+    Entries(long micros) {
+      this.micros = micros;
+    }
+
+    /// Returns the builder for the entry that the next change belongs to.
+    CommandBuilder next() {
+      if (builder.bytes() >= Request.BATCH_BYTES) {
+        all.add(builder.entry(micros));
+        builder = builder.next();
+      }
+      return builder;
+    }
+
+    List<Verdict.Entry> finish() {
+      all.add(builder.entry(micros));
+      return all;
+    }
+  }
+
+  /// See [Request.Prepare].
+  WriteEvaluator.Evaluation prepare(Request.Prepare request) {
+    return new AtomicActions(
+        request.actions(),
+        evaluated -> {
+          Entries entries = new Entries(evaluated.micros);
+          for (ItemWrite decided : evaluated.decided) {
+            LockRecord lock = new LockRecord(request.transaction(), evaluated.micros, decided);
+            entries
+                .next()
+                .add(new Command.Mutation.Put(StoredKeys.lock(decided.storedKey()), lock.encode()));
+          }
+          return new Verdict.Propose(entries.finish(), evaluated.outcome());
+        });
+  }
+
+  /// See [Request.Transact].
+  WriteEvaluator.Evaluation transact(Request.Transact request) {
+    return new AtomicActions(request.actions(), evaluated -> transact(request, evaluated));
+  }
+
+  private Verdict transact(Request.Transact request, ActionResults evaluated) {
+    CommitMarker marker = request.marker();
+    long epoch = evaluator.locks().epoch();
+    if (marker != null && marker.epoch() != epoch) {
+      return new Verdict.Respond(new WriteOutcome.OtherEpoch(epoch), evaluator.newest().newest());
+    }
+    CommandBuilder builder = evaluated.builder;
+    if (marker != null) {
+      builder.add(
+          new Command.Mutation.Put(
+              StoredKeys.transactionMark(evaluator.group(), marker.transaction().id().bytes()),
+              new LockRecord(marker.transaction(), evaluated.micros, null).encode()));
+    }
+    if (builder.bytes() > Request.BATCH_BYTES) {
+      return new Verdict.Respond(new WriteOutcome.TooLarge(), null);
+    }
+    return builder.isEmpty()
+        ? new Verdict.Respond(evaluated.outcome(), evaluated.dependsOn)
+        : new Verdict.Propose(List.of(builder.entry(evaluated.micros)), evaluated.outcome());
+  }
+
+  /// See [Request.Finish].
+  WriteEvaluator.Evaluation finish(Request.Finish request) {
+    return (micros, mayTouchDisk) -> {
+      Finisher finisher =
+          new Finisher(new Entries(Math.max(micros, request.commitMicros())), mayTouchDisk);
+      Collection<byte[]> locks = evaluator.locks().of(request.transaction());
+      for (byte[] lock : locks) {
+        finisher.end(lock, request.commits());
+      }
+      if (locks.isEmpty()) {
+        // The transaction was already finished, possibly by an entry that is still in flight.
+        return new Verdict.Respond(Verdict.CHANGED, evaluator.newest().newest());
+      }
+      return finisher.onDisk.isEmpty()
+          ? new Verdict.Propose(finisher.entries.finish(), Verdict.CHANGED)
+          : new Verdict.OnDisk(finisher.onDisk);
+    };
+  }
+
+  /// Commits or aborts a prepared transaction. Locked items cannot have changed since they were
+  /// evaluated, but derived state such as collection sizes may have.
+  private final class Finisher {
+    private final Entries entries;
+    private final boolean mayTouchDisk;
+
+    /// Keys that are not in memory. If there are any, the entries are incomplete.
+    private final List<byte[]> onDisk = new ArrayList<>(0);
+
+    Finisher(Entries entries, boolean mayTouchDisk) {
+      this.entries = entries;
+      this.mayTouchDisk = mayTouchDisk;
+    }
+
+    void end(byte[] lock, boolean commits) throws IOException {
+      CommandBuilder builder = entries.next();
+      if (commits) {
+        apply(lock, builder);
+      }
+      builder.add(new Command.Mutation.Delete(lock));
+    }
+
+    private void apply(byte[] lock, CommandBuilder builder) throws IOException {
+      byte[] key = StoredKeys.locked(lock);
+      if (!(evaluator.newest().lookUp(lock, mayTouchDisk)
+              instanceof SpeculativeState.Known.Value locked)
+          || !(evaluator.newest().lookUp(key, mayTouchDisk)
+              instanceof SpeculativeState.Known.Value known)) {
+        onDisk.addAll(List.of(lock, key));
+        return;
+      }
+      byte[] stored = locked.value();
+      ItemWrite write = stored == null ? null : LockRecord.decode(stored).write();
+      if (write == null) {
+        throw new IllegalStateException("lock is in memory but missing from the store");
+      }
+      if (!evaluator.isCollectionAvailable(write, mayTouchDisk)) {
+        onDisk.addAll(WriteEvaluator.keysToLoad(List.of(write)));
+        return;
+      }
+      CommandBuilder.ItemState state =
+          new CommandBuilder.ItemState(
+              key, known.item(), evaluator.collectionBytes(write), evaluator.schema());
+      if (!(builder.addWrite(write, state) instanceof WriteOutcome.Applied)) {
+        throw new IllegalStateException("a write of a committed transaction was rejected");
+      }
+    }
+  }
+
+  /// See [Request.CheckMarker].
+  Verdict checkMarker(Request.CheckMarker request, long micros) {
+    CommitMarker marker = request.marker();
+    boolean committed = evaluator.locks().hasMarker(marker.transaction().id());
+    if (committed || !request.fences() || marker.epoch() < evaluator.locks().epoch()) {
+      return new Verdict.Respond(
+          new WriteOutcome.CommitStatus(committed), evaluator.newest().newest());
+    }
+    byte[] next = ByteBuffer.allocate(Long.BYTES).putLong(marker.epoch() + 1).array();
+    return entry(
+        micros,
+        List.of(new Command.Mutation.Put(StoredKeys.transactionEpoch(evaluator.group()), next)),
+        new WriteOutcome.CommitStatus(false));
+  }
+
+  /// See [Request.RemoveMarkers].
+  Verdict removeMarkers(Request.RemoveMarkers request, long micros) {
+    List<Command.Mutation> mutations = new ArrayList<>();
+    for (TransactionId id : request.transactions()) {
+      if (evaluator.locks().hasMarker(id)) {
+        mutations.add(
+            new Command.Mutation.Delete(StoredKeys.transactionMark(evaluator.group(), id.bytes())));
+      }
+    }
+    return mutations.isEmpty()
+        ? new Verdict.Respond(Verdict.CHANGED, evaluator.newest().newest())
+        : entry(micros, mutations, Verdict.CHANGED);
+  }
+
+  private static Verdict entry(
+      long micros, List<Command.Mutation> mutations, WriteOutcome outcome) {
+    return new Verdict.Propose(
+        List.of(new Verdict.Entry(micros, PartitionStats.NONE, mutations)), outcome);
+  }
+}

@@ -1,0 +1,355 @@
+package dev.evenkeel.replication.partition;
+
+import dev.evenkeel.cluster.message.ChangePosition;
+import dev.evenkeel.cluster.message.IndexBatch;
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.SchemaCodec;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.engine.storage.ItemStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Evaluates write requests on the leader, against the partition's applied state plus the entries
+/// in flight. The caller proposes the resulting entries and sends the responses. Not thread-safe.
+public final class WriteEvaluator {
+  private final Partition partition;
+  private final ItemStore store;
+  private final SpeculativeState newest;
+  private final Supplier<PartitionStats> applied;
+  private final Transactions transactions;
+
+  // State as of the latest command proposed under the current leadership.
+  private PartitionSchema schema = PartitionSchema.NONE;
+  private LockTable locks = new LockTable();
+  private @Nullable RangeCounter rangeCounter;
+
+  /// The evaluation of one request, which may take several attempts.
+  public interface Evaluation {
+    /// Attempts to evaluate the request.
+    ///
+    /// @param micros the commit time for an entry proposed now, in epoch microseconds
+    /// @param mayTouchDisk whether to block on the disk for items that are not in memory
+    Verdict evaluate(long micros, boolean mayTouchDisk) throws IOException;
+  }
+
+  /// @param applied supplies the totals of the applied state
+  public WriteEvaluator(
+      Partition partition,
+      ItemStore store,
+      SpeculativeState newest,
+      Supplier<PartitionStats> applied) {
+    this.partition = partition;
+    this.store = store;
+    this.newest = newest;
+    this.applied = applied;
+    this.transactions = new Transactions(this);
+  }
+
+  /// Resets the evaluator at the start of a leadership, when no entry is in flight.
+  ///
+  /// @param appliedSchema the applied schema
+  /// @param appliedLocks the applied transaction state
+  public void begin(PartitionSchema appliedSchema, LockTable appliedLocks) {
+    schema = appliedSchema;
+    locks = appliedLocks.copy();
+    rangeCounter = null;
+  }
+
+  /// Starts counting the contents of a key range of the partition. Call [#stopCounting] to stop.
+  public RangeCounter startCounting(Partition part) throws IOException {
+    RangeCounter count = new RangeCounter(part, store, newest);
+    rangeCounter = count;
+    return count;
+  }
+
+  public void stopCounting() {
+    rangeCounter = null;
+  }
+
+  /// Records that a command is now in flight.
+  public void onProposed(Proposal proposal) throws IOException {
+    RangeCounter count = rangeCounter;
+    if (count != null) {
+      count.track(proposal.command, newest);
+    }
+    locks.apply(proposal.command.mutations());
+    newest.add(proposal);
+  }
+
+  /// Whether the partition is retired and will never hold items again.
+  public boolean isRetired() {
+    return schema.isRetired();
+  }
+
+  public Evaluation of(ItemWrite write) {
+    return new OneItem(new PendingEvaluation(write));
+  }
+
+  public Evaluation of(Request.Change change) {
+    return switch (change) {
+      case Request.Write(_, var write) -> of(write);
+      case Request.BatchWrite(_, var writes, boolean loads) -> loads ? load(writes) : batch(writes);
+      case Request.Configure(_, var next) ->
+          (micros, _) -> configure(next, micros, PartitionStats.NONE, List.of());
+      case Request.Retire _ -> (micros, _) -> retire(micros);
+      case Request.TrimChanges trimChanges -> (micros, _) -> trimChanges(trimChanges, micros);
+      case Request.ApplyIndexBatch(_, var batch) -> (micros, _) -> applyIndexBatch(batch, micros);
+      case Request.BackfillExpiry backfillExpiry ->
+          (micros, _) -> backfillExpiry(backfillExpiry, micros);
+      case Request.Prepare prepare -> transactions.prepare(prepare);
+      case Request.Transact transact -> transactions.transact(transact);
+      case Request.Finish finish -> transactions.finish(finish);
+      case Request.CheckMarker check -> (micros, _) -> transactions.checkMarker(check, micros);
+      case Request.RemoveMarkers unmark ->
+          (micros, _) -> transactions.removeMarkers(unmark, micros);
+      case Request.Split _ ->
+          throw new IllegalArgumentException("a split is not evaluated as a command");
+    };
+  }
+
+  /// Evaluates a single-item write.
+  private final class OneItem implements Evaluation {
+    private PendingEvaluation evaluation;
+
+    OneItem(PendingEvaluation evaluation) {
+      this.evaluation = evaluation;
+    }
+
+    @Override
+    public Verdict evaluate(long micros, boolean mayTouchDisk) throws IOException {
+      ItemWrite write = evaluation.write();
+      byte[] key = write.storedKey();
+      if (!PartitionKeys.isIn(partition, key)) {
+        return Verdict.WRONG_PARTITION;
+      }
+      if (locks.isLocked(key)) {
+        return new Verdict.Respond(new WriteOutcome.Conflict(), null);
+      }
+      if (!(newest.lookUp(key, mayTouchDisk) instanceof SpeculativeState.Known.Value known)
+          || !isCollectionAvailable(write, mayTouchDisk)) {
+        return new Verdict.OnDisk(keysToLoad(List.of(write)));
+      }
+      BinaryItem before = known.item();
+      if (evaluation.isExpensive(before)) {
+        return new Verdict.Expensive(() -> evaluation = evaluation.evaluate(before));
+      }
+      CommandBuilder builder = CommandBuilder.open(group());
+      WriteOutcome outcome =
+          evaluation.addTo(
+              builder, new CommandBuilder.ItemState(key, before, collectionBytes(write), schema));
+      return builder.isEmpty()
+          ? new Verdict.Respond(outcome, known.dependsOn())
+          : new Verdict.Propose(List.of(builder.entry(micros)), outcome);
+    }
+  }
+
+  /// Evaluates a bulk load; see [Request.BatchWrite#isBulkLoad].
+  private Evaluation load(List<ItemWrite> writes) {
+    Evaluation batch = batch(writes);
+    return (micros, mayTouchDisk) ->
+        schema.generation() == PartitionSchema.NONE.generation()
+            ? batch.evaluate(micros, mayTouchDisk)
+            : new Verdict.Respond(
+                new WriteOutcome.Rejected(
+                    ApiException.internal("the table has already been loaded")),
+                null);
+  }
+
+  /// Evaluates writes to distinct items. The successful ones form one entry, and each write gets
+  /// its own outcome.
+  private Evaluation batch(List<ItemWrite> writes) {
+    List<byte[]> keys = writes.stream().map(ItemWrite::storedKey).toList();
+    return (micros, mayTouchDisk) -> {
+      if (!containsAll(keys)) {
+        return Verdict.WRONG_PARTITION;
+      }
+      List<SpeculativeState.Known.Value> known = lookUpAll(writes, keys, mayTouchDisk);
+      if (known == null) {
+        return new Verdict.OnDisk(keysToLoad(writes));
+      }
+      CommandBuilder builder = CommandBuilder.open(group());
+      List<WriteOutcome.Part> parts = new ArrayList<>(writes.size());
+      Proposal dependsOn = null;
+      for (int i = 0; i < writes.size(); i++) {
+        parts.add(evaluatePart(builder, writes.get(i), keys.get(i), known.get(i).item()));
+        dependsOn = Proposal.later(dependsOn, known.get(i).dependsOn());
+      }
+      WriteOutcome outcome = new WriteOutcome.Batch(parts);
+      return builder.isEmpty()
+          ? new Verdict.Respond(outcome, dependsOn)
+          : new Verdict.Propose(List.of(builder.entry(micros)), outcome);
+    };
+  }
+
+  private WriteOutcome.Part evaluatePart(
+      CommandBuilder builder, ItemWrite write, byte[] key, @Nullable BinaryItem before)
+      throws IOException {
+    if (locks.isLocked(key)) {
+      return new WriteOutcome.Part.NotDone(new WriteOutcome.Conflict());
+    }
+    WriteOutcome outcome =
+        builder.addWrite(
+            write, new CommandBuilder.ItemState(key, before, collectionBytes(write), schema));
+    return outcome instanceof WriteOutcome.Applied done
+        ? new WriteOutcome.Part.Done(WriteOutcome.Effect.of(done))
+        : new WriteOutcome.Part.NotDone(outcome);
+  }
+
+  /// See [Request.Retire].
+  private Verdict retire(long micros) throws IOException {
+    List<Command.Mutation> items = new ArrayList<>();
+    for (StoredKeys.Range range : PartitionKeys.ofItems(partition)) {
+      items.add(new Command.Mutation.DeleteRange(range.from(), range.to()));
+    }
+    PartitionStats totals = applied.get();
+    for (Proposal proposal : newest.inSlotOrder()) {
+      totals = totals.plus(proposal.command.statsDelta());
+    }
+    return configure(PartitionSchema.RETIRED, micros, totals.negated(), items);
+  }
+
+  /// See [Request.Configure].
+  ///
+  /// @param statsDelta the change to the totals caused by `extraMutations`
+  /// @param extraMutations further mutations for the same entry
+  private Verdict configure(
+      PartitionSchema next,
+      long micros,
+      PartitionStats statsDelta,
+      List<Command.Mutation> extraMutations)
+      throws IOException {
+    byte[] key = StoredKeys.partitionSchema(group());
+    if (next.generation() <= schema.generation()) {
+      return new Verdict.Respond(Verdict.CHANGED, newest.value(key).dependsOn());
+    }
+    List<Command.Mutation> mutations = new ArrayList<>();
+    mutations.add(new Command.Mutation.Put(key, SchemaCodec.encode(next)));
+    StreamBounds.change(group(), schema.stream(), next.stream(), mutations);
+    if (!Objects.equals(schema.expiryAttribute(), next.expiryAttribute())) {
+      ExpiryBackfill.begin(partition, next.expiryAttribute() != null, mutations);
+    }
+    mutations.addAll(extraMutations);
+    schema = next;
+    return changed(micros, statsDelta, mutations);
+  }
+
+  /// See [Request.TrimChanges].
+  private Verdict trimChanges(Request.TrimChanges trimChanges, long micros) throws IOException {
+    if (trimChanges.generation() != schema.generation()) {
+      return new Verdict.Respond(new WriteOutcome.ConditionFailed(null), null);
+    }
+    ChangePosition upTo = trimChanges.upTo();
+    byte[] key = StoredKeys.trimPosition(group());
+    SpeculativeState.Known.Value before = newest.value(key);
+    if (before.value() != null && ChangeRecords.position(before.value()).compareTo(upTo) >= 0) {
+      return new Verdict.Respond(Verdict.CHANGED, before.dependsOn());
+    }
+    StoredKeys.Range range = ChangeRecords.upTo(group(), upTo);
+    List<Command.Mutation> mutations = new ArrayList<>();
+    mutations.add(new Command.Mutation.DeleteRange(range.from(), range.to()));
+    mutations.add(new Command.Mutation.Put(key, ChangeRecords.encode(upTo)));
+    StreamBounds.trim(group(), store, upTo, mutations);
+    return changed(micros, PartitionStats.NONE, mutations);
+  }
+
+  /// See [Request.BackfillExpiry].
+  private Verdict backfillExpiry(Request.BackfillExpiry backfillExpiry, long micros)
+      throws IOException {
+    return backfillExpiry.attribute().equals(schema.expiryAttribute())
+        ? changed(micros, PartitionStats.NONE, ExpiryBackfill.step(backfillExpiry, newest))
+        : new Verdict.Respond(new WriteOutcome.ConditionFailed(null), null);
+  }
+
+  /// See [Request.ApplyIndexBatch].
+  private Verdict applyIndexBatch(IndexBatch batch, long micros) throws IOException {
+    return IndexBatches.evaluate(
+        group(), batch, newest.value(IndexBatches.positionKey(group(), batch)), micros);
+  }
+
+  private static Verdict changed(
+      long micros, PartitionStats statsDelta, List<Command.Mutation> mutations) {
+    return new Verdict.Propose(
+        List.of(new Verdict.Entry(micros, statsDelta, mutations)), Verdict.CHANGED);
+  }
+
+  // Also used by Transactions.
+
+  long group() {
+    return partition.group();
+  }
+
+  /// Returns the latest transaction state.
+  LockTable locks() {
+    return locks;
+  }
+
+  /// Returns the latest schema.
+  PartitionSchema schema() {
+    return schema;
+  }
+
+  SpeculativeState newest() {
+    return newest;
+  }
+
+  boolean containsAll(List<byte[]> keys) {
+    return keys.stream().allMatch(key -> PartitionKeys.isIn(partition, key));
+  }
+
+  /// Looks up the latest states of the items to be written.
+  ///
+  /// @param keys the items' stored keys, in the same order as the writes
+  /// @return one state per write, or null if some required state is not in memory
+  @Nullable List<SpeculativeState.Known.Value> lookUpAll(
+      List<ItemWrite> writes, List<byte[]> keys, boolean mayTouchDisk) throws IOException {
+    List<SpeculativeState.Known.Value> known = new ArrayList<>(keys.size());
+    for (int i = 0; i < keys.size(); i++) {
+      if (!(newest.lookUp(keys.get(i), mayTouchDisk) instanceof SpeculativeState.Known.Value value)
+          || !isCollectionAvailable(writes.get(i), mayTouchDisk)) {
+        return null;
+      }
+      known.add(value);
+    }
+    return known;
+  }
+
+  /// Whether the result of [#collectionBytes] is available, which may require it to be in memory.
+  boolean isCollectionAvailable(ItemWrite write, boolean mayTouchDisk) throws IOException {
+    return write.table().localIndexes().isEmpty()
+        || newest.lookUp(CommandBuilder.collectionKey(write), mayTouchDisk)
+            instanceof SpeculativeState.Known.Value;
+  }
+
+  /// Returns the keys to load from disk before these writes can be evaluated.
+  static List<byte[]> keysToLoad(List<ItemWrite> writes) {
+    List<byte[]> keys = new ArrayList<>();
+    for (ItemWrite write : writes) {
+      keys.add(write.storedKey());
+      if (!write.table().localIndexes().isEmpty()) {
+        keys.add(CommandBuilder.collectionKey(write));
+      }
+    }
+    return keys;
+  }
+
+  /// Returns the latest size of the item's collection, or −1 without local indexes.
+  long collectionBytes(ItemWrite write) throws IOException {
+    if (write.table().localIndexes().isEmpty()) {
+      return -1;
+    }
+    byte[] size = newest.value(CommandBuilder.collectionKey(write)).value();
+    return size == null ? 0 : ByteBuffer.wrap(size).getLong();
+  }
+}

@@ -1,0 +1,102 @@
+package dev.evenkeel.replication.replica;
+
+import dev.evenkeel.engine.storage.StalledStoreException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/// Applies chosen entries and retries when the store rejects them. Accessed only on the serial
+/// executor.
+///
+/// Retries against a stalled store back off exponentially, because the store counts each attempt as
+/// a wait. If the stall persists, it is reported as a problem so that another member can take over
+/// leadership.
+final class ApplyScheduler {
+  /// The delay before retrying a write that the store failed.
+  private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+
+  private static final Duration STALL_MIN = Duration.ofMillis(1);
+  private static final Duration STALL_MAX = Duration.ofSeconds(1);
+
+  /// A follower within this lag counts as caught up. It exceeds the clock skew between nodes.
+  private static final long CAUGHT_UP_MICROS = 2_000_000;
+
+  private final StorageReplica replica;
+  private final ReplicaContext node;
+  private final Applier applier;
+  private final Executor serial;
+  private @Nullable String problem;
+  private boolean isRetryScheduled;
+
+  /// The delay to use after the next stall.
+  private Duration stallDelay = STALL_MIN;
+
+  ApplyScheduler(StorageReplica replica, ReplicaContext node, Applier applier, Executor serial) {
+    this.replica = replica;
+    this.node = node;
+    this.applier = applier;
+    this.serial = serial;
+  }
+
+  void apply() {
+    if (isRetryScheduled || !replica.state().isServing() || replica.hasFailed()) {
+      return;
+    }
+    try {
+      applier.apply();
+      problem(null);
+      stallDelay = STALL_MIN;
+      long halves = applier.takeHalves();
+      if (halves > 0 && !replica.participant().leads() && isCaughtUp()) {
+        replica.limiter().recordFollowerWrite(halves);
+      }
+      if (applier.takeRecorded()) {
+        node.requestTicks().onChangeRecords(replica);
+      }
+    } catch (StalledStoreException e) {
+      node.probes().hit("replica.store-stalled");
+      if (stallDelay.compareTo(STALL_MAX) >= 0) {
+        problem("the store is stalled: " + e.getMessage());
+      }
+      retry(stallDelay);
+      stallDelay = stallDelay.compareTo(STALL_MAX) < 0 ? stallDelay.multipliedBy(2) : stallDelay;
+    } catch (IOException e) {
+      problem("the store rejects writes: " + e.getMessage());
+      retry(RETRY_DELAY);
+    }
+  }
+
+  /// Whether the follower is caught up. Catch-up traffic does not count as load, because throttling
+  /// the leader would not reduce it.
+  private boolean isCaughtUp() {
+    return node.clocks().wallMicros() - replica.state().newestCommit() < CAUGHT_UP_MICROS;
+  }
+
+  private void retry(Duration delay) {
+    isRetryScheduled = true;
+    node.environment().tasks().after(delay, () -> serial.execute(this::retry));
+  }
+
+  private void retry() {
+    isRetryScheduled = false;
+    apply();
+  }
+
+  /// Returns why entries cannot be applied, or null if they can.
+  @Nullable String problem() {
+    return problem;
+  }
+
+  /// Clears the reported problem when the replica stops.
+  void end() {
+    problem(null);
+  }
+
+  private void problem(@Nullable String reason) {
+    if ((problem == null) != (reason == null)) {
+      node.requestTicks().setStalled(replica, reason != null);
+    }
+    problem = reason;
+  }
+}

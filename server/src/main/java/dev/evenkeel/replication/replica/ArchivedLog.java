@@ -1,0 +1,125 @@
+package dev.evenkeel.replication.replica;
+
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.engine.paxos.Entry;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.replication.partition.ParentRecord;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/// The archiver's view of a replica: its chosen entries and snapshots of its state. The log retains
+/// entries until they are archived.
+public final class ArchivedLog {
+  private final StorageReplica replica;
+  private final ReplicaContext node;
+
+  /// The archive does not need the log up to this slot.
+  private volatile long upTo;
+
+  ArchivedLog(StorageReplica replica, ReplicaContext node) {
+    this.replica = replica;
+    this.node = node;
+    this.upTo = node.isArchived() ? 0 : Long.MAX_VALUE;
+  }
+
+  /// Records that the archive has, or does not need, all entries up to the slot.
+  public void release(long slot) {
+    upTo = slot;
+  }
+
+  /// Starts retaining the log for the archive, if it was not already retained.
+  public void retain() {
+    if (upTo == Long.MAX_VALUE) {
+      upTo = 0;
+    }
+  }
+
+  /// Whether some applied entries are not archived yet. Thread-safe.
+  public boolean isBehind() {
+    return upTo < replica.state().appliedSlot();
+  }
+
+  /// Returns the slot up to which the archive no longer needs the log.
+  public long released() {
+    return upTo;
+  }
+
+  /// The result of reading chosen entries.
+  ///
+  /// @param isGone whether the requested entries have been truncated from the log
+  /// @param entries consecutive entries starting at the requested slot
+  public record Part(boolean isGone, List<Entry> entries) {}
+
+  /// Reads the entries in a range of slots. Blocks on disk I/O.
+  ///
+  /// @param bytesMax the entry that exceeds this size is the last one returned
+  /// @param to the last slot; at most the applied slot
+  public Part read(long from, int bytesMax, long to) throws IOException {
+    if (from <= begin()) {
+      return new Part(true, List.of());
+    }
+    LogFetch.Found found = LogFetch.read(replica.log(), from, to + 1, bytesMax);
+    return new Part(found.gone(), found.entries());
+  }
+
+  /// Returns the slot after which the group's log starts: that of the split that created it, or 0.
+  public long startSlot() {
+    @Nullable ParentRecord parentRecord = replica.applier().parentRecord();
+    return parentRecord == null ? 0 : parentRecord.slot();
+  }
+
+  /// Returns the slot after which the readable log begins.
+  public long begin() {
+    return onSerial(() -> replica.participant().truncated());
+  }
+
+  /// All stored data of the partition, as of the applied slot of `state`.
+  ///
+  /// @param parts cursors in key order, which the caller must read and close
+  public record Snapshot(ReplicaState state, List<Cursor> parts) implements AutoCloseable {
+    @Override
+    public void close() {
+      parts.forEach(Cursor::close);
+    }
+  }
+
+  /// Takes a snapshot, which costs the replica only a few open cursors. Blocks.
+  ///
+  /// @throws IOException if the replica is being rebuilt or the store cannot be read
+  public Snapshot snapshot() throws IOException {
+    try {
+      return onSerial(this::openSnapshot);
+    } catch (CompletionException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /// Runs on the serial executor, so no entry can be applied while the cursors are being opened.
+  private Snapshot openSnapshot() throws IOException {
+    ReplicaState state = replica.state();
+    if (!state.hasItems()) {
+      throw new IOException("this replica does not hold all items");
+    }
+    List<Cursor> parts = new ArrayList<>();
+    boolean succeeded = false;
+    try {
+      for (StoredKeys.Range range : PartitionKeys.everything(replica.partition())) {
+        parts.add(node.store().scanOnce(range.from(), range.to()));
+      }
+      succeeded = true;
+      return new Snapshot(state, parts);
+    } finally {
+      if (!succeeded) {
+        parts.forEach(Cursor::close);
+      }
+    }
+  }
+
+  private <T> T onSerial(SerialWork<T> work) {
+    return SerialWork.await(replica.serial(), work);
+  }
+}

@@ -1,0 +1,269 @@
+package dev.evenkeel.replication.replica;
+
+import dev.evenkeel.cluster.admission.PartitionLimiter;
+import dev.evenkeel.cluster.message.ChangePosition;
+import dev.evenkeel.cluster.message.ChangeRecord;
+import dev.evenkeel.cluster.message.ChangesOutcome;
+import dev.evenkeel.cluster.message.ChangesPage;
+import dev.evenkeel.cluster.message.DescriptionOutcome;
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.NotLeader;
+import dev.evenkeel.cluster.message.Page;
+import dev.evenkeel.cluster.message.PageOutcome;
+import dev.evenkeel.cluster.message.PageRead;
+import dev.evenkeel.cluster.message.ReadFailed;
+import dev.evenkeel.cluster.message.ReadOutcome;
+import dev.evenkeel.cluster.message.ReadRejected;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.StreamSpan;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.engine.paxos.Lease;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.storage.Lookup;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.replication.partition.ChangeRecords;
+import dev.evenkeel.replication.partition.LoadSample;
+import dev.evenkeel.replication.partition.PageReader;
+import dev.evenkeel.replication.partition.SplitKeyFinder;
+import dev.evenkeel.replication.partition.StreamBounds;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Serves reads from a replica's applied state. A consistent read checks the lease both before and
+/// after reading, because the process may be paused in between. Thread-safe.
+final class Reads {
+  private final StorageReplica replica;
+  private final ItemStore store;
+  private final Tasks tasks;
+  private final LoadSample load = new LoadSample();
+  private final PartitionLimiter limiter;
+
+  Reads(StorageReplica replica, ReplicaContext node) {
+    this.replica = replica;
+    this.store = node.store();
+    this.tasks = node.environment().tasks();
+    this.limiter = new PartitionLimiter(node.limits(), replica.partition().table());
+  }
+
+  /// See [StorageReplica#limiter].
+  PartitionLimiter limiter() {
+    return limiter;
+  }
+
+  /// Samples a write's key. Writes count towards the load just like reads.
+  void sample(ItemWrite write) {
+    if (load.isDue(limiter.lastUnits())) {
+      load.add(write.storedKey());
+    }
+  }
+
+  void sample(byte[] key) {
+    if (load.isDue(limiter.lastUnits())) {
+      load.add(key);
+    }
+  }
+
+  /// Attributes a page to the partition key at which it starts. The first page of a scan has none.
+  private void sample(PageRead read) {
+    byte[] from = read.range().from();
+    if (load.isDue(limiter.lastUnits()) && from.length > Long.BYTES + StoredKeys.HASH_BYTES) {
+      int bytesAfterHash = PartitionKeys.place(from).length() - StoredKeys.HASH_BYTES;
+      load.add(Arrays.copyOf(from, from.length - bytesAfterHash));
+    }
+  }
+
+  /// See [StorageReplica#read(byte\[\], boolean, Consumer)].
+  void item(byte[] key, boolean consistent, Consumer<ReadOutcome> done) {
+    Lease lease = consistent ? replica.lease() : null;
+    if (cannotServe(consistent, lease) || !PartitionKeys.isIn(replica.partition(), key)) {
+      done.accept(notLeader());
+      return;
+    }
+    sample(key);
+    if (StoredKeys.isItem(key) && !limiter.mayRead()) {
+      done.accept(new ReadRejected(ApiException.busyPartition()));
+      return;
+    }
+    switch (store.lookup(key)) {
+      case Lookup.Found found ->
+          done.accept(counted(new ReadOutcome.Item(BinaryItem.wrap(found.value())), lease));
+      case Lookup.Absent _ -> done.accept(counted(new ReadOutcome.Item(null), lease));
+      case Lookup.OnDisk _ ->
+          tasks.reads().execute(() -> done.accept(counted(fromDisk(key), lease)));
+    }
+  }
+
+  /// Records the consumed capacity, and returns the outcome if the lease is still held.
+  private ReadOutcome counted(ReadOutcome outcome, @Nullable Lease lease) {
+    if (outcome instanceof ReadOutcome.Item(var item)) {
+      recordUsage(BinaryItem.sizeOf(item), lease != null);
+    }
+    return checked(outcome, lease);
+  }
+
+  private void recordUsage(long bytes, boolean consistent) {
+    limiter.recordRead(Capacity.readHalves(bytes, consistent));
+  }
+
+  /// See [StorageReplica#readMemory].
+  @Nullable Page pageFromMemory(PageRead read, boolean consistent) {
+    Lease lease = consistent ? replica.lease() : null;
+    if (cannotServe(consistent, lease) || isOutOfRange(read)) {
+      return null;
+    }
+    if (!limiter.mayRead()) {
+      // The caller falls back to the blocking read, which reports the throttling.
+      return null;
+    }
+    try {
+      Page page = PageReader.readMemory(store, read);
+      if (page != null) {
+        sample(read);
+        recordUsage(page.bytes() + page.fetchedBytes(), consistent);
+      }
+      return isValid(lease) ? page : null;
+    } catch (IOException e) {
+      // The caller falls back to the blocking read, which hits the same error and reports it.
+      return null;
+    }
+  }
+
+  /// See [StorageReplica#read(PageRead, boolean, BooleanSupplier)].
+  PageOutcome page(PageRead read, boolean consistent, BooleanSupplier abandoned) {
+    sample(read);
+    if (!limiter.mayRead() && !cannotServe(consistent, replica.lease())) {
+      return new ReadRejected(ApiException.busyPartition());
+    }
+    PageOutcome page = unthrottledPage(read, consistent, abandoned);
+    if (page instanceof PageOutcome.Read(var found)) {
+      recordUsage(found.bytes() + found.fetchedBytes(), consistent);
+    }
+    return page;
+  }
+
+  /// Reads a page without admission control.
+  PageOutcome unthrottledPage(PageRead read, boolean consistent, BooleanSupplier abandoned) {
+    if (isOutOfRange(read) || !replica.state().hasItems()) {
+      return notLeader();
+    }
+    PageOutcome page =
+        fromDisk(
+            consistent,
+            () -> new PageOutcome.Read(PageReader.read(store, read, abandoned)),
+            notLeader(),
+            ReadFailed::new);
+    return replica.schema().isRetired() ? notLeader() : page;
+  }
+
+  /// See `Request.ReadChanges`. Blocks on disk I/O.
+  ChangesOutcome changes(Request.ReadChanges request) {
+    return fromDisk(
+        // A split partition gets no more changes, so any replica has all of them.
+        request.consistent() && !replica.state().isSplit(),
+        () -> {
+          // Order matters: records after this slot are harmless, and a concurrent trim is reported.
+          long applied = replica.state().appliedSlot();
+          List<ChangeRecord> records =
+              replica.changes(request.after(), request.recordsMax(), request.bytesMax());
+          ChangePosition trimmed = ChangeRecords.trimmed(store, replica.group());
+          List<StreamSpan> streams = StreamBounds.all(replica.group(), store);
+          return new ChangesOutcome.Read(new ChangesPage(records, applied, trimmed, streams));
+        },
+        notLeader(),
+        ReadFailed::new);
+  }
+
+  /// See `Request.Describe`. Blocks on disk I/O.
+  DescriptionOutcome description(boolean consistent) {
+    return fromDisk(
+        consistent,
+        () -> {
+          boolean isBackfilling = store.get(StoredKeys.expiryBackfill(replica.group())) != null;
+          return new DescriptionOutcome.Described(
+              replica.state().totals().pairs(), replica.schema().generation(), isBackfilling);
+        },
+        notLeader(),
+        ReadFailed::new);
+  }
+
+  /// See `Request.FindSplitKey`. Blocks on disk I/O.
+  DescriptionOutcome splitKey(boolean byLoad) {
+    return fromDisk(
+        !byLoad,
+        () -> {
+          Bytes at =
+              byLoad
+                  ? load.splitKey(replica.partition())
+                  : SplitKeyFinder.of(store, replica.partition(), replica.state().items().bytes());
+          return new DescriptionOutcome.SplitKey(at == null ? new Bytes(new byte[0]) : at);
+        },
+        notLeader(),
+        ReadFailed::new);
+  }
+
+  /// Reads an item from the store without checking leadership.
+  ReadOutcome fromDisk(byte[] key) {
+    try {
+      byte[] value = store.get(key);
+      return new ReadOutcome.Item(value == null ? null : BinaryItem.wrap(value));
+    } catch (IOException e) {
+      return new ReadFailed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// A read that blocks on disk I/O.
+  @FunctionalInterface
+  private interface BlockingRead<O> {
+    O read() throws IOException;
+  }
+
+  /// @param notLeader the outcome if this replica may not serve the read
+  /// @param failed converts an error message to an outcome
+  private <O> O fromDisk(
+      boolean consistent,
+      BlockingRead<? extends O> blockingRead,
+      O notLeader,
+      Function<String, O> failed) {
+    Lease lease = consistent ? replica.lease() : null;
+    if (consistent ? lease == null : !replica.state().isServing()) {
+      return notLeader;
+    }
+    try {
+      O outcome = blockingRead.read();
+      return replica.holds(lease) ? outcome : notLeader;
+    } catch (IOException e) {
+      return failed.apply(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private NotLeader notLeader() {
+    return replica.notLeader();
+  }
+
+  /// Whether the requested range is outside this partition.
+  private boolean isOutOfRange(PageRead read) {
+    return !PartitionKeys.isIn(replica.partition(), read.range());
+  }
+
+  private boolean cannotServe(boolean consistent, @Nullable Lease lease) {
+    return consistent ? lease == null : !replica.state().hasItems();
+  }
+
+  private ReadOutcome checked(ReadOutcome outcome, @Nullable Lease lease) {
+    return isValid(lease) ? outcome : notLeader();
+  }
+
+  private boolean isValid(@Nullable Lease lease) {
+    return replica.holds(lease) && !replica.schema().isRetired();
+  }
+}

@@ -1,0 +1,115 @@
+package dev.evenkeel.replication.replica;
+
+import dev.evenkeel.cluster.admission.NodeLimits;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.engine.paxos.Options;
+import dev.evenkeel.engine.paxos.PeerDisks;
+import dev.evenkeel.engine.paxos.Support;
+import dev.evenkeel.engine.rpc.Messenger;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.wal.Log;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.Probes;
+import java.io.IOException;
+import java.util.List;
+
+/// The services that all replicas on a node share.
+///
+/// @param isArchived whether the log retains entries until they are archived
+public record ReplicaContext(
+    Environment environment,
+    ItemStore store,
+    Log log,
+    Messenger<NodeMessage> messenger,
+    Support support,
+    ClockOffsets clocks,
+    Options protocol,
+    Probes probes,
+    SnapshotRateLimiter snapshotLimiter,
+    boolean isArchived,
+    NodeLimits limits,
+    ReplicaHost requestTicks) {
+
+  /// Callbacks from replicas to the node that hosts them.
+  public interface ReplicaHost {
+    /// Returns the node's status for heartbeats.
+    NodeReport report();
+
+    /// Whether the node's log is so slow that other nodes should lead.
+    boolean isSlow();
+
+    /// Whether the node's network is losing packets, so that other nodes should lead.
+    boolean isLossy();
+
+    /// Ticks the replica until it is idle.
+    void onBusy(StorageReplica replica);
+
+    /// Called when a peer reports its state, which may have ended this node's support for it.
+    void onPeerReport();
+
+    /// Called when the replica's leader, configuration or state changes.
+    void onChanged(StorageReplica replica);
+
+    /// Publishes the replica's route after it becomes leader or its configuration changes.
+    void publishRoute(StorageReplica replica);
+
+    /// Wakes the consumers of change records, after records were applied or a replica that may have
+    /// some became leader.
+    void onChangeRecords(StorageReplica replica);
+
+    /// Reports whether the replica needs background maintenance.
+    void setNeedsMaintenance(StorageReplica replica, boolean needsMaintenance);
+
+    /// Records whether this node may inherit leadership of a split's children without an election.
+    ///
+    /// @param first the group ID of the first child
+    void expectChildren(long first, boolean mayLead);
+
+    /// Called when the replica's group has split and the store has the children's states, before
+    /// the split becomes visible to other threads.
+    ///
+    /// @param inherits whether this node leads the children immediately (R9)
+    void onSplit(List<ReplicaState> children, boolean inherits);
+
+    /// Called when the replica cannot catch up, because its group has split and the other members
+    /// no longer have the data. The node removes the replica and joins the children instead.
+    void onMissedSplit(StorageReplica replica);
+
+    /// Reports that the store has started or stopped rejecting the replica's writes.
+    void setStalled(StorageReplica replica, boolean isStalled);
+
+    /// Whether the store is rejecting the writes of any replica.
+    boolean isStalled();
+
+    /// Whether client writes must be rejected because too much of the log is waiting to be
+    /// archived.
+    boolean waitsForArchive();
+
+    /// Called when the log contains corrupt data.
+    void onCorruption(IOException cause);
+  }
+
+  /// Builds a heartbeat, which requests support from peers and reports this node's status.
+  public NodeMessage.Heartbeat heartbeat() {
+    Clock clock = environment.clock();
+    return new NodeMessage.Heartbeat(
+        support.heartbeat(clock.monotonicNanos()),
+        clock.wallMicros(),
+        new PeerDisks.State(!log.hasSpace(), requestTicks.isStalled(), requestTicks.isSlow()),
+        requestTicks.report());
+  }
+
+  public long self() {
+    return messenger.self();
+  }
+
+  void requestTicks(StorageReplica replica) {
+    requestTicks.onBusy(replica);
+  }
+
+  void announce(StorageReplica replica) {
+    requestTicks.publishRoute(replica);
+  }
+}

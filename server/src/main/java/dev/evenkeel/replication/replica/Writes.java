@@ -1,0 +1,430 @@
+package dev.evenkeel.replication.replica;
+
+import dev.evenkeel.cluster.admission.CommitDelay;
+import dev.evenkeel.cluster.message.IndexBatch;
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.NotLeader;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.TransactionAction;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.engine.paxos.Lease;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.replication.partition.Command;
+import dev.evenkeel.replication.partition.Proposal;
+import dev.evenkeel.replication.partition.SpeculativeState;
+import dev.evenkeel.replication.partition.Verdict;
+import dev.evenkeel.replication.partition.WriteEvaluator;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// The write path of a group's leader: admits a request, evaluates it ([WriteEvaluator]), proposes
+/// the result and responds. Accessed only on the replica's serial executor.
+final class Writes {
+  /// The maximum number of commands in flight. Further writes are rejected, as they are when Paxos
+  /// reaches its limit on outstanding bytes.
+  private static final int PROPOSALS_MAX = 16_384;
+
+  /// How long a former leader waits for its proposals before reporting an unknown outcome.
+  private static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(3);
+
+  private final StorageReplica replica;
+  private final Environment environment;
+  private final SpeculativeState speculative;
+  private final AcceptorLog records;
+  private final ReplicaContext.ReplicaHost host;
+  private final CommitDelay commitDelay;
+  private final Reads reads;
+  private final WriteEvaluator evaluator;
+  private final SplitProposer splitProposer;
+  private final LongPredicate isMember;
+
+  /// The error with which item writes are rejected, or null. May be set on any thread.
+  private volatile @Nullable ApiException overloadError;
+
+  // State of the current leadership; see lead().
+
+  /// The slot of the barrier that started the leadership.
+  private long barrier = -1;
+
+  /// The commit time of the latest command.
+  private long lastCommitMicros;
+
+  Writes(
+      StorageReplica replica,
+      ReplicaContext node,
+      SpeculativeState speculative,
+      AcceptorLog records,
+      Reads reads) {
+    this.reads = reads;
+    this.replica = replica;
+    this.environment = node.environment();
+    this.speculative = speculative;
+    this.records = records;
+    this.host = node.requestTicks();
+    this.commitDelay = node.limits().commitDelay();
+    this.isMember = other -> replica.configuration().contains(other);
+    this.evaluator =
+        new WriteEvaluator(
+            replica.partition(), replica.store(), speculative, () -> replica.state().totals());
+    this.splitProposer = new SplitProposer(replica, node, evaluator, speculative);
+  }
+
+  /// The kind of change that a request makes.
+  private enum Kind {
+    ITEMS,
+    /// Loads items into a table that is being restored.
+    LOAD,
+    /// Deletes an expired item, which consumes no table capacity.
+    EXPIRY,
+    /// Finishes a transaction or removes its commit marker.
+    FINISH,
+    OTHER;
+
+    static Kind of(Request.Change change) {
+      return switch (change) {
+        case Request.BatchWrite batch -> batch.isBulkLoad() ? LOAD : ITEMS;
+        case Request.Write _, Request.Prepare _, Request.Transact _ -> ITEMS;
+        case Request.Finish _, Request.RemoveMarkers _ -> FINISH;
+        default -> OTHER;
+      };
+    }
+  }
+
+  SplitProposer splitProposer() {
+    return splitProposer;
+  }
+
+  /// Called when this replica loses leadership.
+  void onLeadershipLost() {
+    splitProposer.onLeadershipLost(replica.lineage().inherits());
+    Applier applier = replica.applier();
+    applier.orphan();
+    List<Proposal> orphans = applier.orphans();
+    Runnable abandon =
+        () -> applier.abandon(orphans, "leadership changed before the write was decided");
+    environment.tasks().after(ORPHAN_TIMEOUT, () -> replica.serial().execute(abandon));
+  }
+
+  /// A caller waiting for a response.
+  ///
+  /// @param deadline the deadline, on this node's monotonic clock
+  record Caller(Consumer<WriteOutcome> done, long deadline) {
+    static final Caller NOBODY = new Caller(_ -> {}, Long.MAX_VALUE);
+
+    void accept(WriteOutcome outcome) {
+      done.accept(outcome);
+    }
+  }
+
+  /// See [StorageReplica#setOverloadError].
+  void setOverloadError(@Nullable ApiException rejection) {
+    overloadError = rejection;
+  }
+
+  void write(ItemWrite write, Caller done) {
+    if (write.change() instanceof ItemWrite.Change.Expire) {
+      process(evaluator.of(write), Kind.EXPIRY, done, false);
+      return;
+    }
+    reads.sample(write);
+    if (mayWrite()) {
+      process(evaluator.of(write), Kind.ITEMS, done, false);
+    } else {
+      done.accept(throttled());
+    }
+  }
+
+  void change(Request.Change change, Caller done) {
+    switch (change) {
+      case Request.Split split -> split(split, done);
+      case Request.Write(_, var write) -> write(write, done);
+      default -> {
+        @Nullable WriteOutcome throttle = throttle(change);
+        if (throttle == null) {
+          process(evaluator.of(change), Kind.of(change), done, false);
+        } else {
+          done.accept(throttle);
+        }
+      }
+    }
+  }
+
+  /// Returns a throttling outcome, or null if the request is admitted. Requests that finish a
+  /// transaction and internal requests are always admitted.
+  private @Nullable WriteOutcome throttle(Request.Change change) {
+    return switch (change) {
+      case Request.BatchWrite batch when batch.isBulkLoad() ->
+          replica.limiter().mayLoad() ? null : throttled();
+      case Request.BatchWrite batch -> {
+        batch.writes().forEach(reads::sample);
+        yield mayWrite() ? null : throttled();
+      }
+      case Request.ApplyIndexBatch(_, var batch) -> {
+        countEntries(batch);
+        yield null;
+      }
+      case Request.Prepare prepare -> throttle(prepare.actions());
+      case Request.Transact transact -> throttle(transact.actions());
+      default -> null;
+    };
+  }
+
+  /// Counts index updates as load, so that an index partition splits under its table's write
+  /// traffic. Backfill batches do not count.
+  private void countEntries(IndexBatch batch) {
+    if (replica.limiter().isLimited() && batch.from().filled().equals(batch.to().filled())) {
+      for (IndexBatch.Change change : batch.changes()) {
+        byte @Nullable [] entry = change.item();
+        reads.sample(change.key().array());
+        replica.limiter().recordWrite(Capacity.writeHalves(0, entry == null ? 0 : entry.length));
+      }
+    }
+  }
+
+  /// Throttles a transaction only where throughput limits are enforced, because SDKs do not retry
+  /// cancelled transactions automatically.
+  private @Nullable WriteOutcome throttle(List<TransactionAction> actions) {
+    actions.forEach(action -> reads.sample(action.write()));
+    if (!replica.limiter().isLimited() || !replica.serves()) {
+      return null;
+    }
+    @Nullable ApiException error = mayWrite() ? overloadError : ApiException.busyPartition();
+    return error == null
+        ? null
+        : new WriteOutcome.Canceled(
+            Collections.nCopies(actions.size(), new WriteOutcome.Reason.Rejected(error)));
+  }
+
+  /// Whether a write is admitted. A non-leader admits it, so that the caller is redirected to the
+  /// leader.
+  private boolean mayWrite() {
+    return replica.limiter().mayWrite(isMember) || !replica.serves();
+  }
+
+  private static WriteOutcome throttled() {
+    return new WriteOutcome.Rejected(ApiException.busyPartition());
+  }
+
+  private void split(Request.Split split, Caller done) {
+    WriteOutcome rejection = rejection();
+    if (rejection instanceof NotLeader ended && ended.isSplit()) {
+      done.accept(SplitProposer.outcome(split, ended));
+    } else if (rejection != null) {
+      done.accept(rejection);
+    } else {
+      splitProposer.begin(split, done.done);
+    }
+  }
+
+  private void process(
+      WriteEvaluator.Evaluation request, Kind kind, Caller done, boolean mayTouchDisk) {
+    WriteOutcome rejection =
+        kind == Kind.FINISH || kind == Kind.OTHER ? rejection() : itemWriteRejection();
+    if (rejection == null && kind != Kind.FINISH && splitProposer.blocksWrites()) {
+      rejection = new NotLeader(0);
+    }
+    if (rejection != null) {
+      done.accept(rejection);
+      return;
+    }
+    Runnable retry = () -> process(request, kind, done, true);
+    try {
+      switch (request.evaluate(nextMicros(), mayTouchDisk)) {
+        case Verdict.Respond(var outcome, var dependsOn) -> {
+          count(kind, outcome);
+          respond(outcome, dependsOn, done);
+        }
+        case Verdict.Propose(var entries, var outcome) -> {
+          count(kind, outcome);
+          propose(entries, outcome, done);
+        }
+        case Verdict.OnDisk(var keys) -> warm(keys, done, retry);
+        case Verdict.Expensive(var evaluation) -> evaluateOnReadPool(evaluation, retry);
+      }
+    } catch (IOException e) {
+      done.accept(new WriteOutcome.Unavailable(String.valueOf(e.getMessage())));
+    }
+  }
+
+  /// Evaluates expensive conditions on the read pool, where they block no other writes, then
+  /// continues on the serial executor.
+  private void evaluateOnReadPool(Runnable evaluation, Runnable then) {
+    environment
+        .tasks()
+        .reads()
+        .execute(() -> {
+          evaluation.run();
+          replica.serial().execute(then);
+        });
+  }
+
+  /// Loads items from disk on the read pool, so that the serial executor finds them in memory. If
+  /// one has been evicted again by then, the second evaluation reads it from disk.
+  private void warm(List<byte[]> keys, Caller done, Runnable then) {
+    environment
+        .tasks()
+        .reads()
+        .execute(() -> {
+          try {
+            for (byte[] key : keys) {
+              replica.store().get(key);
+            }
+          } catch (IOException e) {
+            done.accept(new WriteOutcome.Unavailable(String.valueOf(e.getMessage())));
+            return;
+          }
+          replica.serial().execute(then);
+        });
+  }
+
+  /// Resets the write state when a new leadership starts. All entries up to its barrier have been
+  /// applied.
+  private void lead(Lease lease) {
+    if (barrier != lease.readySlot()) {
+      barrier = lease.readySlot();
+      lastCommitMicros = replica.state().order().clockMicros();
+      evaluator.begin(replica.schema(), replica.applier().locks());
+    }
+  }
+
+  /// Returns the reason why no change can be accepted now, or null if changes are accepted.
+  private @Nullable WriteOutcome rejection() {
+    if (replica.state().isSplit()) {
+      return replica.notLeader();
+    }
+    String problem = replica.problem();
+    if (problem != null) {
+      // Redirect if another member may be the leader. The leader or sole member reports the
+      // problem.
+      boolean otherMayLead =
+          replica.lease() == null && replica.configuration().members().size() > 1;
+      return otherMayLead ? replica.notLeader() : new WriteOutcome.Unavailable(problem);
+    }
+    Lease lease = replica.lease();
+    if (lease == null || !replica.participant().mayPropose()) {
+      return replica.notLeader();
+    }
+    lead(lease);
+    if (speculative.proposals() >= PROPOSALS_MAX || replica.participant().isBacklogged()) {
+      return new WriteOutcome.Unavailable("too many writes are in flight");
+    }
+    if (!replica.log().hasSpace()) {
+      // The replica may have been idle. It needs ticks in order to resign.
+      replica.quiescence().wake();
+      return new WriteOutcome.Unavailable("the disk is full");
+    }
+    if (!records.isDrained()) {
+      return new WriteOutcome.Unavailable("the disk is busy");
+    }
+    if (replica.participant().isBlocked(environment.clock().monotonicNanos())) {
+      return new WriteOutcome.Unavailable("the disks of too many members are full");
+    }
+    return null;
+  }
+
+  /// Like [#rejection()], but for item writes. These are also rejected while the archive or another
+  /// consumer lags too far behind, and after the table has been deleted.
+  private @Nullable WriteOutcome itemWriteRejection() {
+    WriteOutcome rejection = rejection();
+    if (rejection == null && host.waitsForArchive() && replica.limiter().isClientTable()) {
+      return new WriteOutcome.Unavailable("the archive is too far behind the log");
+    }
+    ApiException error = evaluator.isRetired() ? ApiException.resourceNotFound() : overloadError;
+    return rejection == null && error != null ? new WriteOutcome.Rejected(error) : rejection;
+  }
+
+  /// Responds to a request that needs no log entry. An outcome based only on applied state is valid
+  /// if the lease is still held. An outcome based on an in-flight entry waits for that entry.
+  private void respond(WriteOutcome outcome, @Nullable Proposal dependsOn, Caller done) {
+    if (dependsOn != null) {
+      dependsOn.addWaiter(new PendingResponse(outcome, done, true, () -> {}));
+    } else {
+      done.accept(replica.lease() == null ? replica.notLeader() : outcome);
+    }
+  }
+
+  private record PendingResponse(
+      WriteOutcome outcome, Caller done, boolean depends, Runnable onApplied)
+      implements Proposal.Waiter {
+    @Override
+    public void applied() {
+      onApplied.run();
+      done.accept(outcome);
+    }
+
+    @Override
+    public void displaced() {
+      done.accept(new NotLeader(0));
+    }
+
+    @Override
+    public long deadline() {
+      return done.deadline;
+    }
+
+    @Override
+    public void lost(String reason) {
+      done.accept(
+          depends ? new WriteOutcome.Unavailable(reason) : new WriteOutcome.Unknown(reason));
+    }
+  }
+
+  private void count(Kind kind, WriteOutcome outcome) {
+    long halves = new WriteUnits(replica.schema().globalIndexes()).halves(outcome);
+    if (kind == Kind.LOAD) {
+      replica.limiter().recordLoad(halves);
+    } else if (kind == Kind.ITEMS && !isEmptyBatch(outcome)) {
+      // A write that changes nothing still costs one unit.
+      replica.limiter().recordWrite(Math.max(Capacity.HALVES, halves));
+    }
+  }
+
+  /// Readiness checks send these; they consume no capacity.
+  private static boolean isEmptyBatch(WriteOutcome outcome) {
+    return outcome instanceof WriteOutcome.Batch(var parts) && parts.isEmpty();
+  }
+
+  /// Proposes the entries in order. The last one is applied only if all earlier ones are.
+  private void propose(List<Verdict.Entry> entries, WriteOutcome outcome, Caller done)
+      throws IOException {
+    for (int i = 0; i < entries.size() - 1; i++) {
+      propose(entries.get(i), Verdict.CHANGED, Caller.NOBODY);
+    }
+    propose(entries.getLast(), outcome, done);
+  }
+
+  /// Returns the commit time for a new command, which is greater than all earlier commit times.
+  private long nextMicros() {
+    return Math.max(replica.clocks().wallMicros(), lastCommitMicros + 1);
+  }
+
+  private void propose(Verdict.Entry entry, WriteOutcome outcome, Caller done) throws IOException {
+    long micros = Math.max(entry.micros(), lastCommitMicros + 1);
+    Command command = new Command(micros, barrier, entry.statsDelta(), entry.mutations());
+    byte[] bytes = command.encode();
+    long now = environment.clock().monotonicNanos();
+    long slot = replica.participant().propose(bytes, now);
+    if (slot == 0) {
+      done.accept(replica.notLeader());
+      return;
+    }
+    lastCommitMicros = micros;
+    Proposal proposal = new Proposal(slot, command, bytes);
+    proposal.addWaiter(
+        new PendingResponse(
+            outcome,
+            done,
+            false,
+            () -> commitDelay.record(environment.clock().monotonicNanos() - now)));
+    evaluator.onProposed(proposal);
+    replica.participant().flush(now);
+    replica.afterStep(now);
+  }
+}

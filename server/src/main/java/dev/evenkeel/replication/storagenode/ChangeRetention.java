@@ -1,0 +1,115 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.message.ChangePosition;
+import dev.evenkeel.cluster.message.ChangeRecord;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/// Trims change records that are no longer needed, for the partitions led by this process. All
+/// trimming happens here, because an index may still need records that a stream does not, and vice
+/// versa.
+public final class ChangeRetention implements AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration TRIM_TIMEOUT = Duration.ofSeconds(1);
+
+  private final List<StorageNode> localNodes;
+  private final Environment environment;
+  private final List<ChangeConsumer> consumers = new CopyOnWriteArrayList<>();
+
+  /// The position up to which this process has trimmed each partition since it started.
+  private final Map<Long, ChangePosition> trimmed = new ConcurrentHashMap<>();
+
+  private final Routine routine;
+
+  /// A consumer of change records.
+  @FunctionalInterface
+  public interface ChangeConsumer {
+    /// Returns the position up to which this consumer no longer needs the partition's records.
+    /// Returns [ChangePosition#END] if it needs none, or null if it cannot tell yet, in which case
+    /// all records are kept.
+    ///
+    /// @param schema the partition's schema; records are trimmed only if it is still current at
+    ///   that time
+    @Nullable ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema);
+  }
+
+  /// @param localNodes the storage nodes of this process
+  public ChangeRetention(List<StorageNode> localNodes, Environment environment) {
+    this.localNodes = localNodes;
+    this.environment = environment;
+    this.routine = new Routine(environment.tasks(), "retention", POLL_INTERVAL, this::poll);
+  }
+
+  /// Registers a consumer whose records must be retained. All consumers must be registered before
+  /// the start.
+  public void add(ChangeConsumer consumer) {
+    consumers.add(consumer);
+  }
+
+  public void start() {
+    routine.start();
+  }
+
+  @Override
+  public void close() {
+    routine.close();
+  }
+
+  private void poll() {
+    for (StorageNode node : localNodes) {
+      for (StorageReplica replica : node.needingMaintenance()) {
+        if (!routine.isClosed() && replica.schema().generation() > 0 && replica.serves()) {
+          poll(replica);
+        }
+      }
+    }
+  }
+
+  private void poll(StorageReplica replica) {
+    PartitionSchema schema = replica.schema();
+    ChangePosition upTo = ChangePosition.endOf(replica.state().appliedSlot());
+    for (ChangeConsumer consumer : consumers) {
+      ChangePosition consumed = consumer.consumedUpTo(replica, schema);
+      if (consumed == null) {
+        return;
+      }
+      upTo = consumed.compareTo(upTo) < 0 ? consumed : upTo;
+    }
+    if (hasOldRecords(replica, upTo)) {
+      ChangePosition trimmedUpTo = upTo;
+      replica.change(
+          new Request.TrimChanges(replica.group(), upTo, schema.generation()),
+          environment.clock().monotonicNanos() + TRIM_TIMEOUT.toNanos(),
+          outcome -> {
+            if (outcome instanceof WriteOutcome.Applied) {
+              trimmed.put(replica.group(), trimmedUpTo);
+            }
+          });
+    }
+  }
+
+  private boolean hasOldRecords(StorageReplica replica, ChangePosition upTo) {
+    ChangePosition from = trimmed.getOrDefault(replica.group(), ChangePosition.START);
+    if (from.compareTo(upTo) >= 0) {
+      return false;
+    }
+    try {
+      List<ChangeRecord> oldest = replica.changes(from, 1, 1);
+      return !oldest.isEmpty() && oldest.getFirst().position().compareTo(upTo) <= 0;
+    } catch (IOException _) {
+      // Keep all records. The next poll retries.
+      return false;
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.engine.rpc.Messenger;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.wal.Log;
+import dev.evenkeel.engine.wal.LogPins;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.replica.StoreProgress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// Keeps the log short. When the log exceeds its limit, flushes the store and releases the records
+/// that the store now covers.
+final class Checkpointer implements AutoCloseable {
+  private static final System.Logger LOGGER = System.getLogger(Checkpointer.class.getName());
+
+  /// The log may grow to this multiple of its limit while a member lags.
+  private static final int LAGGING_FACTOR = 3;
+
+  private final Environment environment;
+  private final ItemStore store;
+  private final Log log;
+  private final Messenger<NodeMessage> messenger;
+  private final Collection<StorageReplica> replicas;
+  private final Set<Long> dropped;
+  private final StorageOptions options;
+
+  /// A dedicated thread for flushes. A flush blocks in native code, which would pin the carrier of
+  /// a virtual thread.
+  private final Executor flushes;
+
+  /// Held during a checkpoint.
+  private final ReentrantLock checkpointLock = new ReentrantLock();
+
+  /// The log's length at the last checkpoint. A log that stays long because a replica lags triggers
+  /// no further checkpoint until it grows.
+  private int keptSegments;
+
+  private final Routine routine;
+  private volatile boolean requested;
+  private volatile boolean waitsForArchive;
+
+  /// @param replicas a live view of the node's replicas
+  /// @param dropped the dropped groups; each is removed from the set once its log records are
+  ///   released
+  Checkpointer(
+      ReplicaContext node,
+      Collection<StorageReplica> replicas,
+      Set<Long> dropped,
+      StorageOptions options) {
+    this.environment = node.environment();
+    this.store = node.store();
+    this.log = node.log();
+    this.messenger = node.messenger();
+    this.replicas = replicas;
+    this.dropped = dropped;
+    this.options = options;
+    this.flushes = environment.tasks().dedicated("store-flush");
+    this.routine =
+        new Routine(environment.tasks(), "checkpoints", options.checkpointInterval(), this::poll);
+  }
+
+  void start() {
+    routine.start();
+  }
+
+  /// Requests a checkpoint soon, regardless of the log's length.
+  void request() {
+    requested = true;
+  }
+
+  /// See [ReplicaContext.ReplicaHost#waitsForArchive].
+  boolean waitsForArchive() {
+    return waitsForArchive;
+  }
+
+  /// Waits for any running checkpoint to finish and prevents further ones.
+  @Override
+  public void close() {
+    checkpointLock.lock();
+    try {
+      routine.close();
+    } finally {
+      checkpointLock.unlock();
+    }
+  }
+
+  private void poll() {
+    int segments = log.liveSegments();
+    boolean isLong = segments > options.logSegmentsMax();
+    ArchiveBacklog backlog = options.backlog();
+    waitsForArchive = backlog.rejectsWrites() && backlog.isFull(segments);
+    // While writes are rejected the log cannot grow, so keep checkpointing as the archive catches
+    // up.
+    if (requested || waitsForArchive || (isLong && segments > keptSegments)) {
+      requested = false;
+      checkpointUnlessClosed();
+    }
+    keptSegments = isLong ? Math.max(keptSegments, segments) : 0;
+  }
+
+  /// Takes a checkpoint now. Blocks.
+  void checkpointUnlessClosed() {
+    checkpointLock.lock();
+    try {
+      if (!routine.isClosed()) {
+        checkpoint();
+      }
+    } finally {
+      checkpointLock.unlock();
+    }
+  }
+
+  /// Makes the store durable without releasing any of the log. Blocks; returns false on failure.
+  boolean flushUnlessClosed() {
+    checkpointLock.lock();
+    try {
+      return !routine.isClosed() && flush();
+    } finally {
+      checkpointLock.unlock();
+    }
+  }
+
+  private boolean flush() {
+    return CompletableFuture.supplyAsync(this::flushStore, flushes).join();
+  }
+
+  /// Takes a checkpoint. Everything applied before the flush starts is durable when it finishes.
+  private void checkpoint() {
+    record Prepared(StoreProgress progress, CompletableFuture<StoreProgress.Saved> saved) {}
+    LogPins pins = log.pins(options.logSegmentsMax()).join();
+    Set<Long> pinning = new HashSet<>(pins.groups());
+    List<Prepared> prepared = new ArrayList<>();
+    List<Long> droppedBefore = new ArrayList<>(dropped);
+    for (StorageReplica replica : replicas) {
+      StoreProgress progress = replica.progress();
+      if (progress.isUnsaved() || progress.awaitsFlush() || pinning.contains(replica.group())) {
+        prepared.add(new Prepared(progress, progress.save()));
+      }
+    }
+    prepared.forEach(each -> each.saved.join());
+    if (!flush()) {
+      return;
+    }
+    boolean mustShrink = log.liveSegments() > LAGGING_FACTOR * options.logSegmentsMax();
+    if (mustShrink) {
+      messenger.connected().forEach(peer -> messenger.send(peer, new NodeMessage.Flush()));
+    }
+    ArchiveBacklog backlog = options.backlog();
+    boolean isArchived = backlog.rejectsWrites() || !backlog.isFull(log.liveSegments());
+    prepared.forEach(
+        each -> each.progress.onFlushed(each.saved.join(), pins.segment(), mustShrink, isArchived));
+    droppedBefore.forEach(log::drop);
+    droppedBefore.forEach(dropped::remove);
+  }
+
+  private boolean flushStore() {
+    try {
+      store.flush();
+      return true;
+    } catch (IOException e) {
+      LOGGER.log(System.Logger.Level.WARNING, "checkpoint postponed: " + e.getMessage());
+      return false;
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/// Classifies peers as failed or stable based on their heartbeats. Failed nodes are replaced in
+/// their groups, and stable nodes are candidates for new replicas.
+final class FailureDetector {
+  private final ReplicaContext node;
+  private final long failedAfterNanos;
+
+  /// When each node was last known to be alive. Thread-safe.
+  private final Map<Long, Long> alive = new ConcurrentHashMap<>();
+
+  /// The latest report from each node. Thread-safe.
+  private final Map<Long, NodeReport> reports = new ConcurrentHashMap<>();
+
+  /// Since when each node has been continuously reachable. Accessed only by the ticker.
+  private final Map<Long, Long> reachableSince = new ConcurrentHashMap<>();
+
+  /// The nodes that were connected at the last poll. Accessed only by the ticker.
+  private Set<Long> lastConnected = Set.of();
+
+  private volatile Set<Long> failed = Set.of();
+  private volatile SortedSet<Long> stable = new TreeSet<>();
+
+  /// @param failedAfter a node that is silent for this long has failed. A node is stable once it
+  ///   has been reachable for twice as long, so that a flapping node receives no replicas
+  FailureDetector(ReplicaContext node, Duration failedAfter) {
+    this.node = node;
+    this.failedAfterNanos = failedAfter.toNanos();
+  }
+
+  /// Updates the sets of failed and stable nodes.
+  ///
+  /// @return whether the failed, connected or stable nodes have changed since the last poll
+  boolean poll(long now) {
+    Set<Long> connected = node.messenger().connected();
+    Set<Long> reachable = new TreeSet<>(connected);
+    reachable.removeIf(peer -> !node.support().isHeld(peer, now));
+    reachable.forEach(peer -> {
+      alive.put(peer, now);
+      reachableSince.putIfAbsent(peer, now);
+    });
+    reachableSince.keySet().retainAll(reachable);
+    SortedSet<Long> stableNow = new TreeSet<>(reachable);
+    stableNow.removeIf(peer -> now - reachableSince.getOrDefault(peer, now) < 2 * failedAfterNanos);
+    Set<Long> failedNow = new TreeSet<>(alive.keySet());
+    failedNow.removeIf(each -> !hasFailed(each, now));
+    boolean hasChanged =
+        !failedNow.equals(failed) || !connected.equals(lastConnected) || !stableNow.equals(stable);
+    failed = failedNow;
+    stable = stableNow;
+    lastConnected = connected;
+    return hasChanged;
+  }
+
+  /// Records a peer's report.
+  void onHeartbeat(long peer, NodeReport report) {
+    reports.put(peer, report);
+  }
+
+  /// Returns a peer's latest report. Thread-safe.
+  NodeReport report(long peer) {
+    return reports.getOrDefault(peer, NodeReport.EMPTY);
+  }
+
+  /// See [Peers#allKnownSupport]. Thread-safe.
+  boolean allKnownSupport(Predicate<NodeReport> feature) {
+    return reports.values().stream().allMatch(feature);
+  }
+
+  /// Starts the failure timeout for a member that has never been seen.
+  void expect(long member, long now) {
+    alive.putIfAbsent(member, now);
+  }
+
+  /// Whether a node has been silent for too long or has been replaced by another incarnation.
+  boolean hasFailed(long member, long now) {
+    if (member == node.self()) {
+      return false;
+    }
+    boolean replaced =
+        node.messenger().connected().stream()
+            .anyMatch(
+                peer -> peer != member && NodeIdentity.node(peer) == NodeIdentity.node(member));
+    long seenAlive = alive.computeIfAbsent(member, _ -> now);
+    return replaced || now - seenAlive > failedAfterNanos;
+  }
+
+  /// Returns the failed nodes as of the last poll. Thread-safe.
+  Set<Long> failed() {
+    return failed;
+  }
+
+  /// Returns the stable nodes as of the last poll. Thread-safe.
+  SortedSet<Long> stable() {
+    return stable;
+  }
+}

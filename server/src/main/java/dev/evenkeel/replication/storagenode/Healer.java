@@ -1,0 +1,501 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.paxos.Participant;
+import dev.evenkeel.engine.rpc.CallOutcome;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the groups that this node leads fully replicated. A failed member is replaced by a log
+/// replica, which is promoted to a storage replica once its state is rebuilt. The same steps move
+/// misplaced members: two members in one zone, a member on a draining node ([ZonePlacement]), or a
+/// move that autoadmin requests ([RequestedMoves]).
+///
+/// ```
+/// member failed ─▶ open a replica  ─▶ send it ─▶ swap it in as ─▶ it installs ─▶ promote it to
+/// or misplaced     on a spare node    the log    a log replica    a snapshot     storage replica
+/// ```
+///
+/// Each pass advances every group by one step. No state needs to survive a restart.
+public final class Healer implements AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  /// The interval between full scans, in case a change notification was missed.
+  private static final Duration FULL_SCAN_INTERVAL = Duration.ofSeconds(30);
+
+  private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(2);
+
+  /// The maximum number of slots by which a log replica may lag when it becomes a member.
+  private static final long LAG_MAX = 64;
+
+  /// The maximum number of groups with a move in progress. Each has one storage replica fewer until
+  /// its new member is rebuilt.
+  private static final int MOVES_MAX = 4;
+
+  private final ReplicaContext node;
+  private final Map<Long, StorageReplica> replicas;
+  private final Zones zones;
+  private final ZonePlacement placement;
+  private final FailureDetector failureDetector;
+  private final RequestedMoves requestedMoves = new RequestedMoves();
+
+  /// The node that is about to become a member, by group.
+  private final Map<Long, Long> joining = new ConcurrentHashMap<>();
+
+  /// The last node that declined to open a replica, by group. It was shutting down or still had to
+  /// delete a former replica.
+  private final Map<Long, Long> declined = new ConcurrentHashMap<>();
+
+  /// The groups that have changed since they were last checked. Thread-safe.
+  private final Set<Long> changed = ConcurrentHashMap.newKeySet();
+
+  /// As of the last pass, the groups led by this node that need healing, and the groups whose local
+  /// replica awaits promotion. Accessed only by the healing task.
+  private final Set<Long> active = new TreeSet<>();
+
+  /// Whether a pass is running. Set by the ticker and cleared by the healing task.
+  private volatile boolean isPassRunning;
+
+  /// Whether the last pass left any active groups. May be read on any thread.
+  private volatile boolean hasActiveGroups;
+
+  /// Whether nodes have joined, left or started draining since the last pass.
+  private volatile boolean nodesChanged;
+
+  // Accessed only by the ticker.
+
+  private long nextPassAt;
+  private long nextFullScanAt;
+
+  private final Delegate delegate;
+
+  private volatile boolean closed;
+
+  /// Work that the healer delegates to other components of the node.
+  interface Delegate {
+    /// Requests a checkpoint soon.
+    void checkpoint();
+
+    /// Removes those of the replicas that are no longer members of their groups.
+    void removeNonMembers(List<StorageReplica> replicas);
+
+    /// Asks a node to copy the remaining data of a split parent.
+    void copy(StorageReplica parent, long to);
+  }
+
+  Healer(
+      ReplicaContext node,
+      Map<Long, StorageReplica> replicas,
+      Zones zones,
+      StorageOptions options,
+      Delegate delegate) {
+    this.delegate = delegate;
+    this.node = node;
+    this.replicas = replicas;
+    this.zones = zones;
+    this.placement = new ZonePlacement(zones);
+    zones.onChange(() -> nodesChanged = true);
+    this.failureDetector = new FailureDetector(node, options.failedAfter());
+    this.nextPassAt = node.environment().clock().monotonicNanos();
+    this.nextFullScanAt = nextPassAt;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+
+  /// Returns the groups led by this node in which a member is being replaced or rebuilt.
+  public Set<Long> inProgress() {
+    Set<Long> groups = new HashSet<>(joining.keySet());
+    for (StorageReplica replica : replicas.values()) {
+      if (replica.serves() && !hasOnlyStorageReplicas(replica.configuration())) {
+        groups.add(replica.group());
+      }
+    }
+    return groups;
+  }
+
+  /// Whether the node is about to join a group that this node leads.
+  boolean isJoining(long group, long member) {
+    return Long.valueOf(member).equals(joining.get(group));
+  }
+
+  /// Returns the groups led by this node that are missing a storage replica. Either a member has
+  /// failed, whether or not a spare node is available, or a log replica is standing in for it.
+  public Set<Long> underReplicated() {
+    Set<Long> groups = new HashSet<>();
+    for (StorageReplica replica : replicas.values()) {
+      if (replica.serves() && isUnderReplicated(replica.configuration())) {
+        groups.add(replica.group());
+      }
+    }
+    return groups;
+  }
+
+  private static boolean hasOnlyStorageReplicas(Configuration configuration) {
+    return configuration.members().stream()
+        .allMatch(member -> member.kind() == Member.Kind.STORAGE);
+  }
+
+  /// Handles a member's report that it has no replica, because it never had one or the request to
+  /// open it was lost. Any member may open it, not just the leader, because a lone replica out of
+  /// three can never be elected.
+  void onMissingReplica(StorageReplica replica, long member) {
+    if (replica.state().isSplit()) {
+      // The member could not catch up, and joins the children instead.
+      replica.lineage().onMemberLeft(member);
+      return;
+    }
+    replica.step(now -> {
+      Participant participant = replica.participant();
+      // A new log may start only after a chosen slot.
+      boolean isBaseChosen = participant.leads() || participant.joinBase() <= participant.chosen();
+      if (isBaseChosen && participant.configuration().contains(member)) {
+        open(replica, member);
+      } else if (participant.mayPropose() && participant.isSettled()) {
+        // The node was joining but its replica is gone. The next pass reopens it.
+        participant.removeJoiner(member);
+      }
+    });
+  }
+
+  FailureDetector failureDetector() {
+    return failureDetector;
+  }
+
+  /// Accepts a move request from autoadmin if this node leads the group.
+  void onMoveRequest(NodeMessage.Move move) {
+    StorageReplica replica = replicas.get(move.group());
+    if (replica != null && replica.leader() == node.self()) {
+      requestedMoves.add(move, node.environment().clock().monotonicNanos());
+      onChanged(replica);
+    }
+  }
+
+  /// Called when this node starts or stops being slow or lossy, so that it gives up leadership or
+  /// may lead again.
+  void onConditionChanged() {
+    nodesChanged = true;
+  }
+
+  /// Includes the replica in the next pass, after its leader, configuration or state has changed.
+  void onChanged(StorageReplica replica) {
+    changed.add(replica.group());
+  }
+
+  /// Starts a pass in the background if one is due. Called by the ticker.
+  ///
+  /// A pass covers only the groups that need healing or have changed, so idle groups cost almost
+  /// nothing. All groups are scanned when a node fails or joins, and periodically.
+  ///
+  /// @return the nanoseconds until the next pass is due, or [Long#MAX_VALUE] if no group needs
+  ///   healing and the pass can wait for the next heartbeat
+  long poll(long now) {
+    if (closed) {
+      return Long.MAX_VALUE;
+    }
+    if (now - nextPassAt >= 0 && !isPassRunning) {
+      nextPassAt = now + POLL_INTERVAL.toNanos();
+      boolean hasNodeChanges = failureDetector.poll(now);
+      if (nodesChanged) {
+        // Clear the flag before the pass, so that a later change triggers another one.
+        nodesChanged = false;
+        hasNodeChanges = true;
+      }
+      boolean all = hasNodeChanges || now - nextFullScanAt >= 0;
+      if (all) {
+        nextFullScanAt = now + FULL_SCAN_INTERVAL.toNanos();
+      }
+      if (all || hasActiveGroups || !changed.isEmpty()) {
+        isPassRunning = true;
+        node.environment().tasks().fork("healing", () -> poll(all, now));
+      }
+    }
+    boolean isDue = isPassRunning || hasActiveGroups;
+    return isDue ? Math.max(nextPassAt - now, Ticker.TICK.toNanos()) : Long.MAX_VALUE;
+  }
+
+  private void poll(boolean all, long now) {
+    if (all) {
+      active.clear();
+      replicas.values().forEach(each -> activateIfNeeded(each, now));
+      delegate.removeNonMembers(
+          replicas.values().stream().filter(each -> !each.state().isSplit()).toList());
+      replicas.values().stream()
+          .filter(each -> each.state().isSplit())
+          .forEach(each -> copy(each, now));
+    }
+    for (long group : List.copyOf(changed)) {
+      changed.remove(group);
+      activateIfNeeded(replicas.get(group), now);
+    }
+    long open = active.stream().filter(this::isInProgress).count();
+    for (long group : List.copyOf(active)) {
+      StorageReplica replica = replicas.get(group);
+      if (replica != null && replica.progress().awaitsPromotion()) {
+        if (replica.progress().awaitsFlush()) {
+          delegate.checkpoint();
+        }
+      } else if (replica != null && needsHealing(replica, now)) {
+        if (isInProgress(group)
+            || isUnderReplicated(replica.configuration())
+            || open++ < MOVES_MAX) {
+          replica.step(at -> heal(replica, at));
+        }
+      } else {
+        active.remove(group);
+        joining.remove(group);
+        declined.remove(group);
+      }
+    }
+    hasActiveGroups = !active.isEmpty();
+    isPassRunning = false;
+  }
+
+  /// A split parent's membership is fixed, so copies stand in for members that are missing, have
+  /// failed or are being drained. Every holder offers copies, because any other holder may be gone.
+  private void copy(StorageReplica parent, long now) {
+    Configuration configuration = parent.configuration();
+    Set<Long> nodes = new TreeSet<>(node.messenger().connected());
+    nodes.removeIf(peer -> !node.support().disks().acceptsWrites(peer, now));
+    nodes.add(node.self());
+    for (Member member : configuration.members()) {
+      if (!failureDetector.hasFailed(member.node(), now)) {
+        nodes.add(member.node());
+      }
+    }
+    placement.copies(parent.group(), configuration, nodes).stream()
+        .filter(to -> to != node.self())
+        .forEach(to -> delegate.copy(parent, to));
+  }
+
+  private boolean isInProgress(long group) {
+    StorageReplica replica = replicas.get(group);
+    return joining.containsKey(group)
+        || (replica != null && !hasOnlyStorageReplicas(replica.configuration()));
+  }
+
+  private void activateIfNeeded(@Nullable StorageReplica replica, long now) {
+    if (replica != null && (replica.progress().awaitsPromotion() || needsHealing(replica, now))) {
+      active.add(replica.group());
+    }
+  }
+
+  private boolean needsHealing(StorageReplica replica, long now) {
+    // A split group's membership is fixed. Its children are healed instead.
+    if (replica.leader() != node.self() || replica.state().isSplit()) {
+      return false;
+    }
+    Configuration configuration = replica.configuration();
+    configuration.members().forEach(member -> failureDetector.expect(member.node(), now));
+    return isUnderReplicated(configuration)
+        || move(replica).isPresent()
+        || successor(replica).isPresent();
+  }
+
+  /// Returns the next placement move, if any. Such optional moves happen only while all members are
+  /// stable.
+  private Optional<ZonePlacement.Move> move(StorageReplica replica) {
+    Configuration configuration = replica.configuration();
+    Set<Long> stable = failureDetector.stable();
+    boolean isStable =
+        configuration.members().stream()
+            .allMatch(member -> member.node() == node.self() || stable.contains(member.node()));
+    if (!isStable) {
+      return Optional.empty();
+    }
+    NodeMessage.@Nullable Move requestedMove = requestedMove(replica);
+    if (requestedMove != null
+        && requestedMove.from() != node.self()
+        && configuration.contains(requestedMove.from())
+        && !configuration.contains(requestedMove.to())
+        && stable.contains(requestedMove.to())) {
+      return Optional.of(new ZonePlacement.Move(requestedMove.from(), requestedMove.to()));
+    }
+    return placement.move(replica.group(), configuration, node.self(), stable);
+  }
+
+  private NodeMessage.@Nullable Move requestedMove(StorageReplica replica) {
+    return requestedMoves.find(
+        replica.group(), replica.configuration(), node.environment().clock().monotonicNanos());
+  }
+
+  /// Returns the node that should take over leadership, or empty if this node should keep it.
+  private Optional<Long> successor(StorageReplica replica) {
+    Configuration configuration = replica.configuration();
+    Set<Long> eligible = new TreeSet<>(failureDetector.stable());
+    boolean lossy = node.requestTicks().isLossy();
+    if (lossy) {
+      // Under heavy packet loss no peer ever counts as stable.
+      eligible.addAll(node.messenger().connected());
+      eligible.removeAll(failureDetector.failed());
+    }
+    eligible.removeIf(
+        peer -> node.support().disks().state(peer).slow() || failureDetector.report(peer).lossy());
+    NodeMessage.@Nullable Move requestedMove = requestedMove(replica);
+    if (requestedMove != null && requestedMove.from() == 0) {
+      return Optional.of(requestedMove.to())
+          .filter(to -> to != node.self() && configuration.isStorage(to) && eligible.contains(to));
+    }
+    boolean shouldTransfer =
+        zones.isLeaving(node.self())
+            || node.requestTicks().isSlow()
+            || lossy
+            || (requestedMove != null && requestedMove.from() == node.self());
+    return shouldTransfer
+        ? placement.successor(configuration, node.self(), eligible)
+        : Optional.empty();
+  }
+
+  /// Whether the group includes a log replica or a member that had failed as of the last pass.
+  private boolean isUnderReplicated(Configuration configuration) {
+    return !hasOnlyStorageReplicas(configuration)
+        || configuration.members().stream()
+            .anyMatch(member -> failureDetector.failed().contains(member.node()));
+  }
+
+  /// Advances the group's healing by one step. Runs on the replica's serial executor.
+  private void heal(StorageReplica replica, long now) {
+    Participant participant = replica.participant();
+    if (!participant.leads() || participant.lease() == null) {
+      joining.remove(replica.group());
+      return;
+    }
+    Configuration configuration = participant.configuration();
+    for (Member member : configuration.members()) {
+      if (member.kind() == Member.Kind.LOG) {
+        // Query the log replica's progress. Its report may have been lost or sent to an earlier
+        // leader.
+        participant.join(member.node(), now);
+      }
+      if (member.kind() == Member.Kind.LOG && participant.storedBy(member.node()) > 0) {
+        Member promoted = new Member(member.node(), Member.Kind.STORAGE);
+        if (participant.reconfigure(configuration.with(promoted), now) > 0) {
+          node.probes().hit("replica.storage-replica-back");
+        }
+        return;
+      }
+    }
+    Optional<Member> failed =
+        configuration.members().stream()
+            .filter(member -> failureDetector.hasFailed(member.node(), now))
+            .findFirst();
+    if (failed.isPresent()) {
+      replace(replica, failed.get().node(), now);
+    } else if (hasOnlyStorageReplicas(configuration)) {
+      Optional<Long> successor = successor(replica);
+      if (successor.isPresent()) {
+        participant.transfer(successor.get(), now);
+      } else {
+        relocate(replica, now);
+      }
+    } else {
+      joining.remove(replica.group());
+    }
+  }
+
+  private void replace(StorageReplica replica, long failed, long now) {
+    Configuration configuration = replica.participant().configuration();
+    @Nullable Long spare = joining.get(replica.group());
+    if (spare == null || failureDetector.hasFailed(spare, now) || configuration.contains(spare)) {
+      Optional<Long> found =
+          placement.spare(
+              replica.group(),
+              configuration,
+              failed,
+              node.messenger().connected(),
+              declined.getOrDefault(replica.group(), 0L));
+      if (found.isEmpty()) {
+        return;
+      }
+      spare = found.get();
+      joining.put(replica.group(), spare);
+    }
+    if (swapIn(replica, failed, spare, now)) {
+      node.probes().hit("replica.log-replica-in-place");
+    }
+  }
+
+  /// Advances the move of a misplaced member in an otherwise healthy group.
+  private void relocate(StorageReplica replica, long now) {
+    Optional<ZonePlacement.Move> found = move(replica);
+    if (found.isEmpty()) {
+      joining.remove(replica.group());
+      return;
+    }
+    ZonePlacement.Move move = found.get();
+    joining.put(replica.group(), move.to());
+    boolean isRequested = requestedMove(replica) != null;
+    if (swapIn(replica, move.from(), move.to(), now)) {
+      node.probes().hit(isRequested ? "replica.moved-as-asked" : "replica.zone-regained");
+    }
+  }
+
+  /// Replaces a member with a log replica on the spare node, once that has caught up with the log.
+  ///
+  /// @param leaving the member to replace, or 0 to add a member
+  /// @return whether the reconfiguration was proposed
+  private boolean swapIn(StorageReplica replica, long leaving, long spare, long now) {
+    Participant participant = replica.participant();
+    long lag = participant.lag(spare);
+    if (lag < 0) {
+      open(replica, spare);
+    }
+    if (lag < 0 || lag > LAG_MAX) {
+      return false;
+    }
+    Member added = new Member(spare, Member.Kind.LOG);
+    Configuration next =
+        leaving == 0
+            ? participant.configuration().with(added)
+            : participant.configuration().replacing(leaving, added);
+    boolean isProposed = participant.reconfigure(next, now) > 0;
+    if (isProposed) {
+      joining.remove(replica.group());
+    }
+    return isProposed;
+  }
+
+  /// Opens a replica on the node and starts sending it the log.
+  private void open(StorageReplica replica, long to) {
+    Participant participant = replica.participant();
+    long slot = participant.joinBase();
+    boolean joins = slot > 0 || !participant.configuration().contains(to);
+    NodeMessage.Open open =
+        new NodeMessage.Open(
+            replica.partition(),
+            slot,
+            joins,
+            participant.configuration(),
+            participant.ballot(),
+            !participant.leads());
+    node.messenger()
+        .call(
+            to,
+            open,
+            OPEN_TIMEOUT,
+            outcome -> {
+              if (outcome instanceof CallOutcome.Responded<NodeMessage>(var response)
+                  && response instanceof NodeMessage.Done(var problem)) {
+                if (problem.isEmpty()) {
+                  replica.step(now -> participant.join(to, now));
+                } else if (joining.remove(replica.group(), to)) {
+                  declined.put(replica.group(), to);
+                }
+              }
+            });
+  }
+}

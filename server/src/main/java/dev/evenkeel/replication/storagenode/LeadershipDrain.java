@@ -1,0 +1,108 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Transfers leadership of all groups away from a node before a planned shutdown. The groups are
+/// transferred concurrently. For each, the members are tried in turn until one is known to lead.
+final class LeadershipDrain {
+  /// How long a node that is shutting down waits for other nodes to take over.
+  static final Duration TIMEOUT = Duration.ofMillis(1_500);
+
+  /// How long to wait for one member before trying the next.
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(500);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+
+  private final StorageNode node;
+  private final ReplicaContext context;
+
+  /// The current attempt for each group.
+  private final Map<Long, Attempt> attempts = new HashMap<>();
+
+  /// @param number the number of earlier attempts
+  /// @param deadline when the attempt times out
+  private record Attempt(int number, long deadline) {}
+
+  LeadershipDrain(StorageNode node, ReplicaContext context) {
+    this.node = node;
+    this.context = context;
+  }
+
+  /// Blocks until this node leads no group that another member could lead, or until the timeout.
+  void run() throws InterruptedException {
+    long deadline = now() + TIMEOUT.toNanos();
+    node.replicas().forEach(replica -> replica.prepareShutdown(0));
+    int pending = poll();
+    while (pending > 0 && now() - deadline < 0) {
+      context.environment().tasks().pause(POLL_INTERVAL);
+      pending = poll();
+    }
+    // Keep the replicas from taking back the leadership that they have transferred.
+    node.replicas().forEach(replica -> replica.prepareShutdown(0));
+    context.probes().hit(pending == 0 ? "replica.handed-over" : "replica.hand-over-given-up");
+  }
+
+  private int poll() {
+    int pending = 0;
+    for (StorageReplica replica : node.replicas()) {
+      pending += advance(replica) ? 1 : 0;
+    }
+    return pending;
+  }
+
+  /// Advances the group's transfer and returns whether it is still waiting for a new leader.
+  private boolean advance(StorageReplica replica) {
+    if (replica.state().isSplit()) {
+      // No request waits for the leader of a split group.
+      return false;
+    }
+    boolean leads = replica.leader() == node.self();
+    if (!leads) {
+      @Nullable Route route = node.routes().find(replica.group());
+      return route != null && route.leader() == node.self();
+    }
+    List<Long> successors = successors(replica);
+    if (successors.isEmpty()) {
+      return false;
+    }
+    Attempt last = attempts.get(replica.group());
+    if (last == null || now() - last.deadline >= 0) {
+      int number = last == null ? 0 : last.number + 1;
+      attempts.put(replica.group(), new Attempt(number, now() + ATTEMPT_TIMEOUT.toNanos()));
+      replica.prepareShutdown(
+          successors.get(Math.floorMod(replica.group() + number, successors.size())));
+    }
+    return true;
+  }
+
+  /// Returns the members that could take over: storage replicas that are reachable in both
+  /// directions and accept writes.
+  private List<Long> successors(StorageReplica replica) {
+    List<Long> all = new ArrayList<>();
+    for (Member member : replica.configuration().members()) {
+      boolean isAvailable =
+          member.node() != node.self()
+              && context.messenger().connected().contains(member.node())
+              && context.support().isHeld(member.node(), now())
+              && context.support().disks().acceptsWrites(member.node(), now())
+              && node.isReachable(member.node());
+      if (isAvailable && member.kind() == Member.Kind.STORAGE) {
+        all.add(member.node());
+      }
+    }
+    return all;
+  }
+
+  private long now() {
+    return context.environment().clock().monotonicNanos();
+  }
+}

@@ -1,0 +1,149 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.admission.NodeLimits;
+import dev.evenkeel.cluster.message.ArchiveReport;
+import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.engine.wal.Log;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the status report that a node sends with each heartbeat. Thread-safe, but only the ticker
+/// may call [#poll].
+final class NodeReporter {
+  private static final System.Logger LOGGER = System.getLogger(NodeReporter.class.getName());
+
+  /// The minimum interval between summing the sizes of all replicas, because there may be many.
+  private static final long SUM_INTERVAL_NANOS = Duration.ofSeconds(3).toNanos();
+
+  /// The log is slow if a sync takes longer than the lease duration divided by this.
+  private static final int SLOW_DIVISOR = 4;
+
+  /// Hysteresis: a slow log recovers once its sync time falls to the threshold divided by this.
+  private static final int RECOVERY_DIVISOR = 4;
+
+  private final Clock clock;
+  private final Log log;
+  private final NodeLimits limits;
+  private final ReplicaRegistry replicas;
+  private final String zone;
+  private final BooleanSupplier keepsMap;
+  private final boolean admits;
+  private final long slowNanos;
+  private final PacketLoss packetLoss = new PacketLoss();
+
+  private final BusyPartitions busyPartitions = new BusyPartitions();
+  private volatile long bytes;
+  private volatile SortedMap<Long, Long> busy = new TreeMap<>();
+  private volatile long summedAt;
+  private volatile boolean slow;
+  private volatile boolean lossy;
+  private volatile Supplier<@Nullable ArchiveReport> archiveReportSource = () -> null;
+
+  /// @param keepsMap whether the node keeps the partition map
+  NodeReporter(
+      ReplicaContext node,
+      ReplicaRegistry replicas,
+      String zone,
+      BooleanSupplier keepsMap,
+      StorageOptions options) {
+    this.clock = node.environment().clock();
+    this.log = node.log();
+    this.limits = node.limits();
+    this.replicas = replicas;
+    this.zone = zone;
+    this.keepsMap = keepsMap;
+    this.admits = options.admits();
+    this.slowNanos = options.protocol().lease().dividedBy(SLOW_DIVISOR).toNanos();
+    this.summedAt = clock.monotonicNanos() - SUM_INTERVAL_NANOS;
+  }
+
+  NodeReport report() {
+    long now = clock.monotonicNanos();
+    long since = now - summedAt;
+    if (since >= SUM_INTERVAL_NANOS) {
+      summedAt = now;
+      busy = busyPartitions.poll(demand(), since / 1e9);
+      bytes =
+          replicas.all().stream()
+              .map(StorageReplica::state)
+              .filter(state -> !state.isSplit())
+              .mapToLong(state -> state.items().bytes())
+              .sum();
+    }
+    NodeReport.Map map = keepsMap.getAsBoolean() ? NodeReport.Map.KEEPS : NodeReport.Map.ASKS;
+    return new NodeReport(
+        zone,
+        replicas.size(),
+        bytes,
+        busy,
+        limits.shed(),
+        map,
+        admits,
+        archiveReportSource.get(),
+        NodeReport.VERSION,
+        lossy);
+  }
+
+  /// See [Peers#setArchiveReportSource].
+  void setArchiveReportSource(Supplier<@Nullable ArchiveReport> source) {
+    archiveReportSource = source;
+  }
+
+  private Map<Long, Long> demand() {
+    Map<Long, Long> demand = new HashMap<>();
+    for (StorageReplica replica : replicas.all()) {
+      long sum = replica.limiter().readDemand() + replica.limiter().writeDemand();
+      if (sum > 0) {
+        demand.put(replica.group(), sum);
+      }
+    }
+    return demand;
+  }
+
+  /// Checks whether other nodes should lead because this node's log is slow or its network is
+  /// losing packets. Neither counts as a failure: the node keeps its replicas and serves requests.
+  ///
+  /// @return whether either condition has changed
+  boolean poll() {
+    long delay = log.syncNanos(clock.monotonicNanos());
+    boolean before = slow;
+    slow = delay > (before ? slowNanos / RECOVERY_DIVISOR : slowNanos);
+    return checkPacketLoss() || slow != before;
+  }
+
+  private boolean checkPacketLoss() {
+    if (packetLoss.isLossy(clock.monotonicNanos()) == lossy) {
+      return false;
+    }
+    lossy = !lossy;
+    if (lossy) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "this node is losing packets to most other nodes and avoids leadership; check its network");
+    } else {
+      LOGGER.log(System.Logger.Level.INFO, "this node is no longer losing packets");
+    }
+    return true;
+  }
+
+  PacketLoss packetLoss() {
+    return packetLoss;
+  }
+
+  boolean isLossy() {
+    return lossy;
+  }
+
+  boolean isSlow() {
+    return slow;
+  }
+}

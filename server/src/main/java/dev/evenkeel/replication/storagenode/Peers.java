@@ -1,0 +1,191 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.message.ArchiveReport;
+import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.engine.paxos.PeerDisks;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A node's view of its peers, and the information that it exchanges with them outside of
+/// replication. Thread-safe.
+public final class Peers {
+  private final ReplicaContext node;
+  private final Healer healer;
+  private final NodeReporter reporter;
+  private final HotKeyCollector hotKeyCollector;
+
+  /// Null if access keys are not exchanged.
+  private volatile @Nullable KeyExchange keys;
+
+  private volatile Function<NodeMessage.GetVerdict, HealthVerdict> verdicts =
+      _ -> HealthVerdict.unknown("the node that computes it is still starting");
+
+  /// The number of key reminders sent, used to pick the next peer. Accessed by one thread only.
+  private int resendCount;
+
+  Peers(ReplicaContext node, Healer healer, NodeReporter reporter) {
+    this.reporter = reporter;
+    this.node = node;
+    this.healer = healer;
+    this.hotKeyCollector = new HotKeyCollector(node, healer.failureDetector());
+  }
+
+  PacketLoss packetLoss() {
+    return reporter.packetLoss();
+  }
+
+  /// Returns the collector of the region's hot keys.
+  public HotKeyCollector hotKeyCollector() {
+    return hotKeyCollector;
+  }
+
+  /// Sets the source of the health verdict that is served to other processes.
+  ///
+  /// @param source may block
+  public void serveVerdicts(Function<NodeMessage.GetVerdict, HealthVerdict> source) {
+    verdicts = source;
+  }
+
+  NodeMessage verdict(NodeMessage.GetVerdict request) {
+    return new NodeMessage.VerdictReport(verdicts.apply(request));
+  }
+
+  /// The status that a node has reported.
+  public record NodeStatus(NodeReport report, PeerDisks.State disks) {}
+
+  /// Returns the nodes that have been continuously reachable for a while, including this one, by
+  /// ID.
+  public SortedMap<Long, NodeStatus> stable() {
+    SortedMap<Long, NodeStatus> nodes = new TreeMap<>();
+    healer.failureDetector().stable().forEach(peer -> nodes.put(peer, status(peer)));
+    nodes.put(node.self(), status(node.self()));
+    return nodes;
+  }
+
+  /// Returns the status that a node last reported.
+  public NodeStatus status(long peer) {
+    if (peer == node.self()) {
+      NodeMessage.Heartbeat own = node.heartbeat();
+      return new NodeStatus(own.report(), own.disks());
+    }
+    return new NodeStatus(
+        healer.failureDetector().report(peer), node.support().disks().state(peer));
+  }
+
+  /// Includes this node's archive status in its heartbeats from now on.
+  ///
+  /// @param source returns null while the node archives nothing; must be fast and thread-safe
+  public void setArchiveReportSource(Supplier<@Nullable ArchiveReport> source) {
+    reporter.setArchiveReportSource(source);
+  }
+
+  /// Returns the archive reports of the connected peers, by ID.
+  public SortedMap<Long, ArchiveReport> archiveReports() {
+    SortedMap<Long, ArchiveReport> all = new TreeMap<>();
+    for (long peer : node.messenger().connected()) {
+      @Nullable ArchiveReport archiveReport = status(peer).report().archiveReport();
+      if (archiveReport != null) {
+        all.put(peer, archiveReport);
+      }
+    }
+    return all;
+  }
+
+  /// Returns the region's clock, which is used for commit times.
+  public Clock time() {
+    return node.clocks();
+  }
+
+  /// Whether every connected node supports a feature. False during an upgrade that introduces it.
+  public boolean allSupport(Predicate<NodeReport> feature) {
+    return node.messenger().connected().stream()
+        .allMatch(peer -> feature.test(status(peer).report()));
+  }
+
+  /// Like [#allSupport], but also checks the last heartbeat of each unreachable node.
+  public boolean allKnownSupport(Predicate<NodeReport> feature) {
+    return allSupport(feature) && healer.failureDetector().allKnownSupport(feature);
+  }
+
+  /// Returns the IDs of the global admission control servers. If no node with that role is
+  /// connected, the MemDS servers stand in.
+  public List<Long> admissionServers() {
+    List<Long> chosen = nodesMatching(NodeReport::admits);
+    return chosen.isEmpty()
+        ? nodesMatching(
+            report -> report.supportsUsageReports() && report.map() == NodeReport.Map.KEEPS)
+        : chosen;
+  }
+
+  private List<Long> nodesMatching(Predicate<NodeReport> filter) {
+    return Stream.concat(Stream.of(node.self()), node.messenger().connected().stream())
+        .filter(peer -> filter.test(status(peer).report()))
+        .toList();
+  }
+
+  /// Returns how far a node's wall clock is ahead of the median of all nodes.
+  public Duration clockAhead(long peer) {
+    return peer == node.self() ? node.clocks().ahead() : node.clocks().ahead(peer);
+  }
+
+  /// Asks a group's leader to change its members or transfer leadership; see [NodeMessage.Move].
+  public void requestMove(long leader, NodeMessage.Move move) {
+    if (leader == node.self()) {
+      healer.onMoveRequest(move);
+    } else {
+      node.messenger().send(leader, move);
+    }
+  }
+
+  /// Merges the access keys known to different nodes.
+  @FunctionalInterface
+  public interface KeyExchange {
+    /// Merges a peer's keys into the local ones. Blocks.
+    ///
+    /// @param others the peer's keys; empty if it has none
+    /// @return the merged keys, in the same format
+    String join(String others) throws IOException;
+  }
+
+  /// Starts exchanging access keys with peers. Blocks.
+  public void exchangeKeys(KeyExchange exchange) throws IOException {
+    keys = exchange;
+    broadcastKeys();
+  }
+
+  /// Sends the access keys to all peers after a local change. Blocks.
+  public void broadcastKeys() throws IOException {
+    @Nullable KeyExchange exchange = keys;
+    if (exchange != null) {
+      NodeMessage.Keys all = new NodeMessage.Keys(exchange.join(""));
+      node.messenger().connected().forEach(peer -> node.messenger().send(peer, all));
+    }
+  }
+
+  /// Sends the access keys to the next peer in rotation, so that lost messages are eventually
+  /// repaired. Blocks.
+  public void resendKeys() throws IOException {
+    @Nullable KeyExchange exchange = keys;
+    List<Long> peers = List.copyOf(node.messenger().connected());
+    if (exchange != null && !peers.isEmpty()) {
+      long peer = peers.get(Math.floorMod(resendCount++, peers.size()));
+      node.messenger().send(peer, new NodeMessage.Keys(exchange.join("")));
+    }
+  }
+
+  @Nullable KeyExchange keys() {
+    return keys;
+  }
+}

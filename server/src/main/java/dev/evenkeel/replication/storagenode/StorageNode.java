@@ -1,0 +1,595 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.admission.GlobalAdmission;
+import dev.evenkeel.cluster.admission.NodeLimits;
+import dev.evenkeel.cluster.message.Grant;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.cluster.message.Usage;
+import dev.evenkeel.cluster.routing.RouteMap;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.engine.paxos.Support;
+import dev.evenkeel.engine.rpc.Messenger;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.wal.Log;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.replica.ClockOffsets;
+import dev.evenkeel.replication.replica.GroupRecovery;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import dev.evenkeel.replication.replica.ReplicaState;
+import dev.evenkeel.replication.replica.SnapshotRateLimiter;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The replicas of one node, together with the log, store, messenger and support state that they
+/// share.
+///
+/// Lookups are thread-safe. A replica has no thread, timer or file of its own; a single ticker
+/// drives the busy ones.
+public final class StorageNode implements AutoCloseable {
+  /// How often to check whether the store can be closed.
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+
+  private static final double MILLIS_PER_SECOND = 1e3;
+
+  private final ReplicaContext context;
+  private final ReplicaRegistry replicas = new ReplicaRegistry();
+  private final RouteMap routes = new RouteMap();
+  private final Checkpointer checkpointer;
+  private final Preloading preloading;
+  private final Ticker ticker;
+  private final ReplicaRemover replicaRemover;
+  private final Healer healer;
+  private final SplitChildOpener splitChildOpener;
+  private final ReplicaLifecycle replicaLifecycle;
+  private final SplitParentCopier splitParentCopier;
+  private final NodeReporter reporter;
+  private final Peers peers;
+  private final RouteService routeService;
+  private final GlobalAdmission admission = new GlobalAdmission();
+
+  /// Dropped groups whose log records are kept until the store has durably recorded the removal.
+  private final Set<Long> dropped = ConcurrentHashMap.newKeySet();
+
+  private final Map<Long, StorageReplica> needingMaintenance = new ConcurrentSkipListMap<>();
+
+  /// The groups whose writes the store is currently rejecting.
+  private final Set<Long> stalled = ConcurrentHashMap.newKeySet();
+
+  private final List<Consumer<StorageReplica>> changeListeners = new CopyOnWriteArrayList<>();
+
+  private volatile Consumer<IOException> corruptionListener = _ -> {};
+  private volatile boolean mayBootstrap = true;
+
+  private boolean hasLeft;
+
+  /// Incremented whenever the node's groups or their members may have changed.
+  private final AtomicLong changes = new AtomicLong();
+
+  private final QuorumHealthCache quorumHealthCache = new QuorumHealthCache();
+
+  private final AtomicBoolean isStopped = new AtomicBoolean();
+
+  /// The dependencies of a node.
+  ///
+  /// @param messenger not started yet
+  /// @param file the node's identity
+  /// @param zones the zones of the region's nodes
+  public record Setup(
+      Environment environment,
+      Telemetry telemetry,
+      ItemStore store,
+      Messenger<NodeMessage> messenger,
+      NodeFile file,
+      Zones zones,
+      LogOptions log,
+      StorageOptions storage) {}
+
+  private StorageNode(Setup setup, Log log) {
+    Support support =
+        new Support(
+            setup.storage.protocol(),
+            setup.file.startCount(),
+            setup.file.awaitsEarlierSupport(),
+            setup.environment.clock().monotonicNanos());
+    this.context =
+        new ReplicaContext(
+            setup.environment,
+            setup.store,
+            log,
+            setup.messenger,
+            support,
+            new ClockOffsets(setup.environment.clock()),
+            setup.storage.protocol(),
+            setup.telemetry.probes(),
+            new SnapshotRateLimiter(setup.environment, setup.storage.copiedPerSecond()),
+            setup.storage.backlog().isEnabled(),
+            new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
+            new ReplicaContext.ReplicaHost() {
+              @Override
+              public NodeReport report() {
+                return StorageNode.this.reporter.report();
+              }
+
+              @Override
+              public boolean isSlow() {
+                return StorageNode.this.reporter.isSlow();
+              }
+
+              @Override
+              public boolean isLossy() {
+                return StorageNode.this.reporter.isLossy();
+              }
+
+              @Override
+              public void onBusy(StorageReplica replica) {
+                StorageNode.this.ticker.watch(replica);
+              }
+
+              @Override
+              public void onPeerReport() {
+                StorageNode.this.ticker.onPeerReport();
+              }
+
+              @Override
+              public void onChanged(StorageReplica replica) {
+                changes.incrementAndGet();
+                StorageNode.this.healer.onChanged(replica);
+              }
+
+              @Override
+              public void publishRoute(StorageReplica replica) {
+                routeService.routePublisher().publish(replica);
+                onChangeRecords(replica);
+              }
+
+              @Override
+              public void onChangeRecords(StorageReplica replica) {
+                changeListeners.forEach(listener -> listener.accept(replica));
+              }
+
+              @Override
+              public void setNeedsMaintenance(StorageReplica replica, boolean needsMaintenance) {
+                if (needsMaintenance) {
+                  needingMaintenance.put(replica.group(), replica);
+                } else {
+                  needingMaintenance.remove(replica.group());
+                }
+              }
+
+              @Override
+              public void onSplit(List<ReplicaState> children, boolean inherits) {
+                StorageNode.this.splitChildOpener.open(children, inherits);
+              }
+
+              @Override
+              public void expectChildren(long first, boolean mayLead) {
+                StorageNode.this.splitChildOpener.expect(first, mayLead);
+              }
+
+              @Override
+              public void onMissedSplit(StorageReplica replica) {
+                StorageNode.this.replicaRemover.onMissedSplit(replica);
+              }
+
+              @Override
+              public void setStalled(StorageReplica replica, boolean isStalled) {
+                if (isStalled) {
+                  stalled.add(replica.group());
+                } else {
+                  stalled.remove(replica.group());
+                }
+              }
+
+              @Override
+              public void onCorruption(IOException cause) {
+                StorageNode.this.corruptionListener.accept(cause);
+              }
+
+              @Override
+              public boolean isStalled() {
+                return !stalled.isEmpty();
+              }
+
+              @Override
+              public boolean waitsForArchive() {
+                return StorageNode.this.checkpointer.waitsForArchive();
+              }
+            });
+    setup.telemetry.gauge(
+        "clock.ahead.seconds",
+        "How far this node's wall clock is ahead of the median of all nodes.",
+        () -> context.clocks().ahead().toMillis() / MILLIS_PER_SECOND);
+    String zone = setup.zones.of(setup.messenger.self());
+    this.reporter =
+        new NodeReporter(
+            context,
+            replicas,
+            zone.isEmpty() ? setup.zones.home() : zone,
+            () -> routes.directory() != null,
+            setup.storage);
+    setup.telemetry.gauge(
+        "network.lossy",
+        "1 while this node avoids leadership because of packet loss, otherwise 0.",
+        () -> reporter.isLossy() ? 1 : 0);
+    this.checkpointer = new Checkpointer(context, replicas.all(), dropped, setup.storage);
+    this.preloading = new Preloading(setup.environment.tasks(), replicas, checkpointer);
+    this.splitChildOpener = new SplitChildOpener(context, this::register);
+    this.replicaLifecycle =
+        new ReplicaLifecycle(
+            context,
+            replicas,
+            splitChildOpener,
+            dropped,
+            new ReplicaLifecycle.Callbacks() {
+              @Override
+              public void onOpened(StorageReplica replica) {
+                register(replica);
+              }
+
+              @Override
+              public void onDropped(long group) {
+                needingMaintenance.remove(group);
+                changes.incrementAndGet();
+              }
+
+              @Override
+              public void checkpoint() {
+                checkpointer.request();
+              }
+
+              @Override
+              public boolean flush() {
+                return checkpointer.flushUnlessClosed();
+              }
+            });
+    this.splitParentCopier = new SplitParentCopier(context, replicaLifecycle);
+    this.replicaRemover = new ReplicaRemover(this, context);
+    this.healer =
+        new Healer(
+            context,
+            replicas.view(),
+            setup.zones,
+            setup.storage,
+            new Healer.Delegate() {
+              @Override
+              public void checkpoint() {
+                checkpointer.request();
+              }
+
+              @Override
+              public void removeNonMembers(List<StorageReplica> all) {
+                replicaRemover.poll(all);
+              }
+
+              @Override
+              public void copy(StorageReplica parent, long to) {
+                splitParentCopier.offer(parent, to);
+              }
+            });
+    this.peers = new Peers(context, healer, reporter);
+    this.routeService =
+        new RouteService(context, setup.telemetry, replicas, routes, healer.failureDetector());
+    if (!setup.storage.queriesRoutes()) {
+      routeService.keepMap();
+    }
+    this.ticker =
+        new Ticker(context, replicas.view(), healer, reporter, routeService.routePublisher());
+  }
+
+  /// Opens the log, replays it into the store, and reopens and starts the node's replicas.
+  ///
+  /// @throws IOException if the log or the store is unreadable or corrupt; the store is then closed
+  public static StorageNode open(Setup setup) throws IOException {
+    boolean opened = false;
+    try {
+      StorageNode node = opened(setup);
+      opened = true;
+      return node;
+    } finally {
+      if (!opened) {
+        setup.store.close();
+      }
+    }
+  }
+
+  private static StorageNode opened(Setup setup) throws IOException {
+    GroupRecovery recovery = GroupRecovery.of(setup.store);
+    Log log =
+        Log.open(setup.environment, setup.telemetry, setup.log, setup.file.expected(), recovery);
+    setup.file.markInitialized(setup.environment);
+    StorageNode node = new StorageNode(setup, log);
+    for (GroupRecovery.RecoveredReplica found : recovery.finish(setup.messenger.self())) {
+      StorageReplica replica = new StorageReplica(node.context, found.state(), found.recovered());
+      if (!found.hasFirstRecord()) {
+        replica.beginAsChild();
+      }
+      node.replicas.add(replica);
+    }
+    // No replica would release these records, so they would pin every later segment forever.
+    if (node.dropped.addAll(recovery.removedWithRecords())) {
+      node.checkpointer.request();
+    }
+    node.start(setup.zones);
+    return node;
+  }
+
+  private void start(Zones zones) throws IOException {
+    NodeReceiver receiver = new NodeReceiver(this, context, routes, zones);
+    context.messenger().receive(receiver);
+    context.messenger().onPeer(receiver);
+    context.messenger().start();
+    replicas.all().forEach(StorageReplica::start);
+    ticker.start();
+    checkpointer.start();
+    routeService.start();
+  }
+
+  /// Returns this node's ID.
+  public long self() {
+    return context.self();
+  }
+
+  /// Returns this node's replica of the group, or null.
+  public @Nullable StorageReplica replica(long group) {
+    return replicas.get(group);
+  }
+
+  /// Whether the group has a leader, as far as this node knows.
+  public boolean knowsLeader(long group) {
+    StorageReplica replica = replicas.get(group);
+    return routes.find(group) != null || (replica != null && replica.serves());
+  }
+
+  public Collection<StorageReplica> replicas() {
+    return replicas.all();
+  }
+
+  /// Returns the replicas that need background maintenance, such as delivering changes, expiring
+  /// items or finishing transactions. Most replicas do not, so periodic tasks can skip them at no
+  /// cost.
+  public Collection<StorageReplica> needingMaintenance() {
+    return Collections.unmodifiableCollection(needingMaintenance.values());
+  }
+
+  /// Sets the listener for log corruption. It may be called on any thread, and more than once.
+  public void onCorruption(Consumer<IOException> listener) {
+    corruptionListener = listener;
+  }
+
+  /// Prevents this node from bootstrapping a new region. It has belonged to a region before and
+  /// must wait for that one.
+  public void disableBootstrap() {
+    mayBootstrap = false;
+  }
+
+  public boolean mayBootstrap() {
+    return mayBootstrap;
+  }
+
+  /// Adds a listener that is called when a replica applies change records or becomes leader. The
+  /// listener must not block.
+  public void addChangeListener(Consumer<StorageReplica> listener) {
+    changeListeners.add(listener);
+  }
+
+  public RouteMap routes() {
+    return routes;
+  }
+
+  private double pressure() {
+    return stalled.isEmpty() ? NodeLoad.of(context) : 1;
+  }
+
+  public Preloading preloading() {
+    return preloading;
+  }
+
+  /// Returns the admission limits for this node's partitions.
+  public NodeLimits limits() {
+    return context.limits();
+  }
+
+  /// Handles a router's usage report as a global admission control server, and returns its grants.
+  ///
+  /// @param usages the router's usage since its previous report
+  public List<Grant> admission(long router, List<Usage> usages) {
+    return admission.onReport(router, usages, context.environment().clock().monotonicNanos());
+  }
+
+  /// Returns the grown rates of the on-demand tables assigned to this node; see
+  /// [GlobalAdmission#grown].
+  public Map<Long, Long> grown() {
+    return admission.grown();
+  }
+
+  /// Returns the consumption of the provisioned tables assigned to this node; see
+  /// [GlobalAdmission#consumed].
+  public Map<Long, Long> consumed() {
+    return admission.consumed();
+  }
+
+  /// Returns the service that locates the region's partitions.
+  public RouteService routeService() {
+    return routeService;
+  }
+
+  /// Returns the quorum health of this node's groups. Thread-safe, and cheap while nothing changes.
+  public QuorumHealth quorumHealth(Zones zones) {
+    return quorumHealthCache.get(this, zones, changes.get() + routes.changes());
+  }
+
+  public Messenger<NodeMessage> messenger() {
+    return context.messenger();
+  }
+
+  /// Whether a heartbeat from the node arrived recently enough to expect it to respond.
+  public boolean isReachable(long node) {
+    return context.support().isGiven(node, context.environment().clock().monotonicNanos());
+  }
+
+  public Healer healer() {
+    return healer;
+  }
+
+  /// Returns this node's view of its peers.
+  public Peers peers() {
+    return peers;
+  }
+
+  SplitParentCopier splitParentCopier() {
+    return splitParentCopier;
+  }
+
+  ReplicaRemover replicaRemover() {
+    return replicaRemover;
+  }
+
+  /// Opens a replica of a group unless one already exists.
+  ///
+  /// @return an empty string on success, otherwise why it cannot be opened now
+  public String open(NodeMessage.Open request) {
+    return replicaLifecycle.open(request);
+  }
+
+  private void register(StorageReplica replica) {
+    replicas.add(replica);
+    changes.incrementAndGet();
+  }
+
+  /// Whether this node may still lead a group of which it has no replica, because it proposed the
+  /// split that creates the group (R9).
+  boolean mayLead(long group) {
+    return splitChildOpener.mayLead(group);
+  }
+
+  /// Drops the replica and the route of a deleted group; see [ReplicaLifecycle#drop].
+  public String drop(long group) {
+    StorageReplica replica = replicas.get(group);
+    String problem = replica == null ? "" : replicaLifecycle.drop(replica);
+    // The whole group is gone. When only the local replica is removed, the route stays.
+    routes.forget(group);
+    return problem;
+  }
+
+  /// Drops this specific replica. A newer replica of the same group is not affected.
+  String drop(StorageReplica replica) {
+    return replicaLifecycle.drop(replica);
+  }
+
+  public ItemStore store() {
+    return context.store();
+  }
+
+  public Log log() {
+    return context.log();
+  }
+
+  /// Requests that the store's in-memory data be flushed to disk soon, for example when the node
+  /// has become idle.
+  public void requestFlush() {
+    checkpointer.request();
+  }
+
+  /// Transfers leadership of as many groups as possible before a planned shutdown. Requests are
+  /// still served or forwarded. Blocks for up to [LeadershipDrain#TIMEOUT].
+  public void drainLeadership() throws InterruptedException {
+    replicaLifecycle.close();
+    healer.close();
+    new LeadershipDrain(this, context).run();
+  }
+
+  /// Stops all replicas and then notifies peers that this node leads nothing. Blocks until the
+  /// replicas have stopped, because leases must end before other nodes take over.
+  public void leave() {
+    if (hasLeft) {
+      return;
+    }
+    hasLeft = true;
+    replicaLifecycle.close();
+    healer.close();
+    ticker.close();
+    replicas.all().stream().map(StorageReplica::end).toList().forEach(CompletableFuture::join);
+    context
+        .messenger()
+        .connected()
+        .forEach(peer -> context.messenger().send(peer, new NodeMessage.ShuttingDown()));
+  }
+
+  /// Drains the log's queue and flushes the store, so that the next start is fast.
+  @Override
+  public void close() throws IOException {
+    if (!stop()) {
+      return;
+    }
+    try {
+      context.store().flush();
+    } finally {
+      closeStore();
+    }
+  }
+
+  /// Closes a node whose store rejects writes, without flushing. The log holds everything that the
+  /// store is missing.
+  public void abandon() {
+    if (stop()) {
+      closeStore();
+    }
+  }
+
+  /// Stops everything except the store.
+  ///
+  /// @return false if the node was already stopped
+  private boolean stop() {
+    if (isStopped.getAndSet(true)) {
+      return false;
+    }
+    leave();
+    checkpointer.close();
+    routeService.close();
+    context.messenger().close();
+    // The messenger is closed, so clearing the replicas cannot make peers think that they are
+    // missing.
+    replicas.clear();
+    context.log().close();
+    return true;
+  }
+
+  /// Closes the store once the reads still in progress have finished.
+  private void closeStore() {
+    try {
+      while (!context.store().retire()) {
+        context.environment().tasks().pause(POLL_INTERVAL);
+      }
+      context.store().close();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Takes over the listeners, limits and loader of this node's previous instance.
+  public void takeOverFrom(StorageNode previous) {
+    changeListeners.addAll(previous.changeListeners);
+    limits().enableLike(previous.limits());
+    preloading.takeOverFrom(previous.preloading);
+    replicas.all().stream()
+        .filter(StorageReplica::serves)
+        .forEach(context.requestTicks()::onChangeRecords);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.engine.paxos.Options;
+import java.time.Duration;
+
+/// The settings of a storage node.
+///
+/// @param checkpointInterval how often the log's length is checked
+/// @param logSegmentsMax a log with more segments than this triggers a checkpoint
+/// @param failedAfter a node that has not responded for this long is replaced in its groups
+/// @param copiedPerSecond the maximum bytes per second that a node fetches to rebuild replicas
+/// @param queriesRoutes whether the node queries other nodes for routes; otherwise it is a MemDS
+///   server and keeps the partition map
+/// @param admits whether the node is a global admission control server
+/// @param backlog how much unarchived log the node may retain
+/// @param protocol the Paxos timeouts and limits
+public record StorageOptions(
+    Duration checkpointInterval,
+    int logSegmentsMax,
+    Duration failedAfter,
+    long copiedPerSecond,
+    boolean queriesRoutes,
+    boolean admits,
+    ArchiveBacklog backlog,
+    Options protocol) {
+  private static final long COPIED_PER_SECOND = 16L << 20;
+
+  public static final StorageOptions DEFAULT =
+      new StorageOptions(Duration.ofSeconds(1), 4, Duration.ofSeconds(4), Options.DEFAULT);
+
+  public StorageOptions(
+      Duration checkpointInterval, int logSegmentsMax, Duration failedAfter, Options protocol) {
+    this(
+        checkpointInterval,
+        logSegmentsMax,
+        failedAfter,
+        COPIED_PER_SECOND,
+        false,
+        true,
+        ArchiveBacklog.NONE,
+        protocol);
+  }
+
+  public StorageOptions(Duration checkpointInterval, int logSegmentsMax) {
+    this(checkpointInterval, logSegmentsMax, Duration.ofSeconds(4), Options.DEFAULT);
+  }
+
+  public StorageOptions withCopiedPerSecond(long bytes) {
+    return new StorageOptions(
+        checkpointInterval,
+        logSegmentsMax,
+        failedAfter,
+        bytes,
+        queriesRoutes,
+        admits,
+        backlog,
+        protocol);
+  }
+
+  /// Returns a copy with the given MemDS and global admission control roles.
+  public StorageOptions withRoles(boolean memds, boolean admission) {
+    return new StorageOptions(
+        checkpointInterval,
+        logSegmentsMax,
+        failedAfter,
+        copiedPerSecond,
+        !memds,
+        admission,
+        backlog,
+        protocol);
+  }
+
+  /// Returns a copy for a node whose log is archived.
+  public StorageOptions withArchiveBacklog(ArchiveBacklog next) {
+    return new StorageOptions(
+        checkpointInterval,
+        logSegmentsMax,
+        failedAfter,
+        copiedPerSecond,
+        queriesRoutes,
+        admits,
+        next,
+        protocol);
+  }
+}

@@ -1,0 +1,95 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.message.ChangePosition;
+import dev.evenkeel.cluster.message.StreamSpan;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.replication.partition.ChangeRecords;
+import dev.evenkeel.replication.partition.StreamBounds;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Retains the change records that a stream can still return: those within the retention period, if
+/// a stream is enabled or ended within that period. Retains all records while the node's wall clock
+/// is not trusted.
+public final class StreamRetention implements ChangeRetention.ChangeConsumer {
+  /// The maximum number of records scanned per trim.
+  private static final int RECORDS_MAX = 10_000;
+
+  private static final long NANOS_PER_MICRO = 1_000;
+
+  private final Clock clock;
+  private final Duration retention;
+  private final int recordsMax;
+
+  /// Each group's scan progress. The next scan resumes there, because other consumers may retain
+  /// records that the stream no longer needs.
+  private final Map<Long, ScanProgress> progress = new ConcurrentHashMap<>();
+
+  /// @param upTo the last record known to be older than the cutoff
+  /// @param sinceMicros the cutoff time used for that scan
+  private record ScanProgress(ChangePosition upTo, long sinceMicros) {}
+
+  /// @param retention how long a record remains readable
+  public StreamRetention(Clock clock, Duration retention) {
+    this(clock, retention, RECORDS_MAX);
+  }
+
+  public StreamRetention(Clock clock, Duration retention, int recordsMax) {
+    this.clock = clock;
+    this.retention = retention;
+    this.recordsMax = recordsMax;
+  }
+
+  @Override
+  public @Nullable ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema) {
+    long since = clock.wallMicros() - retention.toNanos() / NANOS_PER_MICRO;
+    try {
+      List<StreamSpan> spans = StreamBounds.all(partition.group(), partition.store());
+      boolean hasStreams = schema.stream() != null || !spans.isEmpty();
+      if (hasStreams && partition.clocks().isAhead()) {
+        return null;
+      }
+      if (schema.stream() == null && spans.stream().noneMatch(span -> isReadable(span, since))) {
+        progress.remove(partition.group());
+        return ChangePosition.END;
+      }
+      return newestUntil(partition, since);
+    } catch (IOException _) {
+      return null;
+    }
+  }
+
+  /// Whether all streams of a split partition have passed their retention period.
+  public boolean isDoneWith(StorageReplica parent) {
+    long since =
+        parent.clocks().isAhead() ? 0 : clock.wallMicros() - retention.toNanos() / NANOS_PER_MICRO;
+    try {
+      return StreamBounds.all(parent.group(), parent.store()).stream()
+          .noneMatch(span -> isReadable(span, since));
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private ChangePosition newestUntil(StorageReplica partition, long since) throws IOException {
+    ScanProgress before = progress.get(partition.group());
+    // If the clock moved backwards, more records must be retained, so scan from the start.
+    ChangePosition from =
+        before == null || before.sinceMicros > since ? ChangePosition.START : before.upTo;
+    ChangePosition upTo =
+        ChangeRecords.newestUntil(partition.store(), partition.group(), from, since, recordsMax);
+    progress.put(partition.group(), new ScanProgress(upTo, since));
+    return upTo;
+  }
+
+  private static boolean isReadable(StreamSpan span, long since) {
+    StreamSpan.Bound end = span.end();
+    return end == null || end.micros() >= since;
+  }
+}

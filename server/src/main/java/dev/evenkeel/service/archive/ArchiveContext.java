@@ -1,0 +1,78 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.cluster.catalogue.BackupStore;
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/// Dependencies shared by the archive tasks of one process.
+///
+/// @param node this process's node number
+/// @param localNodes the storage nodes in this process
+/// @param ledger the partitioning of the transaction ledger
+/// @param stores opens scratch stores for rebuilding partitions
+/// @param isSystemLeader whether this process is the system leader, which runs the region's
+///   singleton tasks
+public record ArchiveContext(
+    Environment environment,
+    Telemetry telemetry,
+    int node,
+    List<StorageNode> localNodes,
+    Catalogue catalogue,
+    BackupStore backups,
+    Partitioning ledger,
+    RegionArchive archive,
+    ArchiveOptions options,
+    ScratchStore.Opener stores,
+    BooleanSupplier isSystemLeader) {
+  static final Partitioning SYSTEM = new Partitioning(SystemPartition.ID, 1);
+
+  /// Returns the region clock, so that a single wrong clock cannot cause false watermarks or
+  /// premature deletion.
+  public Clock time() {
+    return localNodes.getFirst().peers().time();
+  }
+
+  /// Returns the sink for items and log batches. Uses gzip until all nodes are upgraded, so that
+  /// every node can read the objects and rollback remains possible.
+  public ObjectSink sink() {
+    return new ObjectSink(
+        archive.objects(),
+        localNodes.getFirst().peers().allKnownSupport(NodeReport::supportsPreloads)
+            ? ObjectCodec.ZSTANDARD
+            : ObjectCodec.GZIP);
+  }
+
+  /// Returns the user tables whose log is archived. The source of a point-in-time restore is
+  /// included until the restore has its items, even if recovery is disabled in the meantime.
+  List<Table> archivedTables() {
+    Set<String> restoreSources =
+        catalogue.tables().stream()
+            .filter(Table::isLoading)
+            .map(table -> Objects.requireNonNull(table.restoreState()))
+            .filter(restoration -> restoration.backupArn().isEmpty())
+            .map(RestoreState::sourceArn)
+            .collect(Collectors.toSet());
+    return catalogue.tables().stream()
+        .filter(table -> options.covers(table) || restoreSources.contains(table.arn()))
+        .toList();
+  }
+
+  /// Returns the replicas of all local nodes.
+  List<StorageReplica> replicas() {
+    return localNodes.stream().flatMap(each -> each.replicas().stream()).toList();
+  }
+}

@@ -1,0 +1,52 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.platform.telemetry.Counter;
+import dev.evenkeel.platform.telemetry.Probes;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+
+/// Logs and counts archive integrity violations.
+final class ArchiveFaults {
+  private static final System.Logger LOGGER = System.getLogger(ArchiveFaults.class.getName());
+
+  private final Probes probes;
+  private final Map<Kind, Counter> counters = new EnumMap<>(Kind.class);
+
+  enum Kind {
+    /// Entries that were never archived no longer exist on any replica.
+    GAP("gap"),
+    /// The archive lost entries that a replica still had.
+    HOLE("hole"),
+    /// Archived entries differ from a replica's entries.
+    MISMATCH("mismatch"),
+    /// A partition rebuilt from the archive differs from the stored data.
+    REHEARSAL("rehearsal");
+
+    private final String label;
+
+    Kind(String label) {
+      this.label = label;
+    }
+  }
+
+  ArchiveFaults(Telemetry telemetry) {
+    this.probes = telemetry.probes();
+    for (Kind kind : Kind.values()) {
+      counters.put(
+          kind,
+          telemetry.counter(
+              "archive.faults",
+              "Gaps in the archive and mismatches with stored data.",
+              "kind",
+              kind.label));
+    }
+  }
+
+  void report(Kind kind, String message) {
+    probes.hit("archive.fault-" + kind.label);
+    Objects.requireNonNull(counters.get(kind)).increment();
+    LOGGER.log(System.Logger.Level.ERROR, message);
+  }
+}

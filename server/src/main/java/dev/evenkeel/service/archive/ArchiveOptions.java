@@ -1,0 +1,63 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.data.model.Table;
+import java.time.Duration;
+
+/// Settings for log archiving.
+///
+/// @param archivesAll whether everything is archived, so that the region can be restored from
+///   scratch; otherwise only tables with point-in-time recovery are archived
+/// @param snapshotBytes minimum amount of log between two snapshots of a partition
+public record ArchiveOptions(boolean archivesAll, Timing timing, long snapshotBytes) {
+  public static final ArchiveOptions DEFAULT = new ArchiveOptions(true, Timing.DEFAULT, 256L << 20);
+
+  /// Archiving intervals and retention.
+  ///
+  /// @param archiveInterval interval between two batches of a group's log
+  /// @param takeoverDelay how long archiving must stall before a follower uploads its own entries
+  /// @param retention minimum recovery window of every partition, regardless of its table's
+  ///   settings
+  /// @param cleanupInterval interval between scans for obsolete objects
+  /// @param verifyInterval interval between archive verifications; zero disables them
+  public record Timing(
+      Duration archiveInterval,
+      Duration takeoverDelay,
+      Duration retention,
+      Duration cleanupInterval,
+      Duration verifyInterval) {
+    static final Timing DEFAULT =
+        new Timing(
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(15),
+            Duration.ofDays(1),
+            Duration.ofMinutes(30),
+            Duration.ofDays(7));
+  }
+
+  /// Returns a copy that archives only tables with point-in-time recovery.
+  public ArchiveOptions recoverableTablesOnly() {
+    return new ArchiveOptions(false, timing, snapshotBytes);
+  }
+
+  /// Returns a copy with the given archive verification interval. Zero disables verification.
+  public ArchiveOptions withVerifyInterval(Duration interval) {
+    Timing next =
+        new Timing(
+            timing.archiveInterval,
+            timing.takeoverDelay,
+            timing.retention,
+            timing.cleanupInterval,
+            interval);
+    return new ArchiveOptions(archivesAll, next, snapshotBytes);
+  }
+
+  /// Returns a copy that archives everything.
+  public ArchiveOptions allTables() {
+    return new ArchiveOptions(true, timing, snapshotBytes);
+  }
+
+  /// Whether the given table's log is archived.
+  public boolean covers(Table table) {
+    return archivesAll || table.settings().recovery() != null;
+  }
+}

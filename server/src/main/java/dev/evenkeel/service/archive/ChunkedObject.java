@@ -1,0 +1,73 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.platform.environment.ObjectStore;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+
+/// Writes a record sequence that is too large for one object as numbered objects in a directory.
+/// Closing without finishing deletes them, so that failed attempts do not fill a nearly full object
+/// store. Not thread-safe. Methods block.
+public final class ChunkedObject implements Closeable {
+  /// Target size of an object before compression. The records that exceed it are the last in the
+  /// object.
+  private static final int OBJECT_BYTES = 4 << 20;
+
+  private final ObjectSink archive;
+  private final String directory;
+  private Records records = new Records();
+  private int objects;
+  private boolean isFinished;
+
+  /// Starts a new sequence.
+  ///
+  /// @param directory the directory, without a trailing slash; it must have no other writer
+  public ChunkedObject(ObjectSink archive, String directory) {
+    this.archive = archive;
+    this.directory = directory;
+  }
+
+  /// Appends records that must be stored in the same object.
+  public void add(byte[]... together) throws IOException {
+    for (byte[] record : together) {
+      records.add(record);
+    }
+    if (records.bytes() >= OBJECT_BYTES) {
+      write();
+    }
+  }
+
+  private void write() throws IOException {
+    records.write(archive, name(directory, objects++));
+    records = new Records();
+  }
+
+  /// Writes any buffered records and returns the number of objects.
+  public int finish() throws IOException {
+    if (records.bytes() > 0) {
+      write();
+    }
+    isFinished = true;
+    return objects;
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (!isFinished) {
+      archive.objects().deleteAll(directory + "/");
+    }
+  }
+
+  /// Reads the records of one numbered object.
+  ///
+  /// @throws IOException if the object is missing or corrupt
+  public static List<byte[]> read(ObjectStore archive, String directory, int object)
+      throws IOException {
+    return Records.read(archive, name(directory, object));
+  }
+
+  private static String name(String directory, int object) {
+    return directory + "/" + String.format(Locale.ROOT, "%06d", object);
+  }
+}

@@ -1,0 +1,108 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RecoveryWindow;
+import dev.evenkeel.data.model.Split;
+import dev.evenkeel.replication.replica.ClockOffsets;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// A snapshot of the time ranges that the archive covers for a region's groups. Times are in µs
+/// since the epoch.
+public final class Coverage {
+  /// Maximum difference between the region clocks of two nodes.
+  static final long CLOCK_SKEW_MAX = 2 * TimeUnit.MICROSECONDS.convert(ClockOffsets.OFFSET_MAX);
+
+  /// How much further the ledger is replayed than the tables. This margin guarantees that the
+  /// ledger knows every transaction a partition has finished, despite clock skew. A transaction
+  /// still undecided by then has not been applied anywhere and counts as not committed.
+  public static final long LEDGER_LOOKAHEAD = 3 * CLOCK_SKEW_MAX;
+
+  private final RegionArchive archive;
+  private final ArchiveWatermarks watermarks = new ArchiveWatermarks();
+  private final Map<Long, List<Gap>> gaps;
+
+  /// Blocks. Reads the watermarks first, because a gap is always written before any watermark past
+  /// it.
+  public Coverage(RegionArchive archive) throws IOException {
+    this.archive = archive;
+    watermarks.read(archive);
+    gaps = Gap.all(archive).stream().collect(Collectors.groupingBy(Gap::group));
+  }
+
+  RegionArchive archive() {
+    return archive;
+  }
+
+  private List<Gap> gaps(long group) {
+    return gaps.getOrDefault(group, List.of());
+  }
+
+  /// Returns the time up to which the group is known to have committed nothing after the given
+  /// slot.
+  long quietUntil(long group, long slot) {
+    ArchiveWatermarks.Watermark mark = watermarks.of(group);
+    long until = mark.slot() <= slot ? mark.micros() : 0;
+    for (Gap gap : gaps(group)) {
+      until = gap.slot() > 0 && gap.slot() <= slot ? Math.max(until, gap.from()) : until;
+    }
+    return until;
+  }
+
+  /// Whether all partitions of a table are archived up to the end of their logs.
+  boolean hasEnd(Partitioning table) {
+    return table.groups().stream()
+        .allMatch(group -> gaps(group).stream().anyMatch(gap -> gap.to() == Gap.OPEN));
+  }
+
+  /// Returns the time up to which all partitions of a table are archived, or 0 if one has nothing
+  /// archived yet.
+  public long latest(Partitioning table) {
+    return table.groups().stream().mapToLong(group -> latest(table, group)).min().orElse(0);
+  }
+
+  /// Returns the time up to which one group is archived. A new split child with nothing archived is
+  /// covered by its parent. A group that has since been split is covered by its children.
+  private long latest(Partitioning table, long group) {
+    @Nullable Split origin = table.origin(group);
+    long known = quietUntil(group, Long.MAX_VALUE);
+    return known == 0 && origin != null
+        ? latest(table, origin.parent())
+        : Math.max(known, latestOfChildren(table, group));
+  }
+
+  private long latestOfChildren(Partitioning table, long group) {
+    @Nullable Split end = table.end(group);
+    return end == null
+        ? 0
+        : end.children().stream()
+            .mapToLong(child -> quietUntil(child, Long.MAX_VALUE))
+            .min()
+            .orElse(0);
+  }
+
+  /// Returns the times to which a table can be restored, including the outcomes of its
+  /// transactions. Blocks.
+  public RecoveryWindow window(Partitioning table, Partitioning ledger) throws IOException {
+    List<RecoveryWindow.Span> spans = spans(table, 0);
+    spans.addAll(spans(ledger, LEDGER_LOOKAHEAD));
+    return new RecoveryWindow(
+        Math.clamp(latest(ledger) - LEDGER_LOOKAHEAD, 0, latest(table)), spans);
+  }
+
+  private List<RecoveryWindow.Span> spans(Partitioning table, long earlier) throws IOException {
+    List<RecoveryWindow.Span> spans = new ArrayList<>();
+    for (long group : table.numbers()) {
+      for (Gap gap : gaps(group)) {
+        long to = gap.to() == Gap.OPEN ? archive.replacedFrom(table, group) : gap.to();
+        spans.add(new RecoveryWindow.Span(gap.from() - earlier, to - earlier));
+      }
+    }
+    return spans;
+  }
+}

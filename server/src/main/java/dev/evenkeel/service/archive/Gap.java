@@ -1,0 +1,36 @@
+package dev.evenkeel.service.archive;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A time range to which a partition cannot be restored because its log is not in the archive. Gaps
+/// occur before archiving started, during a long archive outage, and after the log's end. Stored as
+/// an empty object whose name holds all fields. Times are in µs since the epoch.
+///
+/// @param slot the last slot before the gap, or 0 if there is none
+/// @param from the last restorable time before the gap
+/// @param to the first restorable time after the gap, which is that of a snapshot, or [#OPEN]
+record Gap(long group, long slot, long from, long to) {
+  /// Marks a gap without an end: the group has ended, so no snapshot follows.
+  static final long OPEN = Long.MAX_VALUE;
+
+  private static final int NAME_FIELDS = 4;
+
+  static List<Gap> all(RegionArchive archive) throws IOException {
+    List<Gap> all = new ArrayList<>();
+    for (String name : Listing.names(archive.objects(), archive.layout().gaps(), "")) {
+      long[] numbers = ArchiveLayout.numbers(name, NAME_FIELDS);
+      all.add(new Gap(numbers[0], numbers[1], numbers[2], numbers[3]));
+    }
+    return all;
+  }
+
+  String name(ArchiveLayout layout) {
+    return layout.gaps() + ArchiveLayout.joined(group, slot, from, to);
+  }
+
+  void write(RegionArchive archive) throws IOException {
+    archive.objects().put(name(archive.layout()), new byte[0]);
+  }
+}

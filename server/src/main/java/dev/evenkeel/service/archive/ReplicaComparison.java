@@ -1,0 +1,84 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.replication.replica.ArchivedLog;
+import dev.evenkeel.replication.replica.Replay;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Compares a replica's stored data with the same partition rebuilt from the archive at the same
+/// slot, pair by pair in key order.
+final class ReplicaComparison {
+  private final RegionArchive archive;
+  private final ScratchStore.Opener stores;
+
+  ReplicaComparison(RegionArchive archive, ScratchStore.Opener stores) {
+    this.archive = archive;
+    this.stores = stores;
+  }
+
+  /// Returns a human-readable description of the first difference, or an empty string if there is
+  /// none.
+  ///
+  /// @throws IOException if the archive is incomplete up to the snapshot's slot or cannot be read
+  String compare(ArchivedLog.Snapshot snapshot) throws IOException {
+    Partition partition = snapshot.state().partition();
+    long slot = snapshot.state().appliedSlot();
+    try (ScratchStore scratch = stores.open()) {
+      Replay replay = begin(partition, slot, scratch.store());
+      ArchivedGroup group = archive.group(partition.group());
+      group.read(
+          replay.appliedSlot(),
+          batch -> {
+            replay.apply(
+                group.entries(batch).stream().filter(entry -> entry.slot() <= slot).toList(),
+                Long.MAX_VALUE);
+            return replay.appliedSlot() < slot;
+          });
+      if (replay.appliedSlot() < slot) {
+        throw new IOException(
+            "log of group " + partition.group() + " is not yet archived up to slot " + slot);
+      }
+      return difference(snapshot.parts(), partition, scratch.store());
+    }
+  }
+
+  private Replay begin(Partition partition, long slot, ItemStore store) throws IOException {
+    @Nullable PartitionSnapshot found = null;
+    for (PartitionSnapshot snapshot : archive.group(partition.group()).snapshots()) {
+      found = snapshot.slot() <= slot ? snapshot : found;
+    }
+    return found == null
+        ? Replay.ofNew(store, partition)
+        : found.load(archive.layout(), partition.group(), archive.objects(), store);
+  }
+
+  private static String difference(List<Cursor> parts, Partition partition, ItemStore store)
+      throws IOException {
+    Iterator<StoredKeys.Range> ranges = PartitionKeys.everything(partition).iterator();
+    for (Cursor live : parts) {
+      StoredKeys.Range range = ranges.next();
+      try (Cursor archived = store.scanOnce(range.from(), range.to())) {
+        while (live.next()) {
+          if (!archived.next() || !Arrays.equals(live.key(), archived.key())) {
+            return "the archive is missing data of partition " + partition.group();
+          }
+          if (!Arrays.equals(live.value(), archived.value())) {
+            return "the archive has a different value in partition " + partition.group();
+          }
+        }
+        if (archived.next()) {
+          return "the archive has extra data in partition " + partition.group();
+        }
+      }
+    }
+    return "";
+  }
+}

@@ -1,0 +1,189 @@
+package dev.evenkeel.service.archive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.replication.replica.ArchivedLog;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Periodically verifies that the archive can be restored. Rebuilds the locally led partitions of
+/// the smallest table, the largest table and a random table, and compares them with the live data.
+public final class RestoreVerifier implements AutoCloseable {
+  private static final System.Logger LOGGER = System.getLogger(RestoreVerifier.class.getName());
+  private static final Duration POLL_INTERVAL_MAX = Duration.ofMinutes(1);
+  private static final int ATTEMPTS_MAX = 15;
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
+  private final ArchiveContext context;
+  private final Environment environment;
+  private final RandomGenerator random;
+  private final Duration interval;
+  private final ArchiveFaults faults;
+  private final ReplicaComparison comparison;
+  private final Routine routine;
+  private volatile Result last = Result.NEVER;
+
+  /// The result of the latest verification.
+  ///
+  /// @param millis when it ended, in wall-clock milliseconds since the epoch; 0 if it never ran
+  /// @param partitions the number of partitions compared
+  /// @param problem empty if all partitions matched
+  public record Result(long millis, int partitions, String problem) {
+    static final Result NEVER = new Result(0, 0, "");
+
+    private byte[] encode() {
+      return (millis + "\n" + partitions + "\n" + problem).getBytes(UTF_8);
+    }
+
+    private static Result decode(byte[] encoded) throws IOException {
+      String[] fields = new String(encoded, UTF_8).split("\n", 3);
+      try {
+        return new Result(Long.parseLong(fields[0]), Integer.parseInt(fields[1]), fields[2]);
+      } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+        throw new IOException("the stored result of the last archive verification is damaged", e);
+      }
+    }
+  }
+
+  public RestoreVerifier(ArchiveContext context) {
+    this.context = context;
+    this.interval = context.options().timing().verifyInterval();
+    this.environment = context.environment();
+    this.faults = new ArchiveFaults(context.telemetry());
+    this.random = environment.entropy().stream("rehearsals");
+    this.comparison = new ReplicaComparison(context.archive(), context.stores());
+    Duration pollInterval =
+        interval.compareTo(POLL_INTERVAL_MAX) < 0 ? interval : POLL_INTERVAL_MAX;
+    this.routine = new Routine(environment.tasks(), "rehearsals", pollInterval, this::runOnce);
+  }
+
+  public void start() {
+    if (!interval.isZero()) {
+      routine.start();
+    }
+  }
+
+  @Override
+  public void close() {
+    routine.close();
+  }
+
+  /// Returns this node's latest verification result. Thread-safe.
+  public Result lastResult() {
+    return last;
+  }
+
+  private String name() {
+    return context.archive().layout().verifications() + context.node();
+  }
+
+  private void runOnce() throws InterruptedException {
+    try {
+      if (last.millis == 0) {
+        byte[] known = context.archive().objects().get(name());
+        last =
+            known == null
+                ? new Result(environment.clock().wallMillis(), 0, "")
+                : Result.decode(known);
+        context.archive().objects().put(name(), last.encode());
+      }
+      if (environment.clock().wallMillis() - last.millis >= interval.toMillis()) {
+        last = verify();
+        context.archive().objects().put(name(), last.encode());
+      }
+    } catch (IOException e) {
+      if (!routine.isClosed()) {
+        LOGGER.log(
+            System.Logger.Level.WARNING, "archive verification postponed: " + e.getMessage());
+      }
+    }
+  }
+
+  private Result verify() throws IOException, InterruptedException {
+    Set<Long> chosen = chooseTables();
+    int compared = 0;
+    String problem = "";
+    for (StorageNode node : context.localNodes()) {
+      for (StorageReplica replica : node.replicas()) {
+        if (chosen.contains(replica.partition().table()) && replica.serves()) {
+          String found = difference(replica);
+          compared++;
+          context.telemetry().probes().hit("archive.rehearsed");
+          problem = problem.isEmpty() ? found : problem;
+        }
+      }
+    }
+    if (!problem.isEmpty()) {
+      faults.report(
+          ArchiveFaults.Kind.REHEARSAL, "the archive differs from the stored data: " + problem);
+    }
+    return new Result(environment.clock().wallMillis(), compared, problem);
+  }
+
+  private Set<Long> chooseTables() {
+    List<Table> tables =
+        context.archivedTables().stream()
+            .filter(table -> table.restoreState() == null)
+            .sorted(Comparator.comparingLong(this::bytes))
+            .toList();
+    Set<Long> chosen = new HashSet<>();
+    if (!tables.isEmpty()) {
+      chosen.add(tables.getFirst().id());
+      chosen.add(tables.getLast().id());
+      chosen.add(tables.get(random.nextInt(tables.size())).id());
+    }
+    return chosen;
+  }
+
+  /// Returns the size of the table's replicas in this process.
+  private long bytes(Table table) {
+    long bytes = 0;
+    for (StorageNode node : context.localNodes()) {
+      for (long group : table.schema().partitioning().groups()) {
+        StorageReplica replica = node.replica(group);
+        bytes += replica == null ? 0 : replica.state().items().bytes();
+      }
+    }
+    return bytes;
+  }
+
+  /// Compares a replica with the archive, allowing for the archive to lag by a few seconds.
+  ///
+  /// @throws IOException if the result is inconclusive because the archive is unreachable or far
+  ///   behind, or the node is shutting down
+  private String difference(StorageReplica replica) throws IOException, InterruptedException {
+    try (ArchivedLog.Snapshot snapshot = replica.progress().archived().snapshot()) {
+      @Nullable String problem = null;
+      for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+        if (routine.isClosed()) {
+          throw new IOException("the node is shutting down");
+        }
+        if (replica.progress().archived().released() >= snapshot.state().appliedSlot()) {
+          try {
+            return comparison.compare(snapshot);
+          } catch (IOException | RuntimeException e) {
+            // Blame the archive only if the object store is reachable. Otherwise this call throws.
+            context.archive().objects().get(name());
+            problem = "the archive is unusable: " + e.getMessage();
+          }
+        }
+        environment.tasks().pause(RETRY_DELAY);
+      }
+      if (problem == null) {
+        throw new IOException("the archive is far behind");
+      }
+      return problem;
+    }
+  }
+}

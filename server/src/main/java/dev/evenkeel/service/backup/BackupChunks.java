@@ -1,0 +1,111 @@
+package dev.evenkeel.service.backup;
+
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.archive.ChunkedObject;
+import dev.evenkeel.service.archive.ObjectSink;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and writes the chunks of a backup, which are archive objects containing items.
+final class BackupChunks {
+  private BackupChunks() {}
+
+  static String directory(Backup backup) {
+    return "backups/" + backup.id() + "/";
+  }
+
+  /// Writes a partition's items and adds them to a backup. Discards them if the backup was deleted
+  /// or another node added the partition first.
+  ///
+  /// @param items a cursor over the partition's stored items
+  /// @param nonce a random number that distinguishes this attempt from those of crashed nodes
+  /// @param isClosed whether the write should be aborted
+  static void save(
+      ArchiveContext context,
+      Backup backup,
+      Partition partition,
+      Cursor items,
+      int nonce,
+      BooleanSupplier isClosed)
+      throws IOException {
+    String directory = directory(backup) + partition.group() + "-" + Integer.toHexString(nonce);
+    Backup.Part part = write(context.sink(), directory, partition, items, isClosed);
+    @Nullable Backup after = context.backups().change(backup.id(), now -> now.plus(part));
+    if (after == null
+        || after.parts().stream().noneMatch(each -> each.prefix().equals(directory))) {
+      context.archive().objects().deleteAll(directory + "/");
+    }
+  }
+
+  private static Backup.Part write(
+      ObjectSink archive,
+      String directory,
+      Partition partition,
+      Cursor items,
+      BooleanSupplier isClosed)
+      throws IOException {
+    long count = 0;
+    long bytes = 0;
+    try (ChunkedObject chunks = new ChunkedObject(archive, directory)) {
+      while (items.next()) {
+        byte[] item = items.value();
+        chunks.add(item);
+        count++;
+        bytes += BinaryItem.wrap(item).size();
+        if (isClosed.getAsBoolean()) {
+          throw new IOException("the node is shutting down");
+        }
+      }
+      return new Backup.Part(partition, directory, chunks.finish(), count, bytes);
+    }
+  }
+
+  /// One object of a backup. Contains at least one item, in key order.
+  record Chunk(String directory, int number) {
+    /// Returns the chunk's items as writes to a table.
+    ///
+    /// @throws IOException if the chunk is missing or corrupt
+    List<ItemWrite> read(ObjectStore archive, TableSchema table) throws IOException {
+      List<ItemWrite> puts = new ArrayList<>();
+      for (byte[] item : ChunkedObject.read(archive, directory, number)) {
+        puts.add(put(table, BinaryItem.wrap(item)));
+      }
+      return puts;
+    }
+  }
+
+  /// Returns the chunks of the given backup parts, in key order.
+  static List<Chunk> of(List<Backup.Part> parts) {
+    List<Chunk> chunks = new ArrayList<>();
+    for (Backup.Part part : parts) {
+      for (int number = 0; number < part.chunks(); number++) {
+        chunks.add(new Chunk(part.prefix(), number));
+      }
+    }
+    return chunks;
+  }
+
+  private static ItemWrite put(TableSchema table, BinaryItem item) {
+    KeySchema.@Nullable KeyAttribute sort = table.keys().sort();
+    AttributeValue partition = item.get(table.keys().partition().name());
+    return new ItemWrite(
+        table,
+        Objects.requireNonNull(partition, "an item has its key"),
+        sort == null ? null : item.get(sort.name()),
+        null,
+        new ItemWrite.Change.Put(item));
+  }
+}

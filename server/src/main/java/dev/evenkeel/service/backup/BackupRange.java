@@ -1,0 +1,102 @@
+package dev.evenkeel.service.backup;
+
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.replication.partition.Command;
+import dev.evenkeel.replication.partition.PreloadBuilder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/// Reads the items of a backup that belong to one partition of a new table, regardless of how the
+/// source was partitioned. Resumes where it left off after a failure. Not thread-safe. Methods
+/// block.
+final class BackupRange {
+  /// Size limit for one write to the store, because client writes queue behind it.
+  private static final int COMMAND_BYTES = 256 << 10;
+
+  private final ObjectStore archive;
+  private final TableSchema table;
+  private final StoredKeys.Range range;
+  private final PreloadBuilder items;
+  private final List<BackupChunks.Chunk> chunks;
+
+  /// Index of the next chunk, or negative if the first chunk has not been located yet.
+  private int next;
+
+  BackupRange(
+      ObjectStore archive, List<Backup.Part> backup, TableSchema table, Partition partition) {
+    this.archive = archive;
+    this.table = table;
+    this.range = PartitionKeys.items(partition);
+    this.items = new PreloadBuilder(partition.group());
+    List<Backup.Part> parts =
+        backup.stream().filter(part -> overlap(part.partition(), partition)).toList();
+    this.chunks = BackupChunks.of(parts);
+    this.next =
+        chunks.isEmpty() || parts.getFirst().partition().from().equals(partition.from()) ? 0 : -1;
+  }
+
+  private static boolean overlap(Partition saved, Partition wanted) {
+    return PartitionKeys.overlap(
+        saved, new Partition(saved.group(), saved.table(), wanted.from(), wanted.to()));
+  }
+
+  boolean hasNext() {
+    return next < chunks.size();
+  }
+
+  /// Returns the commands that store this partition's items from the next chunk.
+  List<Command> next() throws IOException {
+    if (next < 0) {
+      next = first();
+    }
+    List<Command> commands = new ArrayList<>();
+    int following = next + 1;
+    long bytes = 0;
+    for (ItemWrite put : chunks.get(next).read(archive, table)) {
+      byte[] key = put.storedKey();
+      if (Arrays.compareUnsigned(key, range.to()) >= 0) {
+        following = chunks.size();
+        break;
+      }
+      if (!isBefore(key)) {
+        items.add(put, key);
+        bytes += put.bytes();
+      }
+      if (bytes >= COMMAND_BYTES) {
+        commands.add(items.take());
+        bytes = 0;
+      }
+    }
+    commands.add(items.take());
+    next = following;
+    return commands;
+  }
+
+  /// Finds, by binary search, the first chunk that does not end before the partition. Falls back to
+  /// the last chunk.
+  private int first() throws IOException {
+    int low = 0;
+    int high = chunks.size() - 1;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (isBefore(chunks.get(middle).read(archive, table).getLast().storedKey())) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  private boolean isBefore(byte[] key) {
+    return Arrays.compareUnsigned(key, range.from()) < 0;
+  }
+}

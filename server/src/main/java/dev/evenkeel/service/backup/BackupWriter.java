@@ -1,0 +1,160 @@
+package dev.evenkeel.service.backup;
+
+import dev.evenkeel.cluster.catalogue.BackupStore;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.RetryCooldown;
+import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.archive.ArchiveContext;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+
+/// Writes locally led partitions to the backups that are being created.
+public final class BackupWriter implements AutoCloseable {
+  private static final System.Logger LOGGER = System.getLogger(BackupWriter.class.getName());
+
+  /// Poll interval while a backup is in progress, because leadership of a missing partition may
+  /// move.
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+  private final ArchiveContext context;
+  private final BackupStore backups;
+  private final RandomGenerator random;
+  private final Routine routine;
+
+  /// Retry cooldowns by backup ID. Accessed only by the background task.
+  private final RetryCooldown<String> cooldown;
+
+  /// A point-in-time view of a partition's items.
+  private record Snapshot(StorageReplica replica, Cursor cursor) {}
+
+  public BackupWriter(ArchiveContext context) {
+    Environment environment = context.environment();
+    this.context = context;
+    this.backups = context.backups();
+    this.cooldown = new RetryCooldown<>(context.time());
+    this.random = environment.entropy().stream("backups");
+    this.routine = Routine.onDemand(environment.tasks(), "backups", this::runOnce);
+    context.catalogue().onChange(routine::wake);
+    backups.onChange(routine::wake);
+  }
+
+  public void start() {
+    routine.start();
+  }
+
+  @Override
+  public void close() {
+    routine.close();
+  }
+
+  private void runOnce() {
+    boolean isDone = true;
+    try {
+      for (Backup backup : backups.all()) {
+        if (backup.moment() == null
+            && backup.state() == Backup.State.CREATING
+            && !routine.isClosed()) {
+          isDone = false;
+          if (isOrphaned(backup)) {
+            backups.change(backup.id(), BackupWriter::abandoned);
+          } else {
+            attempt(backup);
+          }
+        }
+      }
+    } catch (ApiException _) {
+      // The catalogue is temporarily unavailable.
+      isDone = false;
+    }
+    if (!isDone && !routine.isClosed()) {
+      routine.wakeAfter(RETRY_DELAY);
+    }
+  }
+
+  /// Whether the backup's table is gone, so that it can never finish. That happens when a process
+  /// with a stale view adds a backup after the deletion has stopped waiting for backups.
+  private boolean isOrphaned(Backup backup) {
+    if (context.catalogue().owner(backup.table().id()) == null) {
+      context.catalogue().refresh();
+    }
+    return context.catalogue().owner(backup.table().id()) == null;
+  }
+
+  private static Backup abandoned(Backup backup) {
+    return backup.state() == Backup.State.CREATING ? backup.with(Backup.State.DELETED) : backup;
+  }
+
+  /// Tries to write the backup. A failure is logged and recorded in the backup's catalogue entry.
+  private void attempt(Backup backup) {
+    long startedAt = context.time().monotonicNanos();
+    try {
+      if (cooldown.isOver(backup.id())) {
+        save(backup);
+      }
+    } catch (IOException e) {
+      cooldown.failed(backup.id(), startedAt);
+      String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
+      if (!backup.isStalled() && !routine.isClosed()) {
+        LOGGER.log(
+            System.Logger.Level.WARNING,
+            "backup of table " + backup.table().name() + " is stalled: " + reason);
+        backups.change(backup.id(), now -> now.stalled(reason));
+      }
+    }
+  }
+
+  /// Takes all snapshots before writing any, so that they are as close together in time as
+  /// possible.
+  private void save(Backup backup) throws IOException {
+    Deque<Snapshot> snapshots = new ArrayDeque<>();
+    try {
+      for (StorageNode node : context.localNodes()) {
+        for (StorageReplica replica : node.replicas()) {
+          if (replica.partition().table() == backup.table().id()
+              && replica.state().hasItems()
+              && !backup.covers(replica.partition())) {
+            takeSnapshot(node, replica, snapshots);
+          }
+        }
+      }
+      while (!snapshots.isEmpty()) {
+        try (Cursor cursor = snapshots.getFirst().cursor) {
+          Partition partition = snapshots.removeFirst().replica.partition();
+          BackupChunks.save(
+              context, backup, partition, cursor, random.nextInt(), routine::isClosed);
+        }
+      }
+    } finally {
+      snapshots.forEach(snapshot -> snapshot.cursor.close());
+    }
+  }
+
+  /// Takes a snapshot. Holding the lease both before and after guarantees that it contains every
+  /// acknowledged write.
+  private static void takeSnapshot(
+      StorageNode node, StorageReplica replica, Deque<Snapshot> snapshots) throws IOException {
+    if (!replica.serves()) {
+      return;
+    }
+    StoredKeys.Range items = PartitionKeys.items(replica.partition());
+    Cursor cursor = node.store().scanOnce(items.from(), items.to());
+    // The partition of a deleted table keeps its stream, but no longer has the items.
+    if (replica.serves() && !replica.schema().isRetired()) {
+      snapshots.add(new Snapshot(replica, cursor));
+    } else {
+      cursor.close();
+    }
+  }
+}

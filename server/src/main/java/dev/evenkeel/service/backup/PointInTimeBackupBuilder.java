@@ -1,0 +1,108 @@
+package dev.evenkeel.service.backup;
+
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.message.Transaction;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.AttributeValue.S;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.replication.partition.OrphanedLocks;
+import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.archive.Coverage;
+import dev.evenkeel.service.archive.PartitionRebuilder;
+import dev.evenkeel.service.archive.RegionArchive;
+import dev.evenkeel.service.archive.ScratchStore;
+import dev.evenkeel.service.transaction.LedgerOutcome;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Builds a backup of a table as of a point in time from the archived log. Blocks.
+final class PointInTimeBackupBuilder implements AutoCloseable {
+  private final ArchiveContext context;
+  private final Backup backup;
+  private final long micros;
+  private final Coverage coverage;
+  private final Partitioning ledgerPartitioning;
+  private final int nonce;
+  private final BooleanSupplier isClosed;
+
+  /// Ledger partitions, rebuilt on demand as of slightly after the target time.
+  private final Map<Long, ScratchStore> ledgerStores = new HashMap<>();
+
+  /// See [BackupChunks#save] for `nonce` and `isClosed`.
+  PointInTimeBackupBuilder(
+      ArchiveContext context, Backup backup, int nonce, BooleanSupplier isClosed)
+      throws IOException {
+    Backup.Moment moment = Objects.requireNonNull(backup.moment());
+    this.context = context;
+    this.backup = backup;
+    this.micros = moment.micros();
+    this.ledgerPartitioning = new Partitioning(ReservedGroups.LEDGER, moment.ledger());
+    this.coverage = new Coverage(new RegionArchive(context.archive().objects(), moment.region()));
+    this.nonce = nonce;
+    this.isClosed = isClosed;
+  }
+
+  /// Rebuilds and saves the partitions that the backup does not contain yet.
+  ///
+  /// @throws IOException if required data is missing from the archive, possibly only temporarily
+  void run() throws IOException {
+    new PartitionRebuilder(
+            coverage, backup.table().schema().partitioning(), micros, context.stores())
+        .rebuildAll(this::save);
+  }
+
+  private void save(ItemStore store, Partition partition) throws IOException {
+    if (backup.covers(partition)) {
+      return;
+    }
+    Map<Transaction, Boolean> outcomes = outcomes(store, partition);
+    OrphanedLocks.resolve(store, partition, outcomes::get);
+    StoredKeys.Range items = PartitionKeys.items(partition);
+    try (Cursor cursor = store.scanOnce(items.from(), items.to())) {
+      BackupChunks.save(context, backup, partition, cursor, nonce, isClosed);
+    }
+  }
+
+  private Map<Transaction, Boolean> outcomes(ItemStore store, Partition partition)
+      throws IOException {
+    Map<Transaction, Boolean> outcomes = new HashMap<>();
+    for (Transaction transaction : OrphanedLocks.transactions(store, partition)) {
+      outcomes.put(transaction, hasCommitted(transaction));
+    }
+    return outcomes;
+  }
+
+  /// Whether the transaction committed according to the ledger, which is authoritative for all
+  /// partitions.
+  private boolean hasCommitted(Transaction transaction) throws IOException {
+    byte[] key = StoredKeys.item(ledgerPartitioning.table(), new S(transaction.ledgerKey()), null);
+    long group = PartitionKeys.group(ledgerPartitioning, key);
+    @Nullable ScratchStore known = ledgerStores.get(group);
+    if (known == null) {
+      known = context.stores().open();
+      ledgerStores.put(group, known);
+      Partition partition = Objects.requireNonNull(ledgerPartitioning.find(group));
+      new PartitionRebuilder(
+              coverage, ledgerPartitioning, micros + Coverage.LEDGER_LOOKAHEAD, context.stores())
+          .rebuildInto(partition, known.store());
+    }
+    byte @Nullable [] entry = known.store().get(key);
+    return LedgerOutcome.isCommittedBy(
+        micros, transaction, entry == null ? null : BinaryItem.parse(entry));
+  }
+
+  @Override
+  public void close() {
+    ledgerStores.values().forEach(ScratchStore::close);
+  }
+}

@@ -1,0 +1,308 @@
+package dev.evenkeel.service.backup;
+
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.DerivedState;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.RestoreState.Phase;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.task.RetryCooldown;
+import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.archive.Coverage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Drives the loading of backups into tables that are being restored, and deletes the objects of
+/// deleted backups. Runs on the system leader.
+public final class RestoreCoordinator implements AutoCloseable {
+  private static final System.Logger LOGGER = System.getLogger(RestoreCoordinator.class.getName());
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+  /// A restore time this recent may not be archived yet, so failures are not reported.
+  private static final Duration RECENT = Duration.ofSeconds(10);
+
+  /// Minimum interval between polls of the replicas being preloaded.
+  private static final Duration POLL_INTERVAL_MIN = Duration.ofMillis(20);
+
+  /// A table's first snapshots are reported as late after this time or the time its items took to
+  /// load, whichever is longer.
+  private static final Duration SNAPSHOT_GRACE = Duration.ofMinutes(1);
+
+  /// The poll interval is the time a restore has taken so far, divided by this number.
+  private static final int POLL_DIVISOR = 50;
+
+  /// Progress is recorded after this many chunks.
+  private static final int PROGRESS_CHUNKS = 32;
+
+  private final ArchiveContext context;
+  private final LogBasedRestore logBasedRestore;
+  private final Groups groups;
+  private final RandomGenerator random;
+  private final Routine routine;
+
+  /// Retry cooldowns by table ID. Accessed only by the background task.
+  private final RetryCooldown<Long> cooldown;
+
+  /// Tables being preloaded, by table ID. Accessed only by the background task.
+  private final Map<Long, Preloading> preloading = new HashMap<>();
+
+  /// The last logged message. Accessed only by the background task.
+  private String lastLogged = "";
+
+  /// Creates the replication groups of a table. Methods block.
+  public interface Groups {
+    /// Creates the groups preloaded with the items of a backup.
+    ///
+    /// @return a function that advances the preload on each call, or null if the groups were
+    ///   created empty
+    @Nullable Supplier<NodeMessage.Preloaded> preload(Partitioning table) throws IOException;
+
+    /// Makes the groups ready to serve requests.
+    void open(Partitioning table) throws IOException, InterruptedException;
+  }
+
+  /// The state of one table's preload. Times are on the monotonic clock.
+  private static final class Preloading {
+    final Supplier<NodeMessage.Preloaded> step;
+    final long since;
+
+    /// When a group was last seen unfinished.
+    long unfinishedAt;
+
+    Preloading(Supplier<NodeMessage.Preloaded> step, long now) {
+      this.step = step;
+      this.since = now;
+      this.unfinishedAt = now;
+    }
+  }
+
+  public RestoreCoordinator(ArchiveContext context, RequestRouter router, Groups groups) {
+    this.context = context;
+    this.logBasedRestore = new LogBasedRestore(context, router);
+    this.groups = groups;
+    this.cooldown = new RetryCooldown<>(context.time());
+    this.random = context.environment().entropy().stream("restores");
+    this.routine = Routine.onDemand(context.environment().tasks(), "restores", this::runOnce);
+    context.catalogue().onChange(routine::wake);
+    context.backups().onChange(routine::wake);
+  }
+
+  public void start() {
+    routine.start();
+  }
+
+  @Override
+  public void close() {
+    routine.close();
+  }
+
+  private void runOnce() throws InterruptedException {
+    boolean isDone = true;
+    for (Table table : context.catalogue().tables()) {
+      if (isLoading(table)) {
+        isDone &=
+            context.isSystemLeader().getAsBoolean()
+                && cooldown.isOver(table.id())
+                && tryLoad(table);
+      }
+    }
+    isDone &= purgeDeletedBackups();
+    preloading.keySet().removeIf(number -> !isLoading(context.catalogue().owner(number)));
+    if (isDone || routine.isClosed()) {
+      return;
+    }
+    Duration delay = pollDelay();
+    if (delay.compareTo(RETRY_DELAY) < 0) {
+      context.environment().tasks().pause(delay);
+      routine.wake();
+    } else {
+      routine.wakeAfter(RETRY_DELAY);
+    }
+  }
+
+  private static boolean isLoading(@Nullable Table table) {
+    return table != null && table.isLoading();
+  }
+
+  /// Returns the delay until the next poll. It grows with elapsed time, so small tables finish
+  /// promptly and large ones are not polled constantly.
+  private Duration pollDelay() {
+    long now = context.time().monotonicNanos();
+    long minElapsed =
+        preloading.values().stream()
+            .mapToLong(each -> now - each.since)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    return Duration.ofNanos(Math.max(minElapsed / POLL_DIVISOR, POLL_INTERVAL_MIN.toNanos()));
+  }
+
+  /// Removes the objects and records of deleted backups, and returns whether none remain.
+  private boolean purgeDeletedBackups() {
+    try {
+      for (Backup backup : context.backups().all()) {
+        if (backup.state() == Backup.State.DELETED) {
+          if (!context.isSystemLeader().getAsBoolean()) {
+            return false;
+          }
+          context.archive().objects().deleteAll(BackupChunks.directory(backup));
+          context.backups().remove(backup.id());
+        }
+      }
+      return true;
+    } catch (ApiException | IOException e) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "cannot remove a deleted backup, will retry: " + e.getMessage());
+      return false;
+    }
+  }
+
+  private boolean tryLoad(Table table) throws InterruptedException {
+    long startedAt = context.time().monotonicNanos();
+    try {
+      return load(table);
+    } catch (IOException | RuntimeException e) {
+      cooldown.failed(table.id(), startedAt);
+      reportStall(table, Objects.requireNonNullElse(e.getMessage(), e.toString()));
+      return false;
+    }
+  }
+
+  /// Reports why a restore is stalled, in the log and in the table's job.
+  private void reportStall(Table table, String problem) {
+    RestoreState restore = Objects.requireNonNull(table.restoreState());
+    boolean isRecent =
+        restore.backupArn().isEmpty()
+            && Math.abs(context.time().wallMillis() - restore.restoreMillis()) < RECENT.toMillis();
+    if (isRecent || problem.equals(restore.problem()) || routine.isClosed()) {
+      return;
+    }
+    String line = "restore of table " + table.name() + " is stalled: " + problem;
+    if (!line.equals(lastLogged)) {
+      LOGGER.log(System.Logger.Level.WARNING, line);
+      lastLogged = line;
+    }
+    try {
+      context.catalogue().replace(table, table.withRestoreState(restore.stalled(problem)));
+    } catch (ApiException _) {
+      // The catalogue is temporarily unwritable. The next failure is reported again.
+    }
+  }
+
+  /// Advances the restore by one step and returns whether the table has all its items.
+  private boolean load(Table table) throws IOException, InterruptedException {
+    RestoreState restore = Objects.requireNonNull(table.restoreState());
+    @Nullable Backup backup = context.backups().find(restore.backup());
+    if (backup == null) {
+      throw new IOException("its backup no longer exists");
+    }
+    if (backup.isStalled()) {
+      throw new IOException("its backup is stalled: " + backup.problem());
+    }
+    if (backup.state() != Backup.State.AVAILABLE) {
+      if (backup.moment() != null) {
+        try (PointInTimeBackupBuilder builder =
+            new PointInTimeBackupBuilder(context, backup, random.nextInt(), routine::isClosed)) {
+          builder.run();
+        }
+      }
+      return false;
+    }
+    if (!context.localNodes().getFirst().peers().allSupport(NodeReport::supportsPreloads)) {
+      throw new IOException("not all nodes are upgraded yet");
+    }
+    @Nullable Preloading preload = preloading(table);
+    return preload == null ? writeNext(table, backup) : advance(table, backup, preload);
+  }
+
+  private @Nullable Preloading preloading(Table table) throws IOException {
+    if (!preloading.containsKey(table.id())) {
+      @Nullable Supplier<NodeMessage.Preloaded> step =
+          groups.preload(table.schema().partitioning());
+      if (step != null) {
+        preloading.put(table.id(), new Preloading(step, context.time().monotonicNanos()));
+      }
+    }
+    return preloading.get(table.id());
+  }
+
+  private boolean advance(Table table, Backup backup, Preloading preload) throws IOException {
+    NodeMessage.Preloaded status = preload.step.get();
+    if (!status.problem().isEmpty()) {
+      throw new IOException(status.problem());
+    }
+    long now = context.time().monotonicNanos();
+    if (!status.isDurable()) {
+      preload.unfinishedAt = now;
+    } else if (isArchived(table)) {
+      return finish(table, backup);
+    } else if (now - preload.unfinishedAt
+        > Math.max(SNAPSHOT_GRACE.toNanos(), preload.unfinishedAt - preload.since)) {
+      throw new IOException("its first snapshots are not in the archive yet");
+    }
+    recordProgress(
+        table,
+        backup,
+        (int) (backup.chunks() * ((double) status.bytes() / Math.max(1, backup.bytes()))));
+    return false;
+  }
+
+  /// Whether the table's first snapshots are archived. Preloaded items are in no log, so using the
+  /// table before then would make the region unrestorable to any later time.
+  private boolean isArchived(Table table) throws IOException {
+    return !context.options().archivesAll()
+        || new Coverage(context.archive()).latest(table.schema().partitioning()) > 0;
+  }
+
+  /// Writes the next chunks through the log. See [LogBasedRestore].
+  private boolean writeNext(Table table, Backup backup) throws IOException, InterruptedException {
+    groups.open(table.schema().partitioning());
+    int done = Objects.requireNonNull(table.restoreState()).done();
+    int end = Math.min(backup.chunks(), done + PROGRESS_CHUNKS);
+    logBasedRestore.write(table.schema(), BackupChunks.of(backup.parts()).subList(done, end));
+    if (end == backup.chunks()) {
+      return finish(table, backup);
+    }
+    recordProgress(table, backup, end);
+    return false;
+  }
+
+  private void recordProgress(Table table, Backup backup, int done) {
+    RestoreState restore = Objects.requireNonNull(table.restoreState());
+    if (restore.isStalled() || done >= restore.done() + PROGRESS_CHUNKS) {
+      context
+          .catalogue()
+          .replace(table, table.withRestoreState(restore.progress(done, backup.chunks())));
+    }
+  }
+
+  /// Marks the table as loaded. Its partitions are notified before any client can use it, and
+  /// reject backup items from then on.
+  private boolean finish(Table table, Backup backup) {
+    RestoreState loaded =
+        Objects.requireNonNull(table.restoreState())
+            .progress(backup.chunks(), backup.chunks())
+            .with(Phase.LOADED);
+    boolean isRecorded =
+        context
+            .catalogue()
+            .replace(
+                table,
+                table.withRestoreState(loaded).withDerivedState(DerivedState::nextGeneration));
+    if (isRecorded && backup.moment() != null) {
+      context.backups().change(backup.id(), made -> made.with(Backup.State.DELETED));
+    }
+    return isRecorded;
+  }
+}

@@ -1,0 +1,188 @@
+package dev.evenkeel.service.expiry;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.message.DescriptionOutcome;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Expiry;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.replication.partition.ExpiryBackfill;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// Backfills expiry entries in locally led partitions for items that predate the table's TTL
+/// attribute. Marks TTL as ENABLED when all partitions are done.
+public final class ExpiryBackfiller implements AutoCloseable {
+  /// Number of items scanned per step.
+  private static final int ITEMS_PER_STEP = 500;
+
+  private static final System.Logger LOGGER = System.getLogger(ExpiryBackfiller.class.getName());
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  private final Environment environment;
+  private final List<StorageNode> nodes;
+  private final RequestRouter router;
+  private final Catalogue catalogue;
+  private final ExpiryOptions options;
+  private final Routine routine;
+
+  /// Split children whose backfill is known to be complete. Accessed only by the background task.
+  private final Set<Long> backfilled = new HashSet<>();
+
+  public ExpiryBackfiller(
+      Environment environment,
+      List<StorageNode> nodes,
+      RequestRouter router,
+      Catalogue catalogue,
+      ExpiryOptions options) {
+    this.environment = environment;
+    this.nodes = nodes;
+    this.router = router;
+    this.catalogue = catalogue;
+    this.options = options;
+    this.routine = new Routine(environment.tasks(), "expiry-filler", POLL_INTERVAL, this::runOnce);
+  }
+
+  /// Starts the loop without blocking.
+  public void start() {
+    routine.start();
+  }
+
+  /// Stops the loop after its current step.
+  @Override
+  public void close() {
+    routine.close();
+  }
+
+  private void runOnce() throws InterruptedException {
+    for (Table table : catalogue.tables()) {
+      Expiry expiry = table.derivedState().expiry();
+      if (expiry != null && expiry.status() == Expiry.Status.ENABLING) {
+        backfill(table, expiry);
+      } else if (expiry != null && expiry.status() == Expiry.Status.ENABLED) {
+        backfillSplitChildren(table, expiry);
+      }
+    }
+  }
+
+  /// Backfills split children, which do not inherit their parent's expiry entries.
+  private void backfillSplitChildren(Table table, Expiry expiry) throws InterruptedException {
+    Partitioning partitioning = table.schema().partitioning();
+    for (long group : partitioning.splits().isEmpty() ? List.<Long>of() : partitioning.groups()) {
+      if (!backfilled.contains(group)
+          && partitioning.origin(group) != null
+          && backfillIfLeader(group, expiry)) {
+        backfilled.add(group);
+      }
+    }
+  }
+
+  /// Backfills the group if it is led locally, and returns whether the backfill is complete.
+  private boolean backfillIfLeader(long group, Expiry expiry) throws InterruptedException {
+    for (StorageNode node : nodes) {
+      StorageReplica replica = node.replica(group);
+      if (replica != null
+          && replica.serves()
+          && expiry.attribute().equals(replica.schema().expiryAttribute())) {
+        return backfillReplica(replica, expiry.attribute());
+      }
+    }
+    return false;
+  }
+
+  private void backfill(Table table, Expiry expiry) throws InterruptedException {
+    boolean isBackfilled = true;
+    for (long group : table.schema().partitioning().groups()) {
+      for (StorageNode node : nodes) {
+        StorageReplica replica = node.replica(group);
+        if (replica != null
+            && replica.serves()
+            && expiry.attribute().equals(replica.schema().expiryAttribute())) {
+          isBackfilled &= backfillReplica(replica, expiry.attribute());
+        }
+      }
+    }
+    // Only the leader of the first partition updates the catalogue.
+    if (isBackfilled
+        && router.isLedLocally(table.schema().partitioning().group(0))
+        && isBackfilledEverywhere(table)) {
+      markEnabled(table);
+    }
+  }
+
+  /// Whether every partition has the TTL attribute in its schema and has finished its backfill.
+  private boolean isBackfilledEverywhere(Table table) {
+    for (long group : table.schema().partitioning().groups()) {
+      boolean isBackfilled =
+          router.describe(group)
+                  instanceof DescriptionOutcome.Described(_, long known, var isBackfilling)
+              && known >= table.derivedState().generation()
+              && !isBackfilling;
+      if (!isBackfilled) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Backfills for as long as this replica leads.
+  ///
+  /// @return whether the backfill is complete
+  private boolean backfillReplica(StorageReplica replica, String attribute)
+      throws InterruptedException {
+    try {
+      while (!routine.isClosed() && replica.serves()) {
+        Request.BackfillExpiry step =
+            ExpiryBackfill.next(replica.store(), replica.partition(), attribute, ITEMS_PER_STEP);
+        if (step == null) {
+          return true;
+        }
+        CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
+        replica.change(step, ExpiryOptions.deadline(environment.clock()), outcome::complete);
+        if (!(outcome.join() instanceof WriteOutcome.Applied)) {
+          return false;
+        }
+        if (step.next().length > 0) {
+          environment
+              .tasks()
+              .pause(ExpiryOptions.delay(ITEMS_PER_STEP, options.backfillsPerSecondMax()));
+        }
+      }
+    } catch (IOException e) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "items of group " + replica.group() + " cannot be read: " + e.getMessage());
+    }
+    return false;
+  }
+
+  /// Marks TTL as ENABLED unless the generation has changed. If TTL was disabled and re-enabled in
+  /// the meantime, the items must be scanned again.
+  private void markEnabled(Table table) {
+    try {
+      catalogue.change(
+          table.name(),
+          now ->
+              now.id() == table.id()
+                      && now.derivedState().generation() == table.derivedState().generation()
+                  ? now.withDerivedState(derivation -> derivation.expiryEnabled())
+                  : now);
+    } catch (ApiException e) {
+      // The system partition has no leader, or the table was deleted. Retry on the next poll.
+      LOGGER.log(
+          System.Logger.Level.DEBUG,
+          "cannot mark TTL as enabled on table " + table.name() + ": " + e.getMessage());
+    }
+  }
+}

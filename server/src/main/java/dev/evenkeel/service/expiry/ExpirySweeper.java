@@ -1,0 +1,177 @@
+package dev.evenkeel.service.expiry;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.KeySchema.KeyAttribute;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.telemetry.Counter;
+import dev.evenkeel.platform.telemetry.Probes;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.partition.ItemExpiry;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Deletes expired items from locally led partitions. Pauses while the node's wall clock appears to
+/// be ahead; see [dev.evenkeel.replication.replica.ClockOffsets].
+public final class ExpirySweeper implements AutoCloseable {
+  /// Number of expiry entries read per page, which also bounds the deletions in flight.
+  private static final int PAGE = 100;
+
+  private static final System.Logger LOGGER = System.getLogger(ExpirySweeper.class.getName());
+  private static final long MICROS_PER_SECOND = 1_000_000L;
+
+  private final Environment environment;
+  private final List<StorageNode> nodes;
+  private final Catalogue catalogue;
+  private final ExpiryOptions options;
+  private final Probes probes;
+  private final Counter deleted;
+
+  /// How many seconds overdue the oldest expired item was at the last sweep.
+  private volatile long lagSeconds;
+
+  private final Routine routine;
+
+  public ExpirySweeper(
+      Environment environment,
+      Telemetry telemetry,
+      List<StorageNode> nodes,
+      Catalogue catalogue,
+      ExpiryOptions options) {
+    this.environment = environment;
+    this.nodes = nodes;
+    this.catalogue = catalogue;
+    this.options = options;
+    this.routine =
+        new Routine(
+            environment.tasks(), "expiry-sweeper", options.pollInterval(), this::sweepAndRecordLag);
+    this.probes = telemetry.probes();
+    this.deleted = telemetry.counter("expiry.deleted.items", "Items deleted because they expired.");
+    telemetry.gauge(
+        "expiry.lag.seconds",
+        "Seconds by which the oldest undeleted expired item was overdue at the last sweep.",
+        () -> lagSeconds);
+  }
+
+  /// Starts the loop without blocking.
+  public void start() {
+    routine.start();
+  }
+
+  /// Stops the loop after its current page.
+  @Override
+  public void close() {
+    routine.close();
+  }
+
+  private void sweepAndRecordLag() throws InterruptedException {
+    lagSeconds = runOnce();
+  }
+
+  /// Sweeps every locally led partition once.
+  ///
+  /// @return how many seconds overdue the oldest expired item was
+  long runOnce() throws InterruptedException {
+    long lag = 0;
+    for (StorageNode node : nodes) {
+      for (StorageReplica replica : node.needingMaintenance()) {
+        if (replica.schema().expiryAttribute() != null
+            && replica.serves()
+            && !replica.clocks().isAhead()) {
+          lag = Math.max(lag, sweep(replica));
+        }
+      }
+    }
+    return lag;
+  }
+
+  /// Deletes all expired items in a locally led partition.
+  ///
+  /// @return how many seconds overdue the oldest one was
+  private long sweep(StorageReplica replica) throws InterruptedException {
+    Table table = table(replica.partition().table());
+    if (table == null) {
+      return 0;
+    }
+    long oldest = -1;
+    byte[] next = new byte[0];
+    try {
+      do {
+        long now = now();
+        ItemExpiry.Page page =
+            ItemExpiry.due(replica.store(), replica.partition(), next, now, PAGE);
+        oldest = oldest < 0 ? page.oldestSecond() : oldest;
+        next = page.next();
+        delete(replica, table.schema(), page.items(), now);
+      } while (next.length > 0 && !routine.isClosed() && replica.serves());
+    } catch (IOException e) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "cannot read the expiry entries of table " + table.name() + ": " + e.getMessage());
+    }
+    return oldest < 0 ? 0 : Math.max(0, now() - oldest);
+  }
+
+  private void delete(StorageReplica replica, TableSchema table, List<BinaryItem> items, long now)
+      throws InterruptedException {
+    List<CompletableFuture<WriteOutcome>> outcomes = new ArrayList<>(items.size());
+    for (BinaryItem item : items) {
+      CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
+      replica.write(
+          deletion(table, item, now),
+          ExpiryOptions.deadline(environment.clock()),
+          outcome::complete);
+      outcomes.add(outcome);
+    }
+    for (CompletableFuture<WriteOutcome> outcome : outcomes) {
+      switch (outcome.join()) {
+        case WriteOutcome.Applied _ -> {
+          deleted.increment();
+          probes.hit("expiry.item-deleted");
+        }
+        case WriteOutcome.ConditionFailed _ -> probes.hit("expiry.item-renewed");
+        // For any other outcome, the next sweep checks the item again.
+        default -> probes.hit("expiry.deletion-not-applied");
+      }
+    }
+    if (!items.isEmpty()) {
+      environment.tasks().pause(ExpiryOptions.delay(items.size(), options.deletionsPerSecondMax()));
+    }
+  }
+
+  /// Returns a write that deletes the item only if it has expired.
+  ///
+  /// @param now seconds since the epoch
+  static ItemWrite deletion(TableSchema table, BinaryItem item, long now) {
+    AttributeValue partition =
+        Objects.requireNonNull(
+            item.get(table.keys().partition().name()), "an item has its partition key");
+    KeyAttribute sort = table.keys().sort();
+    return new ItemWrite(
+        table,
+        partition,
+        sort == null ? null : item.get(sort.name()),
+        null,
+        new ItemWrite.Change.Expire(now));
+  }
+
+  private @Nullable Table table(long id) {
+    return catalogue.tables().stream().filter(table -> table.id() == id).findFirst().orElse(null);
+  }
+
+  private long now() {
+    return Math.floorDiv(environment.clock().wallMicros(), MICROS_PER_SECOND);
+  }
+}

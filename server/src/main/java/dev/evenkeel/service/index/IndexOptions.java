@@ -1,0 +1,42 @@
+package dev.evenkeel.service.index;
+
+import java.time.Duration;
+
+/// Limits for global index propagation.
+///
+/// @param recordsMax maximum number of change records per batch
+/// @param bytesMax size limit for a batch's records and, separately, for a backfill page; the last
+///   item may exceed it
+/// @param backfillItemsMax maximum number of items per backfill page
+/// @param backfillItemsPerSecond backfill read rate limit per index
+/// @param backlogMax approximate index lag, in changes, above which the table rejects writes
+/// @param positionLagMax how many slots an index's stored position may trail its actual progress
+/// @param retryAfter delay before a failed batch is retried
+public record IndexOptions(
+    int recordsMax,
+    long bytesMax,
+    int backfillItemsMax,
+    int backfillItemsPerSecond,
+    long backlogMax,
+    long positionLagMax,
+    Duration retryAfter) {
+  public static final IndexOptions DEFAULT =
+      new IndexOptions(2_000, 512L << 10, 250, 25_000, 100_000, 10_000, Duration.ofMillis(50));
+
+  /// A batch must fit in one log record, so `bytesMax` is limited to a small fraction of it. A
+  /// batch holds both records and a page, and each entry's stored key repeats its key attributes at
+  /// up to twice their size.
+  private static final int LOG_RECORD_DIVISOR = 8;
+
+  /// Returns a copy whose batches fit into log records of the given maximum size.
+  public IndexOptions within(int logRecordBytesMax) {
+    return new IndexOptions(
+        recordsMax,
+        Math.min(bytesMax, logRecordBytesMax / LOG_RECORD_DIVISOR),
+        backfillItemsMax,
+        backfillItemsPerSecond,
+        backlogMax,
+        positionLagMax,
+        retryAfter);
+  }
+}

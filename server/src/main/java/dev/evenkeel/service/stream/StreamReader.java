@@ -1,0 +1,298 @@
+package dev.evenkeel.service.stream;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.DeletedTables;
+import dev.evenkeel.cluster.message.ChangePosition;
+import dev.evenkeel.cluster.message.ChangeRecord;
+import dev.evenkeel.cluster.message.ChangesPage;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.StreamSpan;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the region's streams and reads their records. Methods that read block.
+public final class StreamReader {
+  /// Size limit for one read, counting both images of each record. The first record may exceed it.
+  public static final long BYTES_MAX = 1024 * 1024;
+
+  private static final ChangePosition END = new ChangePosition(Long.MAX_VALUE, Integer.MAX_VALUE);
+
+  private final Catalogue catalogue;
+  private final DeletedTables deleted;
+  private final RequestRouter router;
+  private final Clock clock;
+
+  public StreamReader(
+      Catalogue catalogue, DeletedTables deleted, RequestRouter router, Clock clock) {
+    this.catalogue = catalogue;
+    this.deleted = deleted;
+    this.router = router;
+    this.clock = clock;
+  }
+
+  /// A shard as described by the API.
+  ///
+  /// @param parent the ID of the shard that this one was split from, or null
+  /// @param first the sequence number of the oldest record that may still exist
+  /// @param last an upper bound on the shard's sequence numbers; null while the shard is open
+  public record Shard(String id, @Nullable String parent, String first, @Nullable String last) {}
+
+  /// A page of records from a shard.
+  ///
+  /// @param group the group of the shard's partition
+  /// @param next the iterator for the next page; null at the end of a closed shard
+  public record Records(
+      TableStream stream, long group, List<ChangeRecord> records, @Nullable ShardIterator next) {}
+
+  /// Returns the readable streams of one table or of all tables, ordered by table name and then
+  /// newest first.
+  ///
+  /// @param after the ARN of the stream after which to start, or null
+  /// @throws ApiException ValidationException if `after` is not a stream ARN or belongs to another
+  ///   table
+  public List<TableStream> streams(@Nullable String tableName, @Nullable String after) {
+    StreamCursor start = after == null ? null : StreamCursor.of(after);
+    if (start != null && tableName != null && !start.table().equals(tableName)) {
+      throw ApiException.validation(
+          "One or more parameter values were invalid: ExclusiveStartStreamArn provided is invalid: "
+              + after);
+    }
+    // A table that is being deleted may appear in both sources.
+    SortedMap<StreamCursor, TableStream> streams = new TreeMap<>();
+    Stream.concat(catalogue.tables().stream(), deleted.all().stream())
+        .filter(table -> tableName == null || tableName.equals(table.name()))
+        .flatMap(table -> streams(table).stream())
+        .filter(stream -> start == null || stream.cursor().compareTo(start) > 0)
+        .forEach(stream -> streams.putIfAbsent(stream.cursor(), stream));
+    return List.copyOf(streams.values());
+  }
+
+  /// Returns the stream with the given ARN.
+  ///
+  /// @throws ApiException ResourceNotFoundException if it does not exist
+  public TableStream stream(String arn) {
+    TableStream stream = find(arn);
+    if (stream == null) {
+      throw ApiException.of(
+          ApiException.Kind.RESOURCE_NOT_FOUND,
+          "Requested resource not found: Stream: " + arn + " not found");
+    }
+    return stream;
+  }
+
+  /// Returns the stream with the given ARN, or null.
+  ///
+  /// @throws ApiException ValidationException if the string is not a stream ARN
+  public @Nullable TableStream find(String arn) {
+    StreamCursor cursor = StreamCursor.of(arn);
+    TableStream found = find(arn, catalogue.find(cursor.table()));
+    return found == null ? find(arn, deleted.find(cursor.table(), cursor.label())) : found;
+  }
+
+  private @Nullable TableStream find(String arn, @Nullable Table table) {
+    return table == null
+        ? null
+        : streams(table).stream()
+            .filter(stream -> stream.arn().equals(arn))
+            .findFirst()
+            .orElse(null);
+  }
+
+  private List<TableStream> streams(Table table) {
+    return table.derivedState().streams().all(clock.wallMillis()).stream()
+        .map(settings -> new TableStream(table, settings))
+        .toList();
+  }
+
+  /// Returns a stream's shards, ordered by ID. Omits shards whose partition has not been configured
+  /// with the stream yet.
+  ///
+  /// @param after the shard ID after which to start, or null
+  /// @param parent if not null, returns only the children of this shard
+  /// @param shardsMax the maximum number of shards to return
+  public List<Shard> shards(
+      TableStream stream, @Nullable String after, @Nullable String parent, int shardsMax) {
+    SortedMap<String, Long> groups = new TreeMap<>();
+    for (long group : stream.groups()) {
+      if (parent == null || parent.equals(parentId(stream, group))) {
+        groups.put(stream.shardId(group), group);
+      }
+    }
+    return groups.entrySet().stream()
+        .filter(each -> after == null || each.getKey().compareTo(after) > 0)
+        .map(each -> shard(stream, each.getValue()))
+        .flatMap(Optional::stream)
+        .limit(shardsMax)
+        .toList();
+  }
+
+  private static @Nullable String parentId(TableStream stream, long group) {
+    Long parent = stream.parent(group);
+    return parent == null ? null : stream.shardId(parent);
+  }
+
+  private Optional<Shard> shard(TableStream stream, long group) {
+    ChangesPage page = page(group, END, 1, BYTES_MAX);
+    StreamSpan span = span(stream, page);
+    if (span == null) {
+      return Optional.empty();
+    }
+    ChangePosition first = next(span.start());
+    if (first.compareTo(page.trimmed()) <= 0) {
+      first = new ChangePosition(page.trimmed().slot(), page.trimmed().number() + 1);
+    }
+    StreamSpan.Bound end = span.end();
+    return Optional.of(
+        new Shard(
+            stream.shardId(group),
+            parentId(stream, group),
+            SequenceNumber.of(first),
+            end == null ? null : SequenceNumber.of(new ChangePosition(end.slot(), 0))));
+  }
+
+  /// The shard iterator types. `name()` is the value used on the wire.
+  public enum Start {
+    TRIM_HORIZON,
+    LATEST,
+    AT_SEQUENCE_NUMBER,
+    AFTER_SEQUENCE_NUMBER
+  }
+
+  /// Returns an iterator for a shard.
+  ///
+  /// @param sequenceNumber must be set if and only if `start` requires one
+  public ShardIterator iterator(
+      TableStream stream, String shardId, Start start, @Nullable String sequenceNumber) {
+    ChangesPage page = page(group(stream, shardId), END, 1, BYTES_MAX);
+    StreamSpan span = span(stream, page);
+    ChangePosition begin = span == null ? ChangePosition.START : before(next(span.start()));
+    ChangePosition after =
+        switch (start) {
+          case TRIM_HORIZON -> begin.compareTo(page.trimmed()) < 0 ? page.trimmed() : begin;
+          case LATEST -> new ChangePosition(page.applied(), Integer.MAX_VALUE);
+          case AT_SEQUENCE_NUMBER -> before(position(sequenceNumber, span, page));
+          case AFTER_SEQUENCE_NUMBER -> startAfter(position(sequenceNumber, span, page), page);
+        };
+    requireNotTrimmed(after, page);
+    return new ShardIterator(stream.arn(), shardId, after, clock.wallMillis());
+  }
+
+  /// Reads the records that follow an iterator.
+  ///
+  /// @param bytesMax the size limit, which only the first record may exceed; at most [#BYTES_MAX]
+  /// @throws ApiException ValidationException for a malformed iterator, or
+  ///   ExpiredIteratorException, TrimmedDataAccessException or ResourceNotFoundException
+  public Records records(String iteratorText, int recordsMax, long bytesMax) {
+    ShardIterator iterator = ShardIterator.parse(iteratorText);
+    if (iterator == null) {
+      throw ApiException.validation("Invalid ShardIterator");
+    }
+    long now = clock.wallMillis();
+    if (iterator.isExpired(now)) {
+      throw ApiException.of(
+          ApiException.Kind.EXPIRED_ITERATOR,
+          "The shard iterator has expired: it is older than 15 minutes");
+    }
+    TableStream stream = stream(iterator.streamArn());
+    long group = group(stream, iterator.shardId());
+    ChangesPage page = page(group, iterator.after(), recordsMax, bytesMax);
+    requireNotTrimmed(iterator.after(), page);
+    StreamSpan span = span(stream, page);
+    if (span == null) {
+      // The partition has not been configured with the stream yet.
+      return new Records(stream, group, List.of(), reissue(iterator, iterator.after(), now));
+    }
+    List<ChangeRecord> visible =
+        page.records().stream().filter(record -> span.contains(record.position())).toList();
+    ChangePosition reached =
+        page.records().isEmpty() ? iterator.after() : page.records().getLast().position();
+    return new Records(
+        stream,
+        group,
+        visible,
+        isAtEnd(span, page, reached) ? null : reissue(iterator, reached, now));
+  }
+
+  private static ShardIterator reissue(ShardIterator iterator, ChangePosition after, long now) {
+    return new ShardIterator(iterator.streamArn(), iterator.shardId(), after, now);
+  }
+
+  /// Whether a closed shard has been read to its end.
+  private static boolean isAtEnd(StreamSpan span, ChangesPage page, ChangePosition reached) {
+    StreamSpan.Bound end = span.end();
+    return end != null
+        && (reached.slot() >= end.slot()
+            || (page.records().isEmpty() && page.applied() >= end.slot()));
+  }
+
+  /// Reads change records from the leader. Another replica may lag, and a removed one never catches
+  /// up.
+  private ChangesPage page(long group, ChangePosition after, int recordsMax, long bytesMax) {
+    return router.changes(new Request.ReadChanges(group, after, recordsMax, bytesMax, true));
+  }
+
+  private static @Nullable StreamSpan span(TableStream stream, ChangesPage page) {
+    return page.streams().stream()
+        .filter(span -> span.settings().equals(stream.settings()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /// Returns the group of a shard's partition.
+  private static long group(TableStream stream, String shardId) {
+    long group = stream.group(shardId);
+    if (group == 0) {
+      throw ApiException.of(
+          ApiException.Kind.RESOURCE_NOT_FOUND,
+          "Requested resource not found: Shard does not exist");
+    }
+    return group;
+  }
+
+  /// Throws if records after the given position have been trimmed.
+  private static void requireNotTrimmed(ChangePosition after, ChangesPage page) {
+    if (after.compareTo(page.trimmed()) < 0) {
+      throw ApiException.of(
+          ApiException.Kind.TRIMMED_DATA_ACCESS,
+          "The records asked for are older than 24 hours and have been removed from the stream");
+    }
+  }
+
+  /// Returns the start position for AFTER_SEQUENCE_NUMBER. A shard's starting sequence number may
+  /// belong to a future change, which must not be skipped.
+  private static ChangePosition startAfter(ChangePosition position, ChangesPage page) {
+    return position.slot() > page.applied() ? before(position) : position;
+  }
+
+  private static ChangePosition position(
+      @Nullable String sequenceNumber, @Nullable StreamSpan span, ChangesPage page) {
+    ChangePosition position = sequenceNumber == null ? null : SequenceNumber.parse(sequenceNumber);
+    if (position == null
+        || span == null
+        || position.compareTo(next(span.start())) < 0
+        || (position.slot() > page.applied() && !position.equals(next(span.start())))) {
+      throw ApiException.validation(
+          "Invalid SequenceNumber: " + sequenceNumber + " is not within the shard");
+    }
+    return position;
+  }
+
+  /// Returns the first position that belongs to a stream.
+  private static ChangePosition next(StreamSpan.Bound start) {
+    return new ChangePosition(start.slot() + 1, 0);
+  }
+
+  private static ChangePosition before(ChangePosition position) {
+    return position.number() > 0
+        ? new ChangePosition(position.slot(), position.number() - 1)
+        : new ChangePosition(position.slot() - 1, Integer.MAX_VALUE);
+  }
+}

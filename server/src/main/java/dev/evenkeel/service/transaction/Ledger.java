@@ -1,0 +1,263 @@
+package dev.evenkeel.service.transaction;
+
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.NotLeader;
+import dev.evenkeel.cluster.message.Page;
+import dev.evenkeel.cluster.message.PageRead;
+import dev.evenkeel.cluster.message.ReadFailed;
+import dev.evenkeel.cluster.message.ReadOutcome;
+import dev.evenkeel.cluster.message.ReadRejected;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.Transaction;
+import dev.evenkeel.cluster.message.TransactionAction;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.expression.Condition;
+import dev.evenkeel.data.expression.ExpressionScope;
+import dev.evenkeel.data.expression.Expressions;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.AttributeValue.N;
+import dev.evenkeel.data.model.AttributeValue.S;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.service.transaction.LedgerEntry.State;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/// Records the outcome of each transaction and the use of each client token. The ledger is an
+/// internal table with its own partitions. All methods block.
+final class Ledger {
+  /// How long an entry is retained after its transaction has ended.
+  static final Duration RETENTION = Duration.ofMinutes(10);
+
+  private static final String FREE = "attribute_not_exists(k) OR s = :canceled";
+  private static final String IS_BEGUN = "i = :i AND s = :begun";
+  private static final String IS_NOT_CANCELED = "i = :i AND s <> :canceled";
+  private static final String HAS_ENDED = "i = :i AND (s = :done OR s = :canceled)";
+  private static final String NEEDS_CLEANUP =
+      "s = :begun OR s = :committed OR ((s = :done OR s = :canceled) AND f < :before)";
+
+  private final TableSchema schema;
+  private final PartitionClient partitions;
+  private final RequestRouter router;
+  private final Clock clock;
+  private final Expressions expressions = new Expressions();
+
+  /// Creates a client of the ledger.
+  ///
+  /// @param ledger the ledger's partitioning
+  Ledger(Partitioning ledger, PartitionClient partitions, RequestRouter router, Clock clock) {
+    this.schema =
+        new TableSchema(
+            ledger.table(),
+            "evenkeel.ledger",
+            new KeySchema(new KeySchema.KeyAttribute(LedgerEntry.KEY, AttributeValue.Type.S), null),
+            List.of(),
+            ledger);
+    this.partitions = partitions;
+    this.router = router;
+    this.clock = clock;
+  }
+
+  /// Writes the entry of a new transaction unless its key is in use.
+  ///
+  /// @return `Applied`, `ConditionFailed` with the conflicting entry, or another failure
+  WriteOutcome begin(LedgerEntry entry) {
+    Map<String, AttributeValue> values = new LinkedHashMap<>();
+    values.put(":canceled", State.CANCELED.value());
+    return write(entry, condition(FREE, values), new ItemWrite.Change.Put(entry.item()));
+  }
+
+  /// Commits the transaction unless it has been canceled.
+  WriteOutcome commit(LedgerEntry entry, long commitMicros) {
+    Map<String, AttributeValue> values = begun(entry);
+    values.put(":to", State.COMMITTED.value());
+    values.put(":c", N.of(commitMicros));
+    return change(entry, "SET s = :to, c = :c", values);
+  }
+
+  /// Cancels the transaction unless it has been committed.
+  WriteOutcome cancel(LedgerEntry entry) {
+    Map<String, AttributeValue> values = begun(entry);
+    values.put(":to", State.CANCELED.value());
+    values.put(":f", N.of(clock.wallMillis()));
+    return change(entry, "SET s = :to, f = :f", values);
+  }
+
+  private static Map<String, AttributeValue> begun(LedgerEntry entry) {
+    Map<String, AttributeValue> values = new LinkedHashMap<>();
+    values.put(":i", new S(entry.transaction().id().text()));
+    values.put(":begun", State.BEGUN.value());
+    return values;
+  }
+
+  private WriteOutcome change(
+      LedgerEntry entry, String update, Map<String, AttributeValue> values) {
+    ExpressionScope scope = ExpressionScope.of(null, values);
+    return write(
+        entry,
+        expressions.condition(IS_BEGUN, scope),
+        new ItemWrite.Change.Modify(expressions.update(update, scope)));
+  }
+
+  /// Marks transactions as done, using one log entry per ledger partition.
+  ///
+  /// @return the transactions that are now marked as done
+  List<Transaction> markDone(List<Transaction> transactions) {
+    SequencedMap<Transaction, TransactionAction> actions = new LinkedHashMap<>();
+    for (Transaction transaction : transactions) {
+      Map<String, AttributeValue> values = new LinkedHashMap<>();
+      values.put(":i", new S(transaction.id().text()));
+      values.put(":canceled", State.CANCELED.value());
+      values.put(":to", State.DONE.value());
+      values.put(":f", N.of(clock.wallMillis()));
+      ExpressionScope scope = ExpressionScope.of(null, values);
+      actions.put(
+          transaction,
+          action(
+              transaction,
+              expressions.condition(IS_NOT_CANCELED, scope),
+              new ItemWrite.Change.Modify(expressions.update("SET s = :to, f = :f", scope))));
+    }
+    return applyAll(actions);
+  }
+
+  /// Deletes the entries of ended transactions, using one log entry per ledger partition.
+  void delete(List<Transaction> transactions) {
+    SequencedMap<Transaction, TransactionAction> actions = new LinkedHashMap<>();
+    for (Transaction transaction : transactions) {
+      Map<String, AttributeValue> values = new LinkedHashMap<>();
+      values.put(":i", new S(transaction.id().text()));
+      values.put(":done", State.DONE.value());
+      values.put(":canceled", State.CANCELED.value());
+      actions.put(
+          transaction,
+          action(transaction, condition(HAS_ENDED, values), ItemWrite.Change.Delete.INSTANCE));
+    }
+    applyAll(actions);
+  }
+
+  /// Applies the actions whose conditions hold, using one log entry per partition, and returns
+  /// their transactions.
+  private List<Transaction> applyAll(SequencedMap<Transaction, TransactionAction> actions) {
+    SequencedMap<Long, SequencedMap<Transaction, TransactionAction>> byGroup =
+        new LinkedHashMap<>();
+    actions.forEach((transaction, action) ->
+        byGroup
+            .computeIfAbsent(action.write().group(), _ -> new LinkedHashMap<>())
+            .put(transaction, action));
+    List<Transaction> done = new ArrayList<>();
+    byGroup.forEach((group, ofGroup) -> done.addAll(applyAll(group, ofGroup)));
+    return done;
+  }
+
+  private List<Transaction> applyAll(
+      long group, SequencedMap<Transaction, TransactionAction> remaining) {
+    while (!remaining.isEmpty()) {
+      List<Transaction> order = List.copyOf(remaining.keySet());
+      WriteOutcome outcome =
+          partitions.change(
+              new Request.Transact(group, null, List.copyOf(remaining.sequencedValues())));
+      if (outcome instanceof WriteOutcome.Transacted) {
+        return order;
+      }
+      if (!(outcome instanceof WriteOutcome.Canceled(var reasons))) {
+        return List.of();
+      }
+      for (int i = 0; i < order.size(); i++) {
+        if (!(reasons.get(i) instanceof WriteOutcome.Reason.None)) {
+          remaining.remove(order.get(i));
+        }
+      }
+    }
+    return List.of();
+  }
+
+  private TransactionAction action(
+      Transaction transaction, Condition condition, ItemWrite.Change change) {
+    S key = new S(transaction.ledgerKey());
+    return new TransactionAction(new ItemWrite(schema, key, null, condition, change), false);
+  }
+
+  /// The result of a ledger read.
+  sealed interface Found {
+    /// A successful read. `entry` is null if the key has no entry.
+    record Entry(@Nullable LedgerEntry entry) implements Found {}
+
+    /// The ledger is unavailable.
+    record Failed(String reason) implements Found {}
+  }
+
+  /// Reads the entry with the given key.
+  Found read(String key) {
+    ReadOutcome outcome = partitions.read(schema, new S(key));
+    return switch (outcome) {
+      case ReadOutcome.Item(var item) ->
+          new Found.Entry(item == null ? null : LedgerEntry.of(item));
+      case ReadRejected(var error) -> new Found.Failed(String.valueOf(error.getMessage()));
+      case ReadFailed(var reason) -> new Found.Failed(reason);
+      case NotLeader _ -> new Found.Failed("the ledger has no leader");
+    };
+  }
+
+  /// A page of entries that are unfinished or past their retention period.
+  ///
+  /// @param next where the next page starts; null after the last page
+  @SuppressWarnings("ArrayRecordComponent")
+  record CleanupPage(List<LedgerEntry> entries, byte @Nullable [] next) {}
+
+  /// Scans for entries that are unfinished or past their retention period.
+  ///
+  /// @param from where to start; null for the beginning
+  /// @param beforeMillis entries that ended before this time have expired; ms since the epoch
+  /// @throws ApiException if the ledger is unavailable
+  CleanupPage scanForCleanup(byte @Nullable [] from, long beforeMillis, int entriesMax) {
+    StoredKeys.Range all = StoredKeys.all(schema.id(), StoredKeys.Kind.ITEM);
+    StoredKeys.Range range = from == null ? all : new StoredKeys.Range(from, all.to());
+    Map<String, AttributeValue> values = new LinkedHashMap<>();
+    values.put(":begun", State.BEGUN.value());
+    values.put(":committed", State.COMMITTED.value());
+    values.put(":done", State.DONE.value());
+    values.put(":canceled", State.CANCELED.value());
+    values.put(":before", N.of(beforeMillis));
+    Page page =
+        router.page(
+            schema.partitioning(),
+            new PageRead(
+                range, false, entriesMax, Long.MAX_VALUE, condition(NEEDS_CLEANUP, values), null),
+            true);
+    List<LedgerEntry> entries = new ArrayList<>();
+    page.items().forEach(item -> entries.add(LedgerEntry.of(item)));
+    BinaryItem last = page.last();
+    AttributeValue key = last == null ? null : last.get(LedgerEntry.KEY);
+    return new CleanupPage(
+        entries,
+        key == null ? null : StoredKeys.successor(StoredKeys.item(schema.id(), key, null)));
+  }
+
+  private Condition condition(String text, Map<String, AttributeValue> values) {
+    return expressions.condition(text, ExpressionScope.of(null, values));
+  }
+
+  private WriteOutcome write(LedgerEntry entry, Condition condition, ItemWrite.Change change) {
+    S key = new S(entry.transaction().ledgerKey());
+    ItemWrite write = new ItemWrite(schema, key, null, condition, change);
+    return partitions.change(new Request.Write(write.group(), write));
+  }
+
+  /// Whether this process leads the ledger's first partition and is therefore responsible for
+  /// cleaning up the ledger.
+  boolean isLedLocally() {
+    return router.isLedLocally(schema.partitioning().group(0));
+  }
+}

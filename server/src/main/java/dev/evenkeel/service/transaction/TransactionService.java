@@ -1,0 +1,68 @@
+package dev.evenkeel.service.transaction;
+
+import dev.evenkeel.cluster.message.LocalReplica;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// A node's transaction machinery: the coordinator and the background loops for cleanup and
+/// recovery.
+public final class TransactionService implements AutoCloseable {
+  private final Coordinator coordinator;
+  private final AsyncCleanup cleanup;
+  private final TransactionRecovery recovery;
+
+  private TransactionService(
+      Coordinator coordinator, AsyncCleanup cleanup, TransactionRecovery recovery) {
+    this.coordinator = coordinator;
+    this.cleanup = cleanup;
+    this.recovery = recovery;
+  }
+
+  /// Creates the service. The coordinator is usable immediately, but background work begins only
+  /// with [#start].
+  ///
+  /// @param localReplicas the local replicas that may hold locks or commit markers
+  /// @param ledger the ledger's partitioning
+  /// @param exists whether a group's table still exists
+  public static TransactionService of(
+      Environment environment,
+      Telemetry telemetry,
+      Supplier<Stream<? extends LocalReplica>> localReplicas,
+      RequestRouter router,
+      Partitioning ledger,
+      LongPredicate exists) {
+    PartitionClient partitions = new PartitionClient(router);
+    Ledger entries = new Ledger(ledger, partitions, router, environment.clock());
+    AsyncCleanup cleanup = new AsyncCleanup(environment.tasks(), partitions, entries);
+    TransactionResolver resolver =
+        new TransactionResolver(partitions, entries, cleanup, telemetry.probes(), exists);
+    Coordinator coordinator =
+        new Coordinator(environment, partitions, entries, resolver, cleanup, telemetry.probes());
+    TransactionRecovery recovery =
+        new TransactionRecovery(
+            environment, localReplicas, partitions, entries, resolver, telemetry.probes());
+    return new TransactionService(coordinator, cleanup, recovery);
+  }
+
+  /// Starts the loops without blocking.
+  public void start() {
+    cleanup.start();
+    recovery.start();
+  }
+
+  public Coordinator coordinator() {
+    return coordinator;
+  }
+
+  /// Stops the loops after their current work.
+  @Override
+  public void close() {
+    cleanup.close();
+    recovery.close();
+  }
+}

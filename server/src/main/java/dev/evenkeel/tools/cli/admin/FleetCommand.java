@@ -1,0 +1,51 @@
+package dev.evenkeel.tools.cli.admin;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.cli.shell.ClientCommand;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Responses;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/// Base class for commands that change replica placement or cluster membership. The server responds
+/// with a message describing what it is doing or, for a dry run, what it would do.
+public abstract class FleetCommand extends ClientCommand {
+  @Option(names = "--dry-run", description = "Show what would be done without doing it.")
+  private boolean dryRun;
+
+  protected FleetCommand(CommandContext context) {
+    super(context);
+  }
+
+  /// Returns the name of the admin operation to call.
+  protected abstract String operation();
+
+  protected abstract Map<String, AttributeValue> request() throws CommandException;
+
+  /// Whether the command waits for the change to complete.
+  boolean waits() {
+    return true;
+  }
+
+  @Override
+  protected final int run(DynamoClient client)
+      throws ClientException, CommandException, InterruptedException {
+    Map<String, AttributeValue> request = new LinkedHashMap<>(request());
+    if (dryRun) {
+      request.put("DryRun", new AttributeValue.Bool(true));
+    }
+    Map<String, AttributeValue> response = client.call(AdminCommand.SERVICE + operation(), request);
+    print((dryRun ? "dry run: " : "") + Responses.text(response.get("sentence")));
+    context().out().flush();
+    long job = Responses.number(response.get("job"));
+    if (job > 0 && waits()) {
+      new JobWatch(client, context(), job).await();
+    }
+    return ExitCodes.OK;
+  }
+}

@@ -1,0 +1,83 @@
+package dev.evenkeel.tools.cli.admin;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.ServerTls;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsReader;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.cli.shell.StatusClient;
+import dev.evenkeel.tools.client.Trust;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `evenkeel health`: reports through its exit status whether a node is serving requests, for
+/// command-based health checks. By default it checks the node that `start` would run with the same
+/// environment variables and configuration file.
+@Command(
+    name = "health",
+    description = "Check whether a node is serving requests (exit status 0 if so, otherwise 1).",
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class HealthCommand implements Callable<Integer> {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final CommandContext context;
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "URL",
+      description = "Node to check (default: the configured address and port).")
+  private @Nullable String endpoint;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "Configuration file (default: ./evenkeel.properties if it exists).")
+  private @Nullable String config;
+
+  public HealthCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws CommandException {
+    StatusClient node =
+        endpoint == null ? configured() : StatusClient.at(endpoint, context.variables());
+    node.get("/health", TIMEOUT);
+    return ExitCodes.OK;
+  }
+
+  private StatusClient configured() throws CommandException {
+    Map<String, String> flags = config == null ? Map.of() : Map.of(SettingsReader.CONFIG, config);
+    Settings settings = new SettingsReader(flags, context.variables()).read();
+    if (settings.port() == 0) {
+      throw CommandException.usage(
+          "cannot locate a node that is configured with port 0; pass --endpoint");
+    }
+    String address = "://" + reachable(settings.bind()) + ":" + settings.port();
+    @Nullable ServerTls tls = settings.tls();
+    if (tls == null) {
+      return new StatusClient("http" + address, Trust.DEFAULT);
+    }
+    try {
+      return new StatusClient("https" + address, Trust.only(tls.certificate()));
+    } catch (IOException e) {
+      throw CommandException.failure(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Maps a wildcard bind address to the loopback address.
+  private static String reachable(String bind) {
+    return switch (bind) {
+      case "0.0.0.0" -> "127.0.0.1";
+      case "::" -> "[::1]";
+      default -> bind.contains(":") ? "[" + bind + "]" : bind;
+    };
+  }
+}

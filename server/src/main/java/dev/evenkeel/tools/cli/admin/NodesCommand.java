@@ -1,0 +1,63 @@
+package dev.evenkeel.tools.cli.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.cli.shell.ByteSizes;
+import dev.evenkeel.tools.cli.shell.ClientCommand;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.cli.shell.TextTable;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `evenkeel nodes`: lists the nodes of the cluster.
+@Command(
+    name = "nodes",
+    description = "List the cluster's nodes with their state, replica count and size.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class NodesCommand extends ClientCommand {
+  @Option(names = "--json", description = "Print the result as a JSON array.")
+  private boolean json;
+
+  public NodesCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(DynamoClient client) throws ClientException, InterruptedException {
+    List<AttributeValue> nodes =
+        Responses.elements(client.call(AdminCommand.SERVICE + "ListNodes", Map.of()).get("Nodes"));
+    if (json) {
+      print(new String(JsonText.bytes(new AttributeValue.L(nodes)), UTF_8));
+    } else {
+      table(nodes).lines().forEach(this::print);
+    }
+    return ExitCodes.OK;
+  }
+
+  static TextTable table(List<AttributeValue> nodes) {
+    TextTable table = new TextTable();
+    table.add(List.of("NODE", "ZONE", "STATE", "REPLICAS", "LEADS", "SIZE", "ADDRESS"));
+    for (AttributeValue node : nodes) {
+      Map<String, AttributeValue> members = Responses.members(node);
+      table.add(
+          List.of(
+              Long.toString(Responses.number(members.get("node"))),
+              Responses.text(members.get("zone")),
+              Responses.text(members.get("state")),
+              Long.toString(Responses.number(members.get("replicas"))),
+              Long.toString(Responses.number(members.get("leads"))),
+              ByteSizes.format(Responses.number(members.get("bytes"))),
+              Responses.text(members.get("address"))));
+    }
+    return table;
+  }
+}

@@ -1,0 +1,103 @@
+package dev.evenkeel.tools.cli.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.cli.shell.ByteSizes;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.cli.shell.TextTable;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.TableShape;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `evenkeel partitions`: lists a table's partitions and the locations of their replicas.
+@Command(
+    name = "partitions",
+    description = "List a table's partitions and the nodes that host them.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {
+      "",
+      "  evenkeel partitions places",
+      "  evenkeel partitions places --index by_size --json",
+      "",
+      "Each partition ranges from its first key up to the first key of the next partition.",
+    })
+public final class PartitionsCommand extends AdminCommand {
+  @Option(names = "--json", description = "Print the result as a JSON array.")
+  private boolean json;
+
+  public PartitionsCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  void run(DynamoClient client, TableShape tableOrIndex, Map<String, AttributeValue> request)
+      throws ClientException, InterruptedException {
+    List<AttributeValue> partitions =
+        Responses.elements(client.call(SERVICE + "ListPartitions", request).get("Partitions"));
+    if (json) {
+      print(new String(JsonText.bytes(new AttributeValue.L(partitions)), UTF_8));
+    } else {
+      table(partitions).lines().forEach(this::print);
+    }
+  }
+
+  /// Formats the partitions as a table with one column per zone.
+  static TextTable table(List<AttributeValue> partitions) {
+    SortedSet<String> zones = new TreeSet<>();
+    for (AttributeValue partition : partitions) {
+      members(partition).forEach(member -> zones.add(text(member, "zone")));
+    }
+    TextTable table = new TextTable();
+    List<String> titles = new ArrayList<>(List.of("PARTITION", "FROM", "ITEMS", "SIZE"));
+    zones.forEach(zone -> titles.add("ZONE " + zone));
+    table.add(titles);
+    for (AttributeValue partition : partitions) {
+      String from = text(partition, "from");
+      List<String> row = new ArrayList<>();
+      row.add(text(partition, "partition"));
+      row.add(from.isEmpty() ? "start" : from);
+      row.add(Long.toString(number(partition, "items")));
+      row.add(ByteSizes.format(number(partition, "bytes")));
+      zones.forEach(zone -> row.add(replicas(partition, zone)));
+      table.add(row);
+    }
+    return table;
+  }
+
+  /// Lists the nodes in a zone that have a replica of the partition: `1 leads`, `2`, `3 log`.
+  private static String replicas(AttributeValue partition, String zone) {
+    long leader = number(partition, "leader");
+    return members(partition).stream()
+        .filter(member -> text(member, "zone").equals(zone))
+        .map(member -> {
+          long node = number(member, "node");
+          boolean isLog = text(member, "kind").equals("log");
+          return node + (node == leader ? " leads" : isLog ? " log" : "");
+        })
+        .collect(Collectors.joining(", "));
+  }
+
+  private static List<AttributeValue> members(AttributeValue partition) {
+    return Responses.elements(Responses.members(partition).get("members"));
+  }
+
+  private static String text(AttributeValue object, String name) {
+    return Responses.text(Responses.members(object).get(name));
+  }
+
+  private static long number(AttributeValue object, String name) {
+    return Responses.number(Responses.members(object).get(name));
+  }
+}

@@ -1,0 +1,138 @@
+package dev.evenkeel.tools.cli.admin;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.cli.shell.ByteSizes;
+import dev.evenkeel.tools.cli.shell.TextTable;
+import dev.evenkeel.tools.client.Responses;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Formats the cluster's status as a one-screen summary, with problems first.
+final class StatusScreen {
+  private static final int PROBLEMS_MAX = 5;
+  private static final int NODES_MAX = 12;
+  private static final int JOBS_MAX = 5;
+
+  private final Map<String, AttributeValue> status;
+  private final List<String> lines = new ArrayList<>();
+
+  private StatusScreen(Map<String, AttributeValue> status) {
+    this.status = status;
+  }
+
+  /// @param status the response to `GET /status`
+  static List<String> lines(AttributeValue status) {
+    StatusScreen screen = new StatusScreen(Responses.members(status));
+    screen.write();
+    return screen.lines;
+  }
+
+  private List<AttributeValue> list(String name) {
+    return Responses.elements(status.get(name));
+  }
+
+  private void write() {
+    lines.add(
+        "region "
+            + Responses.text(status.get("region"))
+            + " is "
+            + Responses.text(status.get("state")));
+    List<AttributeValue> problems = list("problems");
+    problems.stream()
+        .limit(PROBLEMS_MAX)
+        .forEach(problem -> lines.add("  - " + Responses.text(problem)));
+    more(problems.size() - PROBLEMS_MAX, "--json shows all");
+    layout();
+    archive();
+    lines.add("");
+    List<AttributeValue> nodes = list("fleet");
+    lines.addAll((nodes.size() > NODES_MAX ? byZone(nodes) : NodesCommand.table(nodes)).lines());
+    List<AttributeValue> jobs = list("jobs").stream().filter(JobLines::isActive).toList();
+    if (!jobs.isEmpty()) {
+      lines.add("");
+      lines.addAll(JobLines.table(jobs.stream().limit(JOBS_MAX).toList()).lines());
+      more(jobs.size() - JOBS_MAX, "'evenkeel jobs' shows all");
+    }
+  }
+
+  /// Notes the failures that a healthy cluster with fewer than two zones cannot tolerate.
+  private void layout() {
+    if (!Responses.text(status.get("state")).equals(StatusCommand.HEALTHY)) {
+      return;
+    }
+    switch (Responses.text(status.get("tolerates"))) {
+      case "node" -> lines.add("  one zone: it survives the loss of a node, but not of the zone");
+      case "nothing" -> lines.add("  one node: there is no second replica");
+      default -> {}
+    }
+  }
+
+  /// Adds the archive's status. Earlier releases do not report it.
+  private void archive() {
+    @Nullable AttributeValue reported = status.get("archive");
+    if (reported == null) {
+      return;
+    }
+    Map<String, AttributeValue> archive = Responses.members(reported);
+    if (archive.isEmpty()) {
+      lines.add("  no archive: data cannot be restored if all nodes are lost (see --archive)");
+      return;
+    }
+    String problem = Responses.text(archive.get("problem"));
+    String rehearsed = Responses.text(archive.get("rehearsed"));
+    lines.add(
+        "  archive "
+            + Responses.number(archive.get("behindSeconds"))
+            + " s behind"
+            + (rehearsed.isEmpty() ? "" : "; last verified " + rehearsed + ": ")
+            + (rehearsed.isEmpty() ? "" : problem.isEmpty() ? "equal" : problem));
+  }
+
+  private void more(int count, String hint) {
+    if (count > 0) {
+      lines.add("  and " + count + " more: " + hint);
+    }
+  }
+
+  /// Summarizes nodes with one row per zone and role, plus one row for each node in an abnormal
+  /// state.
+  private static TextTable byZone(List<AttributeValue> nodes) {
+    TextTable table = new TextTable();
+    table.add(List.of("ZONE", "NODES", "STATE", "REPLICAS", "LEADS", "SIZE"));
+    SortedMap<String, List<AttributeValue>> groups = new TreeMap<>();
+    for (AttributeValue node : nodes) {
+      String state = JobLines.text(node, "state");
+      String name =
+          state.equals("here") || state.equals("routes")
+              ? state
+              : state + " " + JobLines.number(node, "node");
+      groups
+          .computeIfAbsent(JobLines.text(node, "zone") + "\n" + name, _ -> new ArrayList<>())
+          .add(node);
+    }
+    groups.forEach((key, group) -> {
+      boolean isOne = group.size() == 1;
+      table.add(
+          List.of(
+              JobLines.text(group.getFirst(), "zone"),
+              isOne ? "node " + JobLines.number(group.getFirst(), "node") : group.size() + " nodes",
+              JobLines.text(group.getFirst(), "state"),
+              sum(group, "replicas"),
+              sum(group, "leads"),
+              ByteSizes.format(total(group, "bytes"))));
+    });
+    return table;
+  }
+
+  private static String sum(List<AttributeValue> nodes, String name) {
+    return Long.toString(total(nodes, name));
+  }
+
+  private static long total(List<AttributeValue> nodes, String name) {
+    return nodes.stream().mapToLong(node -> JobLines.number(node, name)).sum();
+  }
+}

@@ -1,0 +1,132 @@
+package dev.evenkeel.tools.cli.item;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.cli.shell.ClientCommand;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.TableShape;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `evenkeel create`: creates a table and waits until it is active.
+@Command(
+    name = "create",
+    description = "Create an on-demand table and wait until it is active.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {
+      "",
+      "  evenkeel create places country city",
+      "  evenkeel create measurements sensor time:N",
+      "  evenkeel create places country city --index by_size=country,people:N",
+      "",
+      "Keys are strings by default. Use NAME:N for a number or NAME:B for binary.",
+    })
+public final class CreateCommand extends ClientCommand {
+  private static final long POLL_MILLIS = 100;
+
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
+  private String table = "";
+
+  @Parameters(index = "1", paramLabel = "KEY", description = "Partition key attribute.")
+  private String partition = "";
+
+  @Parameters(index = "2", arity = "0..1", paramLabel = "SORT", description = "Sort key attribute.")
+  private @Nullable String sort;
+
+  @Option(
+      names = "--index",
+      paramLabel = "NAME=KEY[,SORT]",
+      description = "Add a global secondary index that projects all attributes. Repeatable.")
+  private List<String> indexes = List.of();
+
+  private final Map<String, String> types = new LinkedHashMap<>();
+
+  public CreateCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected String table() {
+    return table;
+  }
+
+  @Override
+  protected int run(DynamoClient client)
+      throws ClientException, CommandException, InterruptedException {
+    Map<String, AttributeValue> request = new LinkedHashMap<>();
+    request.put("TableName", new AttributeValue.S(table));
+    request.put("BillingMode", new AttributeValue.S("PAY_PER_REQUEST"));
+    request.put("KeySchema", keys(sort == null ? List.of(partition) : List.of(partition, sort)));
+    List<AttributeValue> global = new ArrayList<>();
+    for (String index : indexes) {
+      global.add(index(index));
+    }
+    if (!global.isEmpty()) {
+      request.put("GlobalSecondaryIndexes", new AttributeValue.L(global));
+    }
+    List<AttributeValue> definitions = new ArrayList<>();
+    types.forEach(
+        (name, type) -> definitions.add(stringMap("AttributeName", name, "AttributeType", type)));
+    request.put("AttributeDefinitions", new AttributeValue.L(definitions));
+    client.callOnce("CreateTable", request);
+    while (!TableShape.describe(client, table).status().equals("ACTIVE")) {
+      Thread.sleep(POLL_MILLIS);
+    }
+    return ExitCodes.OK;
+  }
+
+  private AttributeValue index(String text) throws CommandException {
+    int equals = text.indexOf('=');
+    String[] keys = text.substring(equals + 1).split(",", -1);
+    if (equals < 1 || keys.length > 2) {
+      throw CommandException.usage(
+          "--index: invalid index '"
+              + text
+              + "'; use NAME=KEY[,SORT], such as by_size=country,people:N");
+    }
+    return AttributeValue.M.of(
+        Map.of(
+            "IndexName", new AttributeValue.S(text.substring(0, equals)),
+            "KeySchema", keys(List.of(keys)),
+            "Projection",
+                AttributeValue.M.of(Map.of("ProjectionType", new AttributeValue.S("ALL")))));
+  }
+
+  private AttributeValue keys(List<String> keys) throws CommandException {
+    List<AttributeValue> schema = new ArrayList<>();
+    for (String key : keys) {
+      int colon = key.lastIndexOf(':');
+      String name = colon < 0 ? key : key.substring(0, colon);
+      String type = colon < 0 ? "S" : key.substring(colon + 1).toUpperCase(Locale.ROOT);
+      if (name.isEmpty() || !List.of("S", "N", "B").contains(type)) {
+        throw CommandException.usage(
+            "invalid key '" + key + "'; use NAME[:TYPE], such as city, people:N or photo:B");
+      }
+      String other = types.putIfAbsent(name, type);
+      if (other != null && colon >= 0 && !other.equals(type)) {
+        throw CommandException.usage("'" + name + "' cannot be both " + other + " and " + type);
+      }
+      schema.add(stringMap("AttributeName", name, "KeyType", schema.isEmpty() ? "HASH" : "RANGE"));
+    }
+    return new AttributeValue.L(schema);
+  }
+
+  private static AttributeValue stringMap(
+      String name, String text, String other, String otherText) {
+    Map<String, AttributeValue> members = new LinkedHashMap<>();
+    members.put(name, new AttributeValue.S(text));
+    members.put(other, new AttributeValue.S(otherText));
+    return AttributeValue.M.of(members);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.evenkeel.tools.cli.item;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.text.DecodedText;
+import dev.evenkeel.tools.cli.shell.ClientCommand;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.DynamoJson;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.SyntaxException;
+import dev.evenkeel.tools.transfer.PlainJson;
+import java.io.IOException;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/// `evenkeel put`: writes an item.
+@Command(
+    name = "put",
+    description = "Write an item, replacing any item with the same key.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {
+      "",
+      "  evenkeel put places '{\"country\":\"PT\",\"city\":\"Porto\"}'",
+      "  evenkeel put places - < porto.json",
+      "",
+      "DynamoDB JSON is also accepted, for the whole item or for individual values: {\"SS\":[\"a\",\"b\"]} is"
+          + " a set, {\"B\":\"aGk=\"} is binary.",
+    })
+public final class PutCommand extends ClientCommand {
+  @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
+  private String table = "";
+
+  @Parameters(
+      index = "1",
+      paramLabel = "ITEM",
+      description = "Item as JSON, or - to read it from standard input.")
+  private String item = "";
+
+  public PutCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected String table() {
+    return table;
+  }
+
+  @Override
+  protected int run(DynamoClient client)
+      throws ClientException, SyntaxException, CommandException, InterruptedException {
+    if (!(JsonText.parse(item.equals("-") ? input() : item) instanceof AttributeValue.M json)) {
+      throw CommandException.usage("the item must be a JSON object, such as {\"city\":\"Porto\"}");
+    }
+    AttributeValue.M typed = DynamoJson.ofItem(PlainJson.item(json));
+    client.call("PutItem", Map.of("TableName", new AttributeValue.S(table), "Item", typed));
+    return ExitCodes.OK;
+  }
+
+  private String input() throws CommandException {
+    try {
+      DecodedText input = DecodedText.of(context().in().readAllBytes());
+      if (input.isGuess()) {
+        throw CommandException.usage("standard input is not valid UTF-8");
+      }
+      return input.text();
+    } catch (IOException e) {
+      throw CommandException.failure("cannot read standard input: " + e.getMessage());
+    }
+  }
+}

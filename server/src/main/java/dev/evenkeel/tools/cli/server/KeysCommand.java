@@ -1,0 +1,169 @@
+package dev.evenkeel.tools.cli.server;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsReader;
+import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `evenkeel keys`: manages the access keys in a data directory. A running server picks up changes
+/// within seconds.
+@Command(
+    name = "keys",
+    description = "Add, list and remove access keys.",
+    synopsisSubcommandLabel = "COMMAND",
+    mixinStandardHelpOptions = true)
+public final class KeysCommand {
+  private KeysCommand() {}
+
+  public static CommandLine line(Launcher launcher, CommandContext context) {
+    return new CommandLine(new KeysCommand())
+        .addSubcommand(new Add(launcher, context))
+        .addSubcommand(new ListAll(launcher, context))
+        .addSubcommand(new Remove(launcher, context));
+  }
+
+  /// Base class of the subcommands; opens the keys of the configured data directory.
+  private abstract static sealed class KeysSubcommand implements Callable<Integer>
+      permits Add, ListAll, Remove {
+    private final Launcher launcher;
+    private final CommandContext context;
+
+    @Option(
+        names = "--data-dir",
+        paramLabel = "PATH",
+        description = "Data directory of the node (default: ./evenkeel-data).")
+    private @Nullable String dataDirectory;
+
+    @Option(
+        names = "--config",
+        paramLabel = "FILE",
+        description = "Configuration file (default: ./evenkeel.properties if it exists).")
+    private @Nullable String config;
+
+    KeysSubcommand(Launcher launcher, CommandContext context) {
+      this.launcher = launcher;
+      this.context = context;
+    }
+
+    abstract void run(AccessKeys keys) throws IOException, CommandException;
+
+    void print(String line) {
+      context.out().println(line);
+    }
+
+    @Override
+    public Integer call() throws CommandException {
+      Map<String, String> flags = new LinkedHashMap<>();
+      if (dataDirectory != null) {
+        flags.put(SettingsReader.DATA_DIR, dataDirectory);
+      }
+      if (config != null) {
+        flags.put(SettingsReader.CONFIG, config);
+      }
+      Settings settings = new SettingsReader(flags, context.variables()).read();
+      try {
+        run(launcher.accessKeys(settings));
+      } catch (IOException e) {
+        throw CommandException.failure(String.valueOf(e.getMessage()));
+      } catch (IllegalArgumentException e) {
+        throw CommandException.usage(String.valueOf(e.getMessage()));
+      }
+      return ExitCodes.OK;
+    }
+  }
+
+  @Command(
+      name = "add",
+      description = "Add an access key and print it. The secret is shown only once.",
+      mixinStandardHelpOptions = true)
+  private static final class Add extends KeysSubcommand {
+    @Option(
+        names = "--id",
+        paramLabel = "ID",
+        description = "Use this access key ID instead of generating one. Requires --secret-env.")
+    private @Nullable String id;
+
+    @Option(
+        names = "--secret-env",
+        paramLabel = "VARIABLE",
+        description = "Read the secret from this environment variable. Requires --id.")
+    private @Nullable String secretVariable;
+
+    private final CommandContext context;
+
+    Add(Launcher launcher, CommandContext context) {
+      super(launcher, context);
+      this.context = context;
+    }
+
+    @Override
+    void run(AccessKeys keys) throws IOException, CommandException {
+      if (id == null && secretVariable == null) {
+        AccessKey key = keys.add();
+        print("AWS_ACCESS_KEY_ID=" + key.id());
+        print("AWS_SECRET_ACCESS_KEY=" + key.secret());
+      } else if (id != null && secretVariable != null) {
+        print("added " + keys.add(id, secret(secretVariable)).id());
+      } else {
+        throw CommandException.usage("--id and --secret-env must be used together");
+      }
+    }
+
+    private String secret(String variable) throws CommandException {
+      String secret = context.variables().get(variable);
+      if (secret == null) {
+        throw CommandException.usage("environment variable " + variable + " is not set");
+      }
+      return secret;
+    }
+  }
+
+  @Command(
+      name = "list",
+      description = "List the access keys, without their secrets.",
+      mixinStandardHelpOptions = true)
+  private static final class ListAll extends KeysSubcommand {
+    ListAll(Launcher launcher, CommandContext context) {
+      super(launcher, context);
+    }
+
+    @Override
+    void run(AccessKeys keys) {
+      keys.list().forEach(key -> print(key.id() + "  " + key.created()));
+    }
+  }
+
+  @Command(name = "remove", description = "Remove an access key.", mixinStandardHelpOptions = true)
+  private static final class Remove extends KeysSubcommand {
+    @Parameters(paramLabel = "ID", description = "Access key ID.")
+    private String id = "";
+
+    Remove(Launcher launcher, CommandContext context) {
+      super(launcher, context);
+    }
+
+    @Override
+    void run(AccessKeys keys) throws IOException, CommandException {
+      if (!keys.remove(id)) {
+        throw CommandException.failure("access key " + id + " not found");
+      }
+      print("removed " + id);
+      if (keys.isEmpty()) {
+        print(
+            "No access keys remain. A server that listens on 127.0.0.1 now accepts any credentials; a server that listens on another address rejects every request.");
+      }
+    }
+  }
+}

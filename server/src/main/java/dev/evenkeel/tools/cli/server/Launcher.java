@@ -1,0 +1,63 @@
+package dev.evenkeel.tools.cli.server;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The node operations that commands depend on.
+public interface Launcher {
+  /// Starts a node and returns once it is serving requests.
+  ///
+  /// @param stopActionConsumer receives, before anything is opened, a thread-safe action that shuts
+  ///   the node down gracefully, even while it is still waiting for its cluster
+  /// @throws Refusal if the node cannot start or is stopped during startup
+  Running start(Settings settings, Consumer<Runnable> stopActionConsumer) throws CommandException;
+
+  /// Opens the node's access keys, whether or not the node is running.
+  ///
+  /// @throws Refusal if the keys cannot be read
+  AccessKeys accessKeys(Settings settings) throws CommandException;
+
+  /// Restores a lost node's access keys from the archive into the configured node.
+  ///
+  /// @param masterKey a copy of the lost node's master key
+  /// @throws Refusal if the keys cannot be restored
+  void restoreKeys(Settings settings, Path masterKey) throws CommandException;
+
+  /// A node that is serving requests.
+  interface Running extends AutoCloseable {
+    /// Returns the listen address, with the actual port if port 0 was requested.
+    InetSocketAddress address();
+
+    /// Returns the host name from the node's certificate that clients must use, or null without
+    /// TLS.
+    default @Nullable String certifiedHost() {
+      return null;
+    }
+
+    /// Returns the number of access keys. With none, the node accepts any credentials.
+    int accessKeys();
+
+    /// Starts restoring a lost cluster's tables from the archive.
+    ///
+    /// @param region the region ID; may be empty if the archive has only one
+    /// @param at the point in time to restore, or null for the latest
+    /// @return a message for the user that describes the restore
+    String restore(String region, @Nullable Instant at) throws CommandException;
+
+    /// Waits until the node has stopped.
+    ///
+    /// @return the reason if the node stopped on its own, or empty if it was closed
+    Optional<String> await() throws InterruptedException;
+
+    /// Finishes in-flight requests and stops the node. Idempotent.
+    @Override
+    void close();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.evenkeel.tools.cli.server;
+
+import dev.evenkeel.config.ExitCodes;
+import java.io.PrintStream;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// Shuts the node down gracefully when the process receives a termination signal.
+final class ShutdownHook {
+  /// The process must exit within five seconds; this leaves some margin.
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMillis(4_500);
+
+  private final PrintStream err;
+
+  /// The action that stops the node; null if there is no node or it has stopped on its own.
+  private volatile @Nullable Runnable stop;
+
+  private ShutdownHook(PrintStream err) {
+    this.err = err;
+  }
+
+  /// Installs a hook so that SIGINT and SIGTERM stop the registered node and exit with status 0. A
+  /// node that does not stop in time is abandoned as in a crash, which loses no acknowledged
+  /// writes.
+  static ShutdownHook onSignal(PrintStream err) {
+    ShutdownHook shutdown = new ShutdownHook(err);
+    Runtime.getRuntime().addShutdownHook(new Thread(shutdown::run, "shutdown"));
+    return shutdown;
+  }
+
+  /// Registers the action that stops the node.
+  void arm(Runnable newStop) {
+    stop = newStop;
+  }
+
+  /// Unregisters a node that has stopped on its own, so that the process exits with its command's
+  /// status.
+  void disarm() {
+    stop = null;
+  }
+
+  private void run() {
+    Runnable action = stop;
+    if (action == null) {
+      return;
+    }
+    Thread closing = Thread.ofPlatform().name("closing").daemon().start(action);
+    boolean closed = waitFor(closing);
+    if (!closed) {
+      err.println("evenkeel: timed out waiting for in-flight requests to finish");
+    }
+    // Otherwise the JVM exits with 128 + the signal number, which supervisors treat as a crash.
+    Runtime.getRuntime().halt(closed ? ExitCodes.OK : ExitCodes.FAILURE);
+  }
+
+  private static boolean waitFor(Thread closing) {
+    try {
+      return closing.join(SHUTDOWN_TIMEOUT);
+    } catch (InterruptedException e) {
+      return false;
+    }
+  }
+}

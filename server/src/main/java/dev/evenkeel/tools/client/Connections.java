@@ -1,0 +1,37 @@
+package dev.evenkeel.tools.client;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.time.Duration;
+
+/// Helpers shared by all HTTP requests to a server.
+public final class Connections {
+  private static final int CONNECT_MILLIS = 5_000;
+  private static final int BAD_REQUEST = 400;
+
+  private Connections() {}
+
+  /// Creates and configures a connection without connecting it.
+  ///
+  /// @param trust the certificates to trust if the address uses HTTPS
+  /// @param readTimeout the read timeout
+  public static HttpURLConnection open(URI address, Trust trust, Duration readTimeout)
+      throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();
+    trust.configure(connection);
+    connection.setConnectTimeout(CONNECT_MILLIS);
+    connection.setReadTimeout((int) readTimeout.toMillis());
+    connection.setInstanceFollowRedirects(false);
+    return connection;
+  }
+
+  /// Reads the response body, regardless of the status.
+  public static byte[] readBody(HttpURLConnection connection) throws IOException {
+    boolean isSuccess = connection.getResponseCode() < BAD_REQUEST;
+    try (InputStream in = isSuccess ? connection.getInputStream() : connection.getErrorStream()) {
+      return in == null ? new byte[0] : in.readAllBytes();
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.evenkeel.tools.client;
+
+import dev.evenkeel.data.model.AttributeValue;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The parts of a table description that the client needs.
+///
+/// @param status the table status, such as `ACTIVE`
+/// @param keys the names of the key attributes, partition key first
+/// @param types the types of all key attributes of the table and its indexes
+/// @param indexes the key attribute names of each index, by index name
+/// @param items the item count last reported by the service
+/// @param bytes the table size last reported by the service
+public record TableShape(
+    String name,
+    String status,
+    List<String> keys,
+    Map<String, AttributeValue.Type> types,
+    Map<String, List<String>> indexes,
+    long items,
+    long bytes) {
+  /// Fetches a table's description.
+  public static TableShape describe(DynamoClient client, String table)
+      throws ClientException, InterruptedException {
+    Map<String, AttributeValue> response =
+        client.call("DescribeTable", Map.of("TableName", new AttributeValue.S(table)));
+    return of(Responses.members(response.get("Table")));
+  }
+
+  /// Returns an index described as a table, with its base table's counts, or null if it does not
+  /// exist.
+  public @Nullable TableShape index(String index) {
+    List<String> key = indexes.get(index);
+    return key == null ? null : new TableShape(index, status, key, types, Map.of(), items, bytes);
+  }
+
+  /// @param table a `TableDescription`
+  public static TableShape of(Map<String, AttributeValue> table) {
+    Map<String, AttributeValue.Type> types = new LinkedHashMap<>();
+    for (AttributeValue definition : Responses.elements(table.get("AttributeDefinitions"))) {
+      types.put(
+          text(definition, "AttributeName"),
+          AttributeValue.Type.valueOf(text(definition, "AttributeType")));
+    }
+    Map<String, List<String>> indexes = new LinkedHashMap<>();
+    for (String kind : List.of("LocalSecondaryIndexes", "GlobalSecondaryIndexes")) {
+      for (AttributeValue index : Responses.elements(table.get(kind))) {
+        indexes.put(text(index, "IndexName"), keys(Responses.members(index)));
+      }
+    }
+    AttributeValue whole = AttributeValue.M.of(table);
+    return new TableShape(
+        text(whole, "TableName"),
+        text(whole, "TableStatus"),
+        keys(table),
+        types,
+        indexes,
+        Responses.number(table.get("ItemCount")),
+        Responses.number(table.get("TableSizeBytes")));
+  }
+
+  private static String text(AttributeValue object, String name) {
+    return Responses.text(Responses.members(object).get(name));
+  }
+
+  private static List<String> keys(Map<String, AttributeValue> of) {
+    List<String> partition = new ArrayList<>();
+    List<String> sort = new ArrayList<>();
+    for (AttributeValue element : Responses.elements(of.get("KeySchema"))) {
+      List<String> part = text(element, "KeyType").equals("HASH") ? partition : sort;
+      part.add(text(element, "AttributeName"));
+    }
+    partition.addAll(sort);
+    return partition;
+  }
+}

@@ -1,0 +1,36 @@
+package dev.evenkeel.tools.client;
+
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
+
+/// The endpoint to call and the credentials to use.
+///
+/// @param endpoint the scheme, host and port only
+/// @param region the region used in signatures
+/// @param credentials the credentials, or null for a server that does not authenticate
+/// @param trust the certificates to trust if the endpoint uses HTTPS
+public record Target(URI endpoint, String region, @Nullable Credentials credentials, Trust trust) {
+  /// Creates a target that uses the JDK's default trust store.
+  public Target(URI endpoint, String region, @Nullable Credentials credentials) {
+    this(endpoint, region, credentials, Trust.DEFAULT);
+  }
+
+  /// Parses an endpoint URL entered by the user. Returns null if it is invalid.
+  public static @Nullable URI endpoint(String text) {
+    try {
+      URI uri = URI.create(text.replaceAll("/+$", ""));
+      boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+      return http && uri.getHost() != null && uri.getRawPath().isEmpty() ? uri : null;
+    } catch (IllegalArgumentException _) {
+      return null;
+    }
+  }
+
+  /// Returns the value of the `Host` header, which includes the port unless it is the scheme's
+  /// default.
+  String host() {
+    int port = endpoint.getPort();
+    int defaultPort = "https".equals(endpoint.getScheme()) ? 443 : 80;
+    return port < 0 || port == defaultPort ? endpoint.getHost() : endpoint.getHost() + ":" + port;
+  }
+}

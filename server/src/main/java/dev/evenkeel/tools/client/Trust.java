@@ -1,0 +1,75 @@
+package dev.evenkeel.tools.client;
+
+import dev.evenkeel.platform.pem.Authorities;
+import dev.evenkeel.platform.pem.PemCertificates;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Map;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/// Determines which TLS server certificates the client trusts.
+public final class Trust {
+  /// Uses the JDK's default trust store.
+  public static final Trust DEFAULT = new Trust(null, false);
+
+  private static final String BUNDLE = "AWS_CA_BUNDLE";
+
+  private final @Nullable SSLSocketFactory sockets;
+  private final boolean skipsHostnameCheck;
+
+  private Trust(@Nullable SSLSocketFactory sockets, boolean skipsHostnameCheck) {
+    this.sockets = sockets;
+    this.skipsHostnameCheck = skipsHostnameCheck;
+  }
+
+  /// Uses the CA bundle named by `AWS_CA_BUNDLE`, as the AWS CLI does, or else the default trust
+  /// store.
+  ///
+  /// @throws IOException if the bundle is unusable
+  public static Trust of(Map<String, String> variables) throws IOException {
+    String bundle = variables.getOrDefault(BUNDLE, "");
+    return bundle.isEmpty() ? DEFAULT : new Trust(sockets(Path.of(bundle), BUNDLE + ": "), false);
+  }
+
+  /// Trusts only servers whose certificate is in the file or was issued by a certificate in it. The
+  /// host name is not verified.
+  ///
+  /// @throws IOException if the file is unusable
+  public static Trust only(Path certificate) throws IOException {
+    return new Trust(sockets(certificate, ""), true);
+  }
+
+  private static SSLSocketFactory sockets(Path file, String errorPrefix) throws IOException {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, Authorities.trustManagers(PemCertificates.read(file)), null);
+      return context.getSocketFactory();
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IOException(errorPrefix + e.getMessage(), e);
+    }
+  }
+
+  /// Configures a connection to trust only these certificates.
+  void configure(HttpURLConnection connection) {
+    if (sockets != null && connection instanceof HttpsURLConnection secure) {
+      secure.setSSLSocketFactory(sockets);
+      if (skipsHostnameCheck) {
+        secure.setHostnameVerifier((_, _) -> true);
+      }
+    }
+  }
+
+  /// Returns a user-facing explanation of a TLS failure.
+  public static String reason(SSLException failure) {
+    String message = String.valueOf(failure.getMessage());
+    return message.contains("certification path")
+        ? "its certificate was issued by an unknown CA; set " + BUNDLE + " to the CA's PEM file"
+        : "TLS connection failed: " + message;
+  }
+}

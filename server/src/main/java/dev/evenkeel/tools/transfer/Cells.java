@@ -1,0 +1,123 @@
+package dev.evenkeel.tools.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.DynamoJson;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.SyntaxException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Infers the types of CSV cells, and escapes strings so that they remain strings.
+///
+/// A leading apostrophe marks a string that a spreadsheet would treat as a formula, or that an
+/// import would treat as another type. The apostrophe is not part of the value.
+final class Cells {
+  private static final String FORMULA = "=+-@\t\r";
+
+  /// A spreadsheet's exponent always has a sign, unlike the part number `1E5`.
+  static final String EXPONENT = "([eE][-+]\\d+)?";
+
+  /// Excludes plus signs and leading zeros, which indicate phone numbers and postal codes.
+  private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?" + EXPONENT);
+
+  private static final Pattern SIGNED = Pattern.compile("[-+]?\\d+(\\.\\d+)?");
+
+  private static final int BRIEF_CHARS = 60;
+
+  private Cells() {}
+
+  /// The type of a column's cells.
+  enum Kind {
+    TEXT("text"),
+    NUMBER("number"),
+    BOOLEAN("true or false"),
+    JSON("JSON"),
+    BINARY("binary");
+
+    private final String label;
+
+    Kind(String label) {
+      this.label = label;
+    }
+
+    @Override
+    public String toString() {
+      return label;
+    }
+  }
+
+  /// Infers the type of a single cell.
+  static Kind kind(String cell) {
+    String content = cell.strip();
+    if (NUMBER.matcher(content).matches() && DynamoJson.number(content) != null) {
+      return Kind.NUMBER;
+    }
+    if (content.equalsIgnoreCase("true") || content.equalsIgnoreCase("false")) {
+      return Kind.BOOLEAN;
+    }
+    return json(content) == null ? Kind.TEXT : Kind.JSON;
+  }
+
+  /// Parses a cell that contains a JSON array or object. Returns null for any other cell.
+  static @Nullable AttributeValue json(String cell) {
+    if (!cell.startsWith("{") && !cell.startsWith("[")) {
+      return null;
+    }
+    try {
+      return JsonText.parse(cell);
+    } catch (SyntaxException _) {
+      return null;
+    }
+  }
+
+  /// Parses a cell in DynamoDB JSON, such as `{"N":"5"}`. Returns null for any other cell.
+  static @Nullable AttributeValue typed(String cell) {
+    AttributeValue json = cell.startsWith("{\"") ? json(cell) : null;
+    return json == null ? null : DynamoJson.value(json);
+  }
+
+  /// Returns the cell that [#typed] reads as this value.
+  static String withType(AttributeValue value) {
+    return new String(JsonText.bytes(DynamoJson.of(value)), UTF_8);
+  }
+
+  /// Shortens a cell and replaces its control characters, for use in a message.
+  static String brief(String cell) {
+    return (cell.length() > BRIEF_CHARS ? cell.substring(0, BRIEF_CHARS) + "…" : cell)
+        .replaceAll("\\p{Cc}", " ");
+  }
+
+  /// Whether the cell starts with an apostrophe that is an escape mark rather than data.
+  static boolean isMarked(String cell) {
+    int start = 0;
+    while (start < cell.length() && cell.charAt(start) == '\'') {
+      start++;
+    }
+    return start > 0 && start < cell.length() && needsMark(cell.substring(start));
+  }
+
+  /// Returns a cell's text without its escape mark.
+  static String text(String cell) {
+    return isMarked(cell) ? cell.substring(1) : cell;
+  }
+
+  /// Returns the cell for a string, escaped if necessary.
+  ///
+  /// @param isColumnAmbiguous whether every string in the column looks like the same non-string
+  ///   type
+  static String marked(String text, boolean isColumnAmbiguous) {
+    boolean isFormula = needsMark(text) && kind(text) == Kind.TEXT;
+    boolean isTyped = typed(text) != null;
+    return isFormula || isTyped || (isColumnAmbiguous && kind(text) != Kind.TEXT)
+        ? "'" + text
+        : text;
+  }
+
+  /// Whether the text could be mistaken for a formula, another type or an already escaped string.
+  private static boolean needsMark(String text) {
+    boolean isFormula = FORMULA.indexOf(text.charAt(0)) >= 0 && !SIGNED.matcher(text).matches();
+    return isFormula || kind(text) != Kind.TEXT || isMarked(text);
+  }
+}

@@ -1,0 +1,147 @@
+package dev.evenkeel.tools.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Numbers;
+import dev.evenkeel.tools.client.DynamoJson;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.SyntaxException;
+import dev.evenkeel.tools.client.TableShape;
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/// Converts exported items to CSV. It reads them twice, because any item may introduce a new
+/// column.
+///
+/// Strings are written as plain cells. So are numbers, Booleans, lists and maps, if their column
+/// has only that type. A value that would be imported as a different type is written as DynamoDB
+/// JSON, such as `{"N":"5"}`.
+final class CsvExport {
+  /// The byte order mark by which spreadsheets recognize UTF-8.
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  private CsvExport() {}
+
+  /// The types of value seen in a column.
+  private static final class Column {
+    private boolean hasStrings;
+
+    /// The type that all strings resemble, and the common type of all other values; null if there
+    /// is none.
+    private Cells.@Nullable Kind stringKind;
+
+    private Cells.@Nullable Kind otherKind;
+    private boolean hasOthers;
+
+    void observe(AttributeValue value) {
+      if (value instanceof AttributeValue.S(var text) && !text.isBlank()) {
+        Cells.Kind kind = Cells.kind(text);
+        stringKind = !hasStrings || stringKind == kind ? kind : Cells.Kind.TEXT;
+        hasStrings = true;
+      } else if (plainKind(value) != null) {
+        Cells.Kind kind = plainKind(value);
+        otherKind = !hasOthers || otherKind == kind ? kind : null;
+        hasOthers = true;
+      }
+    }
+
+    private static Cells.@Nullable Kind plainKind(AttributeValue value) {
+      return switch (value) {
+        case AttributeValue.N _ -> Cells.Kind.NUMBER;
+        case AttributeValue.Bool _ -> Cells.Kind.BOOLEAN;
+        case AttributeValue.L _, AttributeValue.M _ -> Cells.Kind.JSON;
+        default -> null;
+      };
+    }
+
+    String cell(AttributeValue value) {
+      if (value instanceof AttributeValue.S(var text) && !text.isBlank()) {
+        return Cells.marked(text, stringKind != Cells.Kind.TEXT);
+      }
+      if (!hasStrings && otherKind != null && plainKind(value) == otherKind) {
+        return plain(value);
+      }
+      return Cells.withType(value);
+    }
+  }
+
+  private static String plain(AttributeValue value) {
+    return value instanceof AttributeValue.N(var number)
+        ? Numbers.text(number)
+        : new String(JsonText.bytes(PlainJson.of(value)), UTF_8);
+  }
+
+  /// Returns the cell for a key attribute, whose type is known from the table's schema.
+  private static String keyCell(AttributeValue value) {
+    return switch (value) {
+      case AttributeValue.S(var text) ->
+          text.isBlank() ? Cells.withType(value) : Cells.marked(text, false);
+      case AttributeValue.B(var bytes) -> JsonText.base64(bytes);
+      default -> plain(value);
+    };
+  }
+
+  /// @param items a file in DynamoDB JSON, with one item per line
+  static void write(Path items, TableShape table, OutputStream to) throws IOException {
+    SequencedMap<String, Column> columns = new LinkedHashMap<>();
+    table.keys().forEach(key -> columns.put(key, new Column()));
+    try (BufferedReader lines = Files.newBufferedReader(items)) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        item(line)
+            .forEach(
+                (name, value) -> columns.computeIfAbsent(name, _ -> new Column()).observe(value));
+      }
+    }
+    Writer out = new BufferedWriter(new OutputStreamWriter(to, UTF_8), 1 << 16);
+    out.write(BYTE_ORDER_MARK);
+    out.write(CsvText.row(columns.keySet().stream().map(CsvHeader::cell).toList(), ','));
+    try (BufferedReader lines = Files.newBufferedReader(items)) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        out.write(CsvText.row(cells(item(line), columns, table), ','));
+      }
+    }
+    out.flush();
+  }
+
+  private static List<String> cells(
+      Map<String, AttributeValue> item, Map<String, Column> columns, TableShape table) {
+    List<String> cells = new ArrayList<>(columns.size());
+    columns.forEach((name, column) -> {
+      AttributeValue value = item.get(name);
+      if (value == null) {
+        cells.add("");
+      } else if (!table.types().containsKey(name)) {
+        cells.add(column.cell(value));
+      } else {
+        // An item that is older than an index may hold another type in the index's key.
+        cells.add(value.type() == table.types().get(name) ? keyCell(value) : Cells.withType(value));
+      }
+    });
+    return cells;
+  }
+
+  private static Map<String, AttributeValue> item(String line) throws IOException {
+    try {
+      if (JsonText.parse(line) instanceof AttributeValue.M json
+          && DynamoJson.item(json) instanceof AttributeValue.M(var members)) {
+        return members;
+      }
+    } catch (SyntaxException _) {
+      // Falls through to the error below.
+    }
+    throw new IOException("the export's temporary file is corrupt");
+  }
+}

@@ -1,0 +1,130 @@
+package dev.evenkeel.tools.transfer;
+
+import dev.evenkeel.tools.client.SyntaxException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.Reader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Parses CSV as spreadsheets write it: cells that contain delimiters, line breaks or quotes are
+/// quoted. Lines may end in LF, CR or CRLF.
+final class CsvReader implements Closeable {
+  /// The memory that a cell needs besides its text, in characters.
+  private static final int CELL_OVERHEAD = 16;
+
+  private final TextCursor text;
+  private final char delimiter;
+  private final boolean isSpaced;
+  private final StringBuilder cell = new StringBuilder();
+
+  /// The size of the current row. Characters beyond the limit are counted but not kept.
+  private long rowChars;
+
+  private String problem = "";
+
+  /// @param line the line on which the row starts, counted from 1
+  /// @param cells empty if the row is too large
+  /// @param problem why the row must be rejected; empty for a valid row
+  record Row(long line, List<String> cells, String problem) {
+    /// Returns the cell in a column, or an empty string if the row is too short.
+    String cell(int column) {
+      return column < cells.size() ? cells.get(column) : "";
+    }
+  }
+
+  /// @param isSpaced whether a space after a delimiter is part of the delimiter
+  CsvReader(Reader text, char delimiter, boolean isSpaced) {
+    this.text = new TextCursor(text);
+    this.isSpaced = isSpaced;
+    this.delimiter = delimiter;
+  }
+
+  /// Returns the next non-blank row, or null at the end of the file.
+  @Nullable Row next() throws IOException, SyntaxException {
+    while (text.peek() != TextCursor.END) {
+      Row row = row();
+      if (!row.problem().isEmpty() || row.cells().stream().anyMatch(each -> !each.isBlank())) {
+        return row;
+      }
+    }
+    return null;
+  }
+
+  private Row row() throws IOException, SyntaxException {
+    long line = text.line();
+    rowChars = 0;
+    problem = "";
+    List<String> cells = new ArrayList<>();
+    boolean isTooLarge = false;
+    int separator;
+    do {
+      readCell();
+      rowChars += CELL_OVERHEAD;
+      isTooLarge |= rowChars > SizeLimits.RECORD_CHARS_MAX || SizeLimits.isTooLarge(cell);
+      if (!isTooLarge) {
+        cells.add(cell.toString());
+      }
+      separator = text.take();
+      if (separator == '\r') {
+        text.takeIf('\n');
+      } else if (separator == delimiter && isSpaced) {
+        text.takeIf(' ');
+      }
+    } while (separator == delimiter);
+    return isTooLarge
+        ? new Row(line, List.of(), SizeLimits.TOO_LARGE)
+        : new Row(line, cells, problem);
+  }
+
+  private void readCell() throws IOException, SyntaxException {
+    cell.setLength(0);
+    boolean isQuoted = text.takeIf('"');
+    if (isQuoted) {
+      readQuoted();
+    }
+    int quotedLength = cell.length();
+    while (!text.isAtLineEnd() && text.peek() != delimiter) {
+      append(text.take());
+    }
+    if (isQuoted && !cell.substring(quotedLength).isBlank()) {
+      problem = "text follows a closing quote; write a quote inside a cell as \"\"";
+      cell.insert(quotedLength, '"').insert(0, '"');
+    }
+  }
+
+  private void readQuoted() throws IOException, SyntaxException {
+    long line = text.line();
+    for (int next = text.take(); next != '"' || text.takeIf('"'); next = text.take()) {
+      if (next == TextCursor.END) {
+        throw new SyntaxException("line " + line + ": unclosed quote in a cell");
+      }
+      append(next);
+    }
+  }
+
+  private void append(int character) {
+    if (++rowChars <= SizeLimits.RECORD_CHARS_MAX) {
+      cell.append((char) character);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    text.close();
+  }
+
+  /// Whether every delimiter in the first lines is followed by a space.
+  static boolean isSpaced(String beginning, char delimiter) {
+    String lines =
+        beginning
+            .lines()
+            .limit(20)
+            .map(line -> line.replaceAll("\"[^\"]*\"", ""))
+            .collect(Collectors.joining("\n"));
+    String spaced = delimiter + " ";
+    return lines.contains(spaced) && lines.replace(spaced, "").indexOf(delimiter) < 0;
+  }
+}

@@ -1,0 +1,273 @@
+package dev.evenkeel.tools.transfer;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.TableShape;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+
+/// Exports a table to a file with a parallel scan.
+///
+/// Pages are written to a temporary file, which is renamed when it is complete. A [ResumePoint]
+/// records each segment's position and the file's length at that point. An interrupted export
+/// truncates the file to that length and resumes.
+public final class Export {
+  /// The extension of a compressed file.
+  public static final String GZIP = ".gz";
+
+  private static final int SEGMENTS = 4;
+  private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(1);
+  private static final String BYTES = "bytes";
+  private static final String ITEMS = "items";
+  private static final AttributeValue DONE = AttributeValue.Null.INSTANCE;
+
+  private final DynamoClient client;
+  private final TableShape table;
+  private final Duration retryTimeout;
+  private final Form form;
+  private final TransferProgress progress;
+
+  /// Guards the fields below.
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /// Each segment's position: the last evaluated key, [#DONE], or absent before its first page.
+  private final Map<String, AttributeValue> positions = new LinkedHashMap<>();
+
+  private long lastCheckpointNanos = System.nanoTime();
+  private long bytes;
+
+  /// The output formats.
+  public enum Form {
+    /// Plain JSON, one item per line.
+    LINES,
+    /// A plain JSON array.
+    ARRAY,
+    /// DynamoDB JSON, one item per line, as in AWS's exports to S3.
+    TYPED,
+    /// CSV for spreadsheets.
+    CSV
+  }
+
+  public Export(
+      DynamoClient client,
+      TableShape table,
+      Form form,
+      Duration retryTimeout,
+      TransferProgress progress) {
+    this.client = client;
+    this.table = table;
+    this.form = form;
+    this.retryTimeout = retryTimeout;
+    this.progress = progress;
+    progress.totalBytes().set(0);
+  }
+
+  /// Writes the table to a stream. This kind of export cannot be resumed.
+  public void run(OutputStream out) throws IOException, ClientException, InterruptedException {
+    if (form != Form.CSV) {
+      scan(out, null);
+      return;
+    }
+    Path items = Files.createTempFile("evenkeel-export", ".jsonl");
+    try {
+      try (OutputStream spool = Files.newOutputStream(items)) {
+        scan(spool, null);
+      }
+      CsvExport.write(items, table, out);
+    } finally {
+      Files.delete(items);
+    }
+  }
+
+  /// Writes the table to a file, resuming an interrupted run of the same export. A name that ends
+  /// in `.gz` selects gzip compression.
+  ///
+  /// @param onResume called with the number of items already exported, if the export resumes
+  public void run(Path file, LongConsumer onResume)
+      throws IOException, ClientException, InterruptedException {
+    Path part = file.resolveSibling(file.getFileName() + ".part");
+    String job = form + " of " + table.name() + " at " + client.target().endpoint();
+    ResumePoint resumePoint = new ResumePoint(file, job);
+    Map<String, AttributeValue> before = Files.exists(part) ? resumePoint.read() : Map.of();
+    positions.putAll(before);
+    positions.keySet().retainAll(segments());
+    bytes = Responses.number(before.get(BYTES));
+    progress.items().set(Responses.number(before.get(ITEMS)));
+    if (bytes > 0) {
+      onResume.accept(progress.items().get());
+    }
+    try (FileChannel channel =
+        FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      channel.truncate(bytes).position(bytes);
+      scan(Channels.newOutputStream(channel), resumePoint);
+    }
+    Path complete = part;
+    boolean isGzip = file.toString().toLowerCase(Locale.ROOT).endsWith(GZIP);
+    if (form == Form.CSV || isGzip) {
+      complete = file.resolveSibling(file.getFileName() + ".rows");
+      try (OutputStream raw = Files.newOutputStream(complete);
+          OutputStream out = isGzip ? new GZIPOutputStream(raw, 1 << 16) : raw) {
+        if (form == Form.CSV) {
+          CsvExport.write(part, table, out);
+        } else {
+          Files.copy(part, out);
+        }
+      }
+    }
+    Files.move(complete, file, StandardCopyOption.REPLACE_EXISTING);
+    resumePoint.remove();
+    Files.deleteIfExists(part);
+  }
+
+  private static List<String> segments() {
+    List<String> names = new ArrayList<>();
+    for (int segment = 0; segment < SEGMENTS; segment++) {
+      names.add(Integer.toString(segment));
+    }
+    return names;
+  }
+
+  private void scan(OutputStream out, @Nullable ResumePoint resumePoint)
+      throws IOException, ClientException, InterruptedException {
+    if (form == Form.ARRAY && bytes == 0) {
+      append(out, "[".getBytes(US_ASCII));
+    }
+    ExecutorService workers = Executors.newFixedThreadPool(SEGMENTS);
+    try {
+      List<Future<?>> running = new ArrayList<>();
+      for (String segment : segments()) {
+        running.add(
+            workers.submit(() -> {
+              read(segment, out, resumePoint);
+              return null;
+            }));
+      }
+      for (Future<?> each : running) {
+        await(each);
+      }
+    } finally {
+      workers.shutdownNow();
+      lock.lock();
+      try {
+        if (resumePoint != null) {
+          checkpoint(resumePoint);
+        }
+      } finally {
+        lock.unlock();
+      }
+    }
+    if (form == Form.ARRAY) {
+      append(out, "\n]\n".getBytes(US_ASCII));
+    }
+  }
+
+  private static void await(Future<?> each)
+      throws IOException, ClientException, InterruptedException {
+    try {
+      each.get();
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case ClientException failure -> throw failure;
+        case IOException failure -> throw failure;
+        case null, default -> throw new IllegalStateException("a segment failed", e.getCause());
+      }
+    }
+  }
+
+  private void append(OutputStream out, byte[] text) throws IOException {
+    out.write(text);
+    bytes += text.length;
+    progress.bytes().set(bytes);
+  }
+
+  private void read(String segment, OutputStream out, @Nullable ResumePoint resumePoint)
+      throws IOException, ClientException, InterruptedException {
+    DynamoClient segmentClient = client.withRetryTimeout(retryTimeout);
+    Map<String, AttributeValue> request = new LinkedHashMap<>();
+    request.put("TableName", new AttributeValue.S(table.name()));
+    request.put("ConsistentRead", new AttributeValue.Bool(true));
+    request.put("Segment", AttributeValue.N.of(segment));
+    request.put("TotalSegments", AttributeValue.N.of(SEGMENTS));
+    AttributeValue position = positions.get(segment);
+    while (!DONE.equals(position)) {
+      if (position != null) {
+        request.put("ExclusiveStartKey", position);
+      }
+      Map<String, AttributeValue> response = segmentClient.call("Scan", request);
+      List<AttributeValue> items = Responses.elements(response.get("Items"));
+      byte[] page = page(items);
+      position = response.getOrDefault("LastEvaluatedKey", DONE);
+      lock.lockInterruptibly();
+      try {
+        // The first item of an array has no comma before it.
+        boolean isFirst = form == Form.ARRAY && progress.items().get() == 0 && page.length > 0;
+        append(out, isFirst ? Arrays.copyOfRange(page, 1, page.length) : page);
+        progress.items().addAndGet(items.size());
+        positions.put(segment, position);
+        if (resumePoint != null
+            && System.nanoTime() - lastCheckpointNanos > CHECKPOINT_INTERVAL.toNanos()) {
+          checkpoint(resumePoint);
+        }
+      } finally {
+        lock.unlock();
+      }
+    }
+  }
+
+  private void checkpoint(ResumePoint resumePoint) throws IOException {
+    Map<String, AttributeValue> state = new LinkedHashMap<>(positions);
+    state.put(BYTES, AttributeValue.N.of(bytes));
+    state.put(ITEMS, AttributeValue.N.of(progress.items().get()));
+    resumePoint.save(state);
+    lastCheckpointNanos = System.nanoTime();
+  }
+
+  private byte[] page(List<AttributeValue> items) throws ClientException {
+    ByteArrayOutputStream page = new ByteArrayOutputStream(1 << 20);
+    for (AttributeValue json : items) {
+      if (form == Form.ARRAY) {
+        page.write(',');
+        page.write('\n');
+      }
+      try (JsonGenerator out = JsonText.generator(page)) {
+        switch (form) {
+          case TYPED -> JsonText.write(AttributeValue.M.of(Map.of("Item", json)), out);
+          case CSV -> JsonText.write(json, out);
+          default -> JsonText.write(ScanResponse.unambiguous(Responses.item(json)), out);
+        }
+      }
+      if (form != Form.ARRAY) {
+        page.write('\n');
+      }
+    }
+    return page.toByteArray();
+  }
+}

@@ -1,0 +1,198 @@
+package dev.evenkeel.tools.transfer;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.SyntaxException;
+import dev.evenkeel.tools.client.TableShape;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Imports a file into a table.
+///
+/// Every few seconds, it waits for all pending requests and saves its position in a [ResumePoint].
+/// A resumed import rewrites the last few seconds of items in the same order, which is harmless.
+public final class Import {
+  private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(2);
+  private static final String ITEMS = "items";
+  private static final String REFUSED = "refused";
+  private static final String REFUSED_BYTES = "refusedBytes";
+
+  private final DynamoClient client;
+  private final TableShape table;
+  private final Duration retryTimeout;
+  private final Listener listener;
+  private final Duration checkpointInterval;
+  private final RepeatedKeys keys = new RepeatedKeys();
+  private long entries;
+  private long repeated;
+
+  /// Receives events during an import.
+  public interface Listener {
+    /// Reports the detected file format.
+    void onStart(String note);
+
+    /// Reports that the import resumes an earlier run.
+    ///
+    /// @param items the number of items already processed
+    void onResume(long items);
+
+    /// Reports a rejected entry. May be called from any thread.
+    void onRejected(long line, String reason);
+
+    /// Reports input that was changed or left out without being rejected.
+    void warn(String warning);
+  }
+
+  /// The result of an import.
+  ///
+  /// @param items the number of items read, including rejected ones
+  /// @param rejected the number of rejected items
+  /// @param repeated a lower bound on the number of items that replaced an earlier one with the
+  ///   same key
+  /// @param rejectFile the file of rejected items, or null if there are none
+  public record Outcome(long items, long rejected, long repeated, @Nullable Path rejectFile) {}
+
+  /// @param retryTimeout how long to retry after throttling or a lost connection
+  public Import(DynamoClient client, TableShape table, Duration retryTimeout, Listener listener) {
+    this(client, table, retryTimeout, listener, CHECKPOINT_INTERVAL);
+  }
+
+  Import(
+      DynamoClient client,
+      TableShape table,
+      Duration retryTimeout,
+      Listener listener,
+      Duration checkpointInterval) {
+    this.checkpointInterval = checkpointInterval;
+    this.client = client;
+    this.table = table;
+    this.retryTimeout = retryTimeout;
+    this.listener = listener;
+  }
+
+  /// @param isResumable whether the file persists and its directory is writable
+  /// @throws TextFault if the file cannot be parsed as items
+  /// @throws CallFailure if a request fails permanently; items already written remain in the table
+  public Outcome run(
+      Path file, ReadingOptions options, boolean isResumable, TransferProgress progress)
+      throws IOException, SyntaxException, ClientException, InterruptedException {
+    ItemFile opened = new ItemFile(file, options, progress.bytes());
+    progress.totalBytes().set(Files.size(file));
+    ResumePoint resumePoint = new ResumePoint(file, job(file, options));
+    Map<String, AttributeValue> before = isResumable ? resumePoint.read() : Map.of();
+    try (ItemSource source = opened.items(table, options);
+        RejectFile rejectFile =
+            new RejectFile(
+                source,
+                refused(file, source.rejectFileExtension()),
+                listener,
+                Responses.number(before.get(REFUSED)),
+                Responses.number(before.get(REFUSED_BYTES)));
+        BatchWriter writer =
+            new BatchWriter(client, table.name(), retryTimeout, progress, rejectFile::add)) {
+      listener.onStart(source.note() + opened.encodingNote());
+      skip(source, Responses.number(before.get(ITEMS)));
+      long lastCheckpointNanos = System.nanoTime();
+      for (Entry entry = next(source, writer); entry != null; entry = next(source, writer)) {
+        entries++;
+        importEntry(entry, writer, rejectFile);
+        if (isResumable
+            && System.nanoTime() - lastCheckpointNanos >= checkpointInterval.toNanos()) {
+          writer.drain();
+          resumePoint.save(state(rejectFile));
+          lastCheckpointNanos = System.nanoTime();
+        }
+      }
+      writer.drain();
+      resumePoint.remove();
+      source.warnings().forEach(listener::warn);
+      return new Outcome(
+          entries,
+          rejectFile.count(),
+          repeated,
+          rejectFile.count() == 0 ? null : rejectFile.file());
+    }
+  }
+
+  /// If the rest of the file is unreadable, finishes the pending writes and reports how far it got.
+  private @Nullable Entry next(ItemSource source, BatchWriter writer)
+      throws IOException, SyntaxException, ClientException, InterruptedException {
+    try {
+      return source.next();
+    } catch (SyntaxException error) {
+      writer.drain();
+      source.warnings().forEach(listener::warn);
+      throw new SyntaxException(
+          error.reason()
+              + "; the import stopped after "
+              + entries
+              + (entries == 1 ? " item" : " items"));
+    }
+  }
+
+  private void skip(ItemSource source, long done) throws IOException, SyntaxException {
+    while (entries < done && source.next() != null) {
+      entries++;
+    }
+    if (done > 0) {
+      listener.onResume(entries);
+    }
+  }
+
+  private void importEntry(Entry entry, BatchWriter writer, RejectFile rejectFile)
+      throws ClientException, InterruptedException {
+    if (entry.item() == null) {
+      rejectFile.add(entry, entry.problem());
+      return;
+    }
+    long bytes = SizeLimits.bytesMin(entry.item());
+    if (bytes > Limits.ITEM_BYTES_MAX) {
+      rejectFile.add(entry, SizeLimits.TOO_LARGE);
+      return;
+    }
+    try {
+      String key = KeyText.of(entry.item(), table);
+      repeated += keys.isRepeated(key) ? 1 : 0;
+      writer.add(entry, key, bytes);
+    } catch (SyntaxException error) {
+      rejectFile.add(entry, error.reason());
+    }
+  }
+
+  private Map<String, AttributeValue> state(RejectFile rejectFile) {
+    return Map.of(
+        ITEMS, AttributeValue.N.of(entries),
+        REFUSED, AttributeValue.N.of(rejectFile.count()),
+        REFUSED_BYTES, AttributeValue.N.of(rejectFile.bytes()));
+  }
+
+  /// Identifies the import for resuming. A modified file or different options make it a different
+  /// job.
+  private String job(Path file, ReadingOptions options) throws IOException {
+    return "import into "
+        + table.name()
+        + " at "
+        + client.target().endpoint()
+        + ", "
+        + Files.size(file)
+        + " bytes of "
+        + Files.getLastModifiedTime(file)
+        + ", "
+        + options;
+  }
+
+  /// `places.csv` → `places.refused.csv`. Never the name of the input, which is still being read.
+  private static Path refused(Path file, String extension) {
+    String name = String.valueOf(file.getFileName()).replaceFirst("(?i)\\.gz$", "");
+    int dot = name.lastIndexOf('.');
+    return file.resolveSibling(
+        (dot <= 0 ? name : name.substring(0, dot)) + ".refused." + extension);
+  }
+}

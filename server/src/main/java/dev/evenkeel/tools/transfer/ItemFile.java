@@ -1,0 +1,196 @@
+package dev.evenkeel.tools.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.text.Decoding;
+import dev.evenkeel.platform.text.FileEncoding;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.SyntaxException;
+import dev.evenkeel.tools.client.TableShape;
+import dev.evenkeel.tools.transfer.JsonSplitter.Layout;
+import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+
+/// A file of items in any supported format and encoding, optionally compressed with gzip.
+final class ItemFile {
+  private static final int BEGINNING_CHARS = 64 * 1024;
+  private static final int BUFFER_BYTES = 256 * 1024;
+
+  private static final Pattern LEADING_COMMENTS =
+      Pattern.compile("\\A(#[^\\r\\n]*\\s+)++(?=[{\\[])");
+
+  private final Path path;
+  private final boolean isCompressed;
+  private final FileEncoding fileEncoding;
+  private final String beginning;
+  private final AtomicLong bytesRead;
+
+  /// @param bytesRead counts the raw bytes read from the file, before decompression
+  ItemFile(Path path, ReadingOptions options, AtomicLong bytesRead)
+      throws IOException, SyntaxException {
+    this.path = path;
+    this.bytesRead = bytesRead;
+    try (InputStream file = Files.newInputStream(path)) {
+      byte[] magic = file.readNBytes(2);
+      isCompressed = magic.length == 2 && magic[0] == (byte) 0x1F && magic[1] == (byte) 0x8B;
+    }
+    try (InputStream file = bytes()) {
+      BinaryFormats.reject(file.readNBytes(BinaryFormats.PREFIX_BYTES));
+    }
+    try (InputStream file = bytes()) {
+      FileEncoding found = FileEncoding.of(file);
+      fileEncoding =
+          options.encoding() == null
+              ? found
+              : new FileEncoding(options.encoding(), found.bomBytes(), false);
+    }
+    // Detection has already validated a file that it found to be UTF-8 without a byte order mark.
+    if (options.encoding() != null || !fileEncoding.equals(new FileEncoding(UTF_8, 0, false))) {
+      requireDecodable();
+    }
+    char[] chars = new char[BEGINNING_CHARS];
+    try (Reader text = reader()) {
+      int length = 0;
+      for (int read = 0; read >= 0 && length < chars.length; length += Math.max(0, read)) {
+        read = text.read(chars, length, chars.length - length);
+      }
+      beginning = new String(chars, 0, length);
+    }
+  }
+
+  /// A reader would silently replace invalid bytes, and a wrong guess would garble valid UTF-8.
+  private void requireDecodable() throws IOException, SyntaxException {
+    String fix = "; save the file as UTF-8 or pass --encoding";
+    Decoding utf8 = fileEncoding.isGuess() ? decode(UTF_8) : null;
+    if (utf8 != null && utf8.nonAsciiLine() > 0) {
+      throw new SyntaxException(
+          "line "
+              + utf8.invalidLine()
+              + ": invalid UTF-8, although line "
+              + utf8.nonAsciiLine()
+              + " contains UTF-8 characters"
+              + fix);
+    }
+    long invalidLine = decode(fileEncoding.encoding()).invalidLine();
+    if (invalidLine > 0) {
+      throw new SyntaxException(
+          "line " + invalidLine + ": invalid " + fileEncoding.encoding() + fix);
+    }
+  }
+
+  private Decoding decode(Charset encoding) throws IOException {
+    try (InputStream file = bytes()) {
+      file.skipNBytes(fileEncoding.bomBytes());
+      return Decoding.of(file, encoding);
+    }
+  }
+
+  private InputStream bytes() throws IOException {
+    return decompressed(new CountingInputStream(Files.newInputStream(path), bytesRead));
+  }
+
+  private InputStream decompressed(InputStream file) throws IOException {
+    return isCompressed
+        ? new GZIPInputStream(file, BUFFER_BYTES)
+        : new BufferedInputStream(file, BUFFER_BYTES);
+  }
+
+  /// Opens a reader at the start of the text.
+  Reader reader() throws IOException {
+    return fileEncoding.reader(bytes());
+  }
+
+  /// Like [#reader], but does not count towards the progress.
+  Reader uncountedReader() throws IOException {
+    return fileEncoding.reader(decompressed(Files.newInputStream(path)));
+  }
+
+  /// Returns the start of the text, which is used to detect the format.
+  String beginning() {
+    return beginning;
+  }
+
+  /// Returns a note for the user if the encoding was guessed, otherwise an empty string.
+  String encodingNote() {
+    return fileEncoding.isGuess()
+        ? "; assuming " + fileEncoding.encoding() + " encoding (override with --encoding)"
+        : "";
+  }
+
+  /// Opens the file's items, detecting the format from the content rather than the name.
+  ItemSource items(TableShape table, ReadingOptions options) throws IOException, SyntaxException {
+    // Skip the comment lines of a JSON reject file. Before CSV, such lines count as a title.
+    String start = LEADING_COMMENTS.matcher(beginning.stripLeading()).replaceFirst("");
+    if (start.isEmpty()) {
+      throw new SyntaxException("the file is empty");
+    }
+    bytesRead.set(0);
+    if (start.startsWith("{") || start.startsWith("[")) {
+      return new JsonItems(
+          this, isJsonLines(start) ? Layout.LINES : Layout.DOCUMENT, table, options);
+    }
+    if (options.format() == ReadingOptions.Format.DYNAMODB) {
+      throw new SyntaxException(
+          "--format dynamodb: the file does not start with a JSON object or array");
+    }
+    ItemSource items = CsvItems.open(this, table, options);
+    // Reset the progress after the pass that inferred the column types.
+    bytesRead.set(0);
+    return items;
+  }
+
+  /// Whether the first line is a whole object, or an invalid one that the next line does not
+  /// continue.
+  private static boolean isJsonLines(String text) {
+    List<String> lines =
+        text.lines().map(String::strip).filter(line -> !line.isEmpty()).limit(2).toList();
+    String first = lines.getFirst();
+    if (!first.startsWith("{")) {
+      return false;
+    }
+    boolean expectsValue = "[,:".indexOf(first.charAt(first.length() - 1)) >= 0;
+    if (lines.size() == 1 || (lines.get(1).matches("(?s)[{#].*") && !expectsValue)) {
+      return true;
+    }
+    try {
+      return JsonText.parse(first) instanceof AttributeValue.M;
+    } catch (SyntaxException _) {
+      return false;
+    }
+  }
+
+  /// An input stream that counts the bytes read.
+  private static final class CountingInputStream extends FilterInputStream {
+    private final AtomicLong bytes;
+
+    CountingInputStream(InputStream in, AtomicLong bytes) {
+      super(in);
+      this.bytes = bytes;
+    }
+
+    @Override
+    public int read() throws IOException {
+      int read = super.read();
+      bytes.addAndGet(read < 0 ? 0 : 1);
+      return read;
+    }
+
+    @Override
+    public int read(byte[] into, int at, int length) throws IOException {
+      int read = super.read(into, at, length);
+      bytes.addAndGet(Math.max(0, read));
+      return read;
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.evenkeel.tools.transfer;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.SyntaxException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// Records a transfer's progress in a small file next to the data file, so that the same command
+/// can resume after an interruption.
+final class ResumePoint {
+  private static final String JOB = "job";
+
+  private final Path file;
+  private final String job;
+
+  /// @param dataFile the file being read or written
+  /// @param job identifies the transfer; it can resume only if this is unchanged
+  ResumePoint(Path dataFile, String job) {
+    this.file = dataFile.resolveSibling(dataFile.getFileName() + ".progress");
+    this.job = job;
+  }
+
+  /// Returns the saved state, or an empty map if there is none or it belongs to a different job.
+  Map<String, AttributeValue> read() throws IOException {
+    try {
+      Map<String, AttributeValue> saved =
+          Responses.members(JsonText.parse(Files.readAllBytes(file)));
+      return Responses.text(saved.get(JOB)).equals(job) ? saved : Map.of();
+    } catch (NoSuchFileException | SyntaxException _) {
+      return Map.of();
+    }
+  }
+
+  /// Atomically replaces the saved state.
+  void save(Map<String, AttributeValue> state) throws IOException {
+    Map<String, AttributeValue> saved = new LinkedHashMap<>(state);
+    saved.put(JOB, new AttributeValue.S(job));
+    Path temporary = file.resolveSibling(file.getFileName() + ".new");
+    Files.write(temporary, JsonText.bytes(AttributeValue.M.of(saved)));
+    Files.move(
+        temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  /// Deletes the saved state once the transfer is complete.
+  void remove() throws IOException {
+    Files.deleteIfExists(file);
+  }
+}

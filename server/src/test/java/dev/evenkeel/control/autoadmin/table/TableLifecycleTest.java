@@ -1,0 +1,366 @@
+package dev.evenkeel.control.autoadmin.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.DeletedTables;
+import dev.evenkeel.cluster.router.InMemorySystemTable;
+import dev.evenkeel.cluster.router.Tables;
+import dev.evenkeel.data.model.DerivedState;
+import dev.evenkeel.data.model.GlobalIndex;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Split;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableCapacity;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.platform.environment.ManualEnvironment;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Timeout(30)
+final class TableLifecycleTest {
+  private static final long BAD = 2;
+
+  private final InMemorySystemTable items = new InMemorySystemTable();
+  private final Catalogue catalogue = Catalogue.open(items);
+  private final ManualEnvironment environment = new ManualEnvironment();
+  private final List<String> calls = new CopyOnWriteArrayList<>();
+  private final List<String> problems = new CopyOnWriteArrayList<>();
+  private volatile boolean failing;
+  private volatile boolean retireFails;
+
+  /// Runs once, during the next step that sends a schema to a partition.
+  private volatile Runnable duringStep = () -> {};
+
+  private final PartitionAdmin partitions =
+      new PartitionAdmin() {
+        @Override
+        public void create(Partitioning table) throws IOException {
+          calls.add("create " + table.table());
+          failIfConfigured(table.table());
+        }
+
+        @Override
+        public void drop(Partitioning table) throws IOException {
+          calls.add("drop " + table.table());
+          failIfConfigured(table.table());
+        }
+
+        @Override
+        public boolean split(Split split) {
+          throw new AssertionError("nobody splits a partition here");
+        }
+
+        @Override
+        public void dropSplitParent(Partitioning table, long group) {
+          throw new AssertionError("nobody splits a partition here");
+        }
+
+        @Override
+        public void retire(Partitioning table) throws IOException {
+          calls.add("retire " + table.table());
+          if (retireFails) {
+            throw new IOException("no leader");
+          }
+        }
+
+        @Override
+        public void configure(Partitioning table, PartitionSchema schema) {
+          calls.add("configure " + table.table() + " " + indexes(schema));
+          Runnable change = duringStep;
+          duringStep = () -> {};
+          change.run();
+        }
+      };
+
+  private static List<Long> indexes(PartitionSchema schema) {
+    return schema.globalIndexes().stream().map(GlobalIndex::id).toList();
+  }
+
+  private void failIfConfigured(long group) throws IOException {
+    if (failing && group == BAD) {
+      throw new IOException("no disk");
+    }
+  }
+
+  private TableLifecycle start() {
+    return TableLifecycle.start(
+        environment.tasks(),
+        environment.clock(),
+        catalogue,
+        new DeletedTables(items),
+        partitions,
+        (table, status, cause) -> problems.add(table + " " + status + " " + cause.getMessage()),
+        _ -> false);
+  }
+
+  @AfterEach
+  void end() {
+    environment.close();
+  }
+
+  private void await(BooleanSupplier condition) throws Exception {
+    CompletableFuture<Void> met = new CompletableFuture<>();
+    Runnable check =
+        () -> {
+          if (condition.getAsBoolean()) {
+            met.complete(null);
+          }
+        };
+    catalogue.onChange(check);
+    check.run();
+    met.get(20, TimeUnit.SECONDS);
+  }
+
+  private boolean is(String table, Table.Status status) {
+    Table found = catalogue.find(table);
+    return found != null && found.status() == status;
+  }
+
+  @Test
+  void newTableBecomesActiveAfterPartitionsAreCreated() throws Exception {
+    TableLifecycle lifecycle = start();
+    catalogue.create(Tables.rich(2, "abc", Table.Status.CREATING));
+    await(() -> is("abc", Table.Status.ACTIVE));
+    assertThat(calls).containsExactly("create 2", "create 77", "configure 2 [77]");
+    assertThat(catalogue.named("abc").derivedState().isConfigured()).isTrue();
+    assertThat(index("abc").status()).isEqualTo(TableIndex.Status.ACTIVE);
+    lifecycle.close();
+  }
+
+  @Test
+  void appliesPendingCapacity() throws Exception {
+    TableLifecycle lifecycle = start();
+    environment.wallMillis = 1_800_000_000_000L;
+    catalogue.create(Tables.rich(2, "abc", Table.Status.UPDATING));
+    await(() -> is("abc", Table.Status.ACTIVE));
+    assertThat(catalogue.named("abc").settings().pending()).isNull();
+    assertThat(catalogue.named("abc").settings().capacity().mode())
+        .isEqualTo(TableCapacity.BillingMode.PROVISIONED);
+    lifecycle.close();
+  }
+
+  @Test
+  void newIndexBackfillsAfterTableIsConfigured() throws Exception {
+    TableLifecycle lifecycle = start();
+    Table table = Tables.rich(2, "abc", Table.Status.UPDATING);
+    catalogue.create(table.withDerivedState(before -> before.plus(Tables.index(78, "second"))));
+    await(() -> is("abc", Table.Status.ACTIVE));
+    assertThat(calls).containsExactly("create 78", "configure 2 [77, 78]");
+    assertThat(catalogue.named("abc").derivedState().globalIndexes())
+        .allMatch(index -> index.status() == TableIndex.Status.CREATING && index.backfilling());
+    assertThat(index("abc").capacity().readUnits()).isEqualTo(5);
+    lifecycle.close();
+  }
+
+  @Test
+  void dropsDeletedIndexAfterTableIsConfigured() throws Exception {
+    TableLifecycle lifecycle = start();
+    Table table = Tables.rich(2, "abc", Table.Status.UPDATING);
+    catalogue.create(table.withDerivedState(before -> before.deleting("global")));
+    await(() -> is("abc", Table.Status.ACTIVE));
+    assertThat(calls).containsExactly("configure 2 []", "drop 77");
+    assertThat(catalogue.named("abc").derivedState().globalIndexes()).isEmpty();
+    lifecycle.close();
+  }
+
+  @Test
+  void sendsNewSchemaToActiveTable() throws Exception {
+    TableLifecycle lifecycle = start();
+    catalogue.create(Tables.rich(2, "abc", Table.Status.ACTIVE));
+    await(() -> catalogue.named("abc").derivedState().isConfigured());
+    assertThat(calls).containsExactly("configure 2 [77]");
+    catalogue.change("abc", table -> table.withDerivedState(before -> before.withExpiry(null)));
+    await(() -> catalogue.named("abc").derivedState().isConfigured());
+    assertThat(calls).hasSize(2);
+    lifecycle.close();
+  }
+
+  /// A change made to a table while an autoadmin step is running.
+  record Change(String name, UnaryOperator<Table> update) {
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  private static List<Change> changes() {
+    return List.of(
+        new Change("tagged", table -> table.withTags(new TreeMap<>(Map.of("team", "red")))),
+        new Change(
+            "index filled",
+            table -> table.withDerivedState(all -> all.mapIndexes(TableIndex::backfilled))),
+        new Change("expiry enabled", table -> table.withDerivedState(DerivedState::expiryEnabled)));
+  }
+
+  static Stream<Arguments> meetings() {
+    return Stream.of(Table.Status.CREATING, Table.Status.UPDATING, Table.Status.ACTIVE)
+        .flatMap(status ->
+            changes().stream()
+                .flatMap(change ->
+                    Stream.of(true, false).map(isLocal -> Arguments.of(status, change, isLocal))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("meetings")
+  void stepPreservesConcurrentChanges(Table.Status status, Change change, boolean isLocal)
+      throws Exception {
+    Catalogue changing = isLocal ? catalogue : Catalogue.open(items);
+    duringStep =
+        () -> {
+          changing.refresh();
+          changing.change("abc", change.update);
+        };
+    TableLifecycle lifecycle = start();
+    catalogue.create(Tables.rich(2, "abc", status));
+    await(() ->
+        is("abc", Table.Status.ACTIVE) && catalogue.named("abc").derivedState().isConfigured());
+    Table after = catalogue.named("abc");
+    assertThat(change.update.apply(after)).isEqualTo(after);
+    lifecycle.close();
+  }
+
+  @Test
+  void duplicateStepDoesNotCompleteNextUpdate() throws Exception {
+    Catalogue other = Catalogue.open(items);
+    TableIndex second = Tables.index(78, "second");
+    duringStep =
+        () -> {
+          other.refresh();
+          other.change("abc", table -> table.with(Table.Status.ACTIVE));
+          other.change(
+              "abc",
+              table ->
+                  table
+                      .withDerivedState(before -> before.plus(second))
+                      .with(Table.Status.UPDATING));
+        };
+    TableLifecycle lifecycle = start();
+    catalogue.create(Tables.rich(2, "abc", Table.Status.UPDATING));
+    await(() -> is("abc", Table.Status.ACTIVE));
+    assertThat(calls).containsExactly("configure 2 [77]", "create 78", "configure 2 [77, 78]");
+    lifecycle.close();
+  }
+
+  private TableIndex index(String table) {
+    return Objects.requireNonNull(catalogue.named(table).derivedState().index("global"));
+  }
+
+  @Test
+  void dropsPartitionsOfDeletedTable() throws Exception {
+    TableLifecycle lifecycle = start();
+    catalogue.create(
+        Tables.rich(2, "abc", Table.Status.DELETING)
+            .withDerivedState(derivation -> derivation.withStreams(TableStreams.NONE)));
+    await(() -> catalogue.find("abc") == null);
+    assertThat(calls).containsExactly("drop 2", "drop 77");
+    assertThat(items.all()).isEmpty();
+    lifecycle.close();
+  }
+
+  @Test
+  void partitionOfATableWithAStreamIsRetired() throws Exception {
+    TableLifecycle lifecycle = start();
+    Table table = Tables.rich(2, "abc", Table.Status.DELETING);
+    catalogue.create(table);
+    await(() -> catalogue.find("abc") == null);
+    assertThat(calls).containsExactly("retire 2", "drop 77");
+    assertThat(new DeletedTables(items).find("abc", "2026-01-01T00:00:00.000"))
+        .satisfies(kept -> assertThat(kept.identity()).isEqualTo(table.identity()));
+    lifecycle.close();
+  }
+
+  /// The disk may be full, which may be the very reason the table is being deleted.
+  @Test
+  void eventuallyDropsPartitionThatCannotBeRetired() throws Exception {
+    retireFails = true;
+    TableLifecycle lifecycle = start();
+    catalogue.create(Tables.rich(2, "abc", Table.Status.DELETING));
+    environment.awaitPause();
+    assertThat(calls).containsOnly("retire 2");
+    environment.wallMillis = 1_700_000_030_000L;
+    environment.endPauses();
+    await(() -> catalogue.find("abc") == null);
+    assertThat(calls).endsWith("retire 2", "drop 2", "drop 77");
+    assertThat(items.all()).isEmpty();
+    lifecycle.close();
+  }
+
+  @Test
+  void dropsRetiredPartitionsAfterStreamRetention() throws Exception {
+    DeletedTables deleted = new DeletedTables(items);
+    DeletedTableCleaner retired =
+        new DeletedTableCleaner(environment.tasks(), environment.clock(), deleted, partitions);
+    Table table = Tables.rich(2, "abc", Table.Status.DELETING);
+    deleted.retain(table, environment.wallMillis);
+    long deadline = environment.wallMillis + TableStreams.RETENTION.toMillis();
+    environment.wallMillis = deadline - 1;
+    retired.runOnce();
+    assertThat(calls).isEmpty();
+    environment.wallMillis = deadline + 1;
+    retired.runOnce();
+    assertThat(calls).containsExactly("drop 2");
+    assertThat(items.all()).isEmpty();
+  }
+
+  @Test
+  void partitionsOfTheNewestDeletedTablesAreKept() {
+    DeletedTables deleted = new DeletedTables(items);
+    for (int i = 0; i < DeletedTableCleaner.RETAINED_MAX + 2; i++) {
+      deleted.retain(
+          Tables.rich(1_000 - i, "abc" + i, Table.Status.DELETING), 1_800_000_000_000L + i);
+    }
+    environment.wallMillis = 1_800_000_001_000L;
+    new DeletedTableCleaner(environment.tasks(), environment.clock(), deleted, partitions)
+        .runOnce();
+    assertThat(calls).containsExactly("drop 999", "drop 1000");
+    assertThat(deleted.all()).hasSize(DeletedTableCleaner.RETAINED_MAX);
+  }
+
+  @Test
+  void finishesWorkOfPreviousRun() throws Exception {
+    catalogue.create(Tables.rich(2, "abc", Table.Status.CREATING));
+    catalogue.create(Tables.rich(3, "abd", Table.Status.DELETING));
+    catalogue.create(Tables.rich(4, "abe", Table.Status.UPDATING));
+    TableLifecycle lifecycle = start();
+    await(() ->
+        is("abc", Table.Status.ACTIVE)
+            && catalogue.find("abd") == null
+            && is("abe", Table.Status.ACTIVE));
+    lifecycle.close();
+  }
+
+  @Test
+  void failedStepIsReportedAndRetriedWithoutBlockingOthers() throws Exception {
+    failing = true;
+    TableLifecycle lifecycle = start();
+    catalogue.create(Tables.rich(2, "bad", Table.Status.CREATING));
+    environment.awaitPause();
+    assertThat(problems).isNotEmpty().allMatch("bad CREATING no disk"::equals);
+    catalogue.create(Tables.rich(3, "good", Table.Status.CREATING));
+    environment.endPauses();
+    await(() -> is("good", Table.Status.ACTIVE));
+    assertThat(is("bad", Table.Status.CREATING)).isTrue();
+    failing = false;
+    environment.endPauses();
+    await(() -> is("bad", Table.Status.ACTIVE));
+    lifecycle.close();
+  }
+}

@@ -1,0 +1,177 @@
+package dev.evenkeel.frontend.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ResourcePolicyTest {
+  private static final String ARN = "arn:aws:dynamodb:local:000000000000:table/abc";
+  private static final String NOT_FOUND =
+      "PolicyNotFoundException: Resource-based policy not found for the provided ResourceArn: ";
+  private static final String INVALID =
+      "ValidationException: One or more parameter values were invalid: ";
+  private static final String DENIES_SCANS =
+      "{'Version':'2012-10-17','Statement':[{'Effect':'Deny','Principal':'*',"
+          + "'Action':'dynamodb:Scan','Resource':'*'}]}";
+
+  private final TestTables tables = new TestTables();
+
+  @AfterEach
+  void end() {
+    tables.environment.close();
+    assertThat(tables.faults).isEmpty();
+  }
+
+  /// @param policy JSON with single quotes, or empty to omit the policy
+  private static String request(String policy, String more) {
+    String text = policy.replace("\\", "\\\\").replace("'", "\\\"");
+    return "{\"ResourceArn\":\""
+        + ARN
+        + "\""
+        + (policy.isEmpty() ? "" : ",\"Policy\":\"" + text + "\"")
+        + more
+        + "}";
+  }
+
+  private String put(String policy) {
+    return tables.call("PutResourcePolicy", request(policy, ""));
+  }
+
+  private String shown() {
+    return tables.call("GetResourcePolicy", request("", "")).replace("\\\"", "'");
+  }
+
+  private static String expecting(String revision) {
+    return ",\"ExpectedRevisionId\":\"" + revision + "\"";
+  }
+
+  @Test
+  void putsGetsAndDeletesPolicy() {
+    tables.create("abc");
+    assertThat(tables.rejection("GetResourcePolicy", request("", ""))).isEqualTo(NOT_FOUND + ARN);
+    assertThat(put(DENIES_SCANS)).isEqualTo("{\"RevisionId\":\"1700000000000\"}");
+    assertThat(shown())
+        .isEqualTo("{\"Policy\":\"" + DENIES_SCANS + "\",\"RevisionId\":\"1700000000000\"}");
+    assertThat(tables.call("DeleteResourcePolicy", request("", "")))
+        .isEqualTo("{\"RevisionId\":\"1700000000000\"}");
+    assertThat(tables.call("DeleteResourcePolicy", request("", ""))).isEqualTo("{}");
+    assertThat(tables.rejection("GetResourcePolicy", request("", ""))).isEqualTo(NOT_FOUND + ARN);
+  }
+
+  @Test
+  void revisionChangesOnlyIfPolicyChanges() {
+    tables.create("abc");
+    put(DENIES_SCANS);
+    tables.environment.wallMillis = 1_700_000_000_005L;
+    assertThat(put("  " + DENIES_SCANS.replace("'dynamodb:Scan'", "[ 'dynamodb:Scan' ]")))
+        .isEqualTo("{\"RevisionId\":\"1700000000000\"}");
+    assertThat(put(DENIES_SCANS.replace("Scan", "Query")))
+        .isEqualTo("{\"RevisionId\":\"1700000000005\"}");
+    assertThat(put(DENIES_SCANS)).isEqualTo("{\"RevisionId\":\"1700000000006\"}");
+  }
+
+  @Test
+  void checksExpectedRevision() {
+    tables.create("abc");
+    assertThat(tables.rejection("PutResourcePolicy", request(DENIES_SCANS, expecting("7"))))
+        .startsWith(
+            NOT_FOUND
+                + "Requested update for policy with revision id 7, but table abc has no associated");
+    put(DENIES_SCANS);
+    assertThat(tables.rejection("DeleteResourcePolicy", request("", expecting("7"))))
+        .startsWith(
+            NOT_FOUND
+                + "Requested update for policy with revision id 7, but the policy associated to"
+                + " target table abc");
+    assertThat(tables.call("DeleteResourcePolicy", request("", expecting("1700000000000"))))
+        .contains("1700000000000");
+  }
+
+  /// Members are reordered, single-element lists are unwrapped, and account IDs become root user
+  /// ARNs.
+  @Test
+  void normalizesPolicy() {
+    tables.create("abc");
+    put(
+        """
+        { 'Statement' : { 'Resource': ['*'], 'Action': ['dynamodb:Query', 'dynamodb:GetItem'],
+          'Condition': {'StringEquals': {'aws:PrincipalAccount': ['1']}}, 'Effect': 'allow', 'Sid': 'a',
+          'Principal': {'AWS': ['123456789012', 'arn:aws:iam::123456789012:root']} } }\
+        """
+            .replace('\n', ' '));
+    assertThat(shown())
+        .contains(
+            "{'Version':'2008-10-17','Statement':[{'Sid':'a','Effect':'Allow','Principal':{'AWS':"
+                + "'arn:aws:iam::123456789012:root'},'Action':['dynamodb:Query','dynamodb:GetItem'],"
+                + "'Resource':'*','Condition':{'StringEquals':{'aws:PrincipalAccount':'1'}}}]}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {not json                                                                     | Invalid policy document: This policy contains invalid Json
+          []                                                                            | Invalid policy document: This policy contains invalid Json
+          {'Statement':[],'Statement':[]}                                               | Invalid policy document: This policy contains invalid Json
+          {'Statement':[1]}                                                             | Invalid policy document: This policy contains invalid Json
+          null                                                                          | Invalid policy document: This text appears not to be a policy
+          {'Statement':[]}                                                              | Invalid policy document: Could not parse the policy: Statement is empty!
+          {'Statement':[{}]}                                                            | Invalid policy document: Missing required field Effect
+          {'Statement':{'Effect':'Deny','Principal':'*','Action':'a'}}                  | Invalid policy document: Missing required field Resource
+          {'Statement':{'Effect':'Deny','Principal':'*','Action':null,'Resource':'*'}}  | Invalid policy document: Missing required field Action
+          {'Statement':{'Effect':'Deny','Principal':{'AWS':[null]},'Action':'a','Resource':'*'}} | Invalid principal in policy document.
+          {'Statement':[{'Sid':'a','Effect':'Deny','Principal':'*','Action':'a','Resource':'*'},{'Sid':'a','Effect':'Deny','Principal':'*','Action':'b','Resource':'*'}]} | Invalid policy document: The Statement Ids in the policy are not unique
+          """)
+  void rejectsInvalidPolicy(String policy, String problem) {
+    tables.create("abc");
+    assertThat(tables.rejection("PutResourcePolicy", request(policy, "")))
+        .isEqualTo(INVALID + problem);
+  }
+
+  @Test
+  void rejectsPublicOrOversizedPolicy() {
+    tables.create("abc");
+    for (String everybody : new String[] {"'*'", "{'AWS':'*'}", "{'AWS':['1','*']}"}) {
+      String policy =
+          DENIES_SCANS.replace("Deny", "Allow").replace("'*','Action'", everybody + ",'Action'");
+      assertThat(tables.rejection("PutResourcePolicy", request(policy, "")))
+          .startsWith("ValidationException: Resource-based policy grants unbounded access in one");
+    }
+    String padding = " ".repeat(20_480 - DENIES_SCANS.length());
+    assertThat(put(DENIES_SCANS + padding)).contains("RevisionId");
+    assertThat(tables.rejection("PutResourcePolicy", request(DENIES_SCANS + padding + " ", "")))
+        .isEqualTo(INVALID + "Maximum policy size of 20480 bytes exceeded");
+  }
+
+  @Test
+  void createsTableWithPolicy() {
+    String create =
+        """
+        {"TableName":"abc","BillingMode":"PAY_PER_REQUEST","ResourcePolicy":"%s",
+         "AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"}],
+         "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"}]}\
+        """;
+    assertThat(tables.rejection("CreateTable", create.formatted("{}")))
+        .isEqualTo(INVALID + "Invalid policy document: Missing required field Statement");
+    assertThat(tables.catalogue.tables()).isEmpty();
+    tables.call("CreateTable", create.formatted(DENIES_SCANS.replace("'", "\\\"")));
+    assertThat(shown()).contains(DENIES_SCANS);
+  }
+
+  /// The policy would not be enforced, although the user would rely on it.
+  @Test
+  void rejectsPolicyIfAccessKeysAreInUse() {
+    tables.create("abc");
+    tables.requiresAccessKey = true;
+    assertThat(tables.rejection("PutResourcePolicy", request(DENIES_SCANS, "")))
+        .isEqualTo(
+            "ValidationException: A resource policy combined with access keys is not supported by this"
+                + " version of Evenkeel");
+    assertThat(tables.rejection("GetResourcePolicy", request("", ""))).isEqualTo(NOT_FOUND + ARN);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.evenkeel.frontend.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Tests the index overrides of a restore request.
+class RestoredIndexesTest {
+  private static final String INVALID =
+      "ValidationException: One or more parameter values were invalid: ";
+
+  @RegisterExtension private final TestDatabase db = new TestDatabase();
+
+  private String arn = "";
+
+  private static String units(int each) {
+    return ",'ProvisionedThroughput':{'ReadCapacityUnits':%d,'WriteCapacityUnits':%d}"
+        .formatted(each, each);
+  }
+
+  /// Returns a global index definition. All global indexes in this test have the same keys.
+  private static String global(String name, String more) {
+    return "{'IndexName':'%s','Projection':{'ProjectionType':'ALL'},".formatted(name)
+        + "'KeySchema':[{'AttributeName':'g','KeyType':'HASH'}]"
+        + more
+        + "}";
+  }
+
+  private static String local(String name) {
+    return "{'IndexName':'%s','Projection':{'ProjectionType':'ALL'},".formatted(name)
+        + "'KeySchema':[{'AttributeName':'h','KeyType':'HASH'},"
+        + "{'AttributeName':'g','KeyType':'RANGE'}]}";
+  }
+
+  private static String globals(String... indexes) {
+    return ",'GlobalSecondaryIndexOverride':[" + String.join(",", indexes) + "]";
+  }
+
+  private static String locals(String... indexes) {
+    return ",'LocalSecondaryIndexOverride':[" + String.join(",", indexes) + "]";
+  }
+
+  @BeforeEach
+  void backUp() {
+    db.ok(
+        "CreateTable",
+        """
+        'AttributeDefinitions':[{'AttributeName':'h','AttributeType':'S'},
+          {'AttributeName':'r','AttributeType':'S'},{'AttributeName':'g','AttributeType':'S'}],
+        'KeySchema':[{'AttributeName':'h','KeyType':'HASH'},{'AttributeName':'r','KeyType':'RANGE'}],
+        'LocalSecondaryIndexes':[%s],'GlobalSecondaryIndexes':[%s,%s]%s\
+        """
+            .formatted(
+                local("near"), global("first", units(11)), global("second", units(22)), units(5)));
+    db.awaitActive("Tab");
+    arn =
+        db.ok("CreateBackup", "'BackupName':'backup'")
+            .replaceAll(".*'BackupArn':'([^']+)'.*", "$1");
+  }
+
+  private String request(String overrides) {
+    return "{'BackupArn':'" + arn + "','TargetTableName':'Copy'" + overrides + "}";
+  }
+
+  private String restored(String overrides) {
+    db.ok("RestoreTableFromBackup", request(overrides));
+    db.awaitActive("Copy");
+    return db.ok("DescribeTable", "{'TableName':'Copy'}");
+  }
+
+  private String rejection(String overrides) {
+    return db.rejection("RestoreTableFromBackup", request(overrides));
+  }
+
+  @Test
+  void overrideSetsProvisionedThroughput() {
+    assertThat(restored(globals(global("renamed", units(33)))))
+        .contains("'IndexName':'renamed'", "'ReadCapacityUnits':33", "'IndexName':'near'")
+        .doesNotContain("'ReadCapacityUnits':11", "'ReadCapacityUnits':22");
+  }
+
+  @Test
+  void overrideSetsOnDemandMaximum() {
+    assertThat(
+            restored(
+                ",'BillingModeOverride':'PAY_PER_REQUEST'"
+                    + globals(global("first", ",'OnDemandThroughput':{'MaxReadRequestUnits':44}"))))
+        .contains("'MaxReadRequestUnits':44");
+  }
+
+  @Test
+  void inheritsThroughputFromIndexWithSameName() {
+    assertThat(restored(globals(global("second", ""))))
+        .contains("'ReadCapacityUnits':22")
+        .doesNotContain("'ReadCapacityUnits':11");
+  }
+
+  @Test
+  void throughputMustMatchBillingMode() {
+    assertThat(
+            rejection(
+                ",'BillingModeOverride':'PAY_PER_REQUEST'" + globals(global("first", units(1)))))
+        .isEqualTo(
+            INVALID
+                + "ProvisionedThroughput should not be specified for index: first when BillingMode"
+                + " is PAY_PER_REQUEST");
+  }
+
+  @Test
+  void rejectsDuplicateIndexNames() {
+    assertThat(rejection(globals(global("same", ""), global("same", ""))))
+        .isEqualTo(INVALID + "Duplicate index name: same");
+    assertThat(rejection(globals(global("near", "")))).endsWith("Duplicate index name: near");
+    assertThat(rejection(locals(local("first")))).endsWith("Duplicate index name: first");
+  }
+
+  @Test
+  void rejectsIndexesMissingFromSource() {
+    assertThat(rejection(locals(local("near"), local("again"))))
+        .startsWith(INVALID + "Index again does not match a secondary index");
+    assertThat(rejection(globals(global("first", "").replace("HASH", "RANGE"))))
+        .startsWith(INVALID + "Index first does not match a secondary index");
+  }
+}

@@ -1,0 +1,290 @@
+package dev.evenkeel.frontend.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.engine.storage.MemoryItemStore;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import dev.evenkeel.node.Database;
+import dev.evenkeel.node.TestPartitions;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.ArchiveBacklog;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.service.archive.ScratchStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/// A JUnit extension that runs an in-memory database for each test and accepts JSON requests.
+///
+/// Single quotes in requests and responses stand for double quotes. A request that does not start
+/// with a brace is treated as the members of a request on the table `Tab`.
+public final class TestDatabase implements BeforeEachCallback, AfterEachCallback {
+  private static final long MEMORY_BYTES = 256L << 20;
+  private static final int POLLS_MAX = 100_000;
+
+  /// The pause between polls, chosen so that polling outlasts the few seconds that a restore waits
+  /// for the archive.
+  static final long POLL_NANOS = 200_000;
+
+  /// Generous, so that tests do not fail on a busy machine.
+  private static final Duration INDEX_WAIT = Duration.ofSeconds(20);
+
+  private final Telemetry telemetry = new Telemetry();
+  private final String region;
+  private final UnaryOperator<Database.Options> options;
+  private @Nullable RealEnvironment environment;
+  private @Nullable Database database;
+  private ResponseBudget budget = ResponseBudget.UNBOUNDED;
+
+  public TestDatabase() {
+    this("local");
+  }
+
+  public TestDatabase(String region) {
+    this(region, TestPartitions::of);
+  }
+
+  private TestDatabase(String region, UnaryOperator<Database.Options> options) {
+    this.region = region;
+    this.options = options;
+  }
+
+  /// Returns a database whose tables have the given number of partitions.
+  public static TestDatabase withPartitions(int partitions) {
+    return new TestDatabase("local", options -> options.withPartitions(partitions));
+  }
+
+  /// Returns a database that enforces throughput limits.
+  public static TestDatabase enforcing() {
+    return new TestDatabase("local", options -> options.withCapacity(CapacityMode.ENFORCE));
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) throws Exception {
+    environment =
+        RealEnvironment.inMemory(
+            MEMORY_BYTES,
+            bug -> {
+              throw new AssertionError(bug);
+            });
+    database =
+        Database.open(
+            environment,
+            MemoryItemStore.create(),
+            options.apply(
+                new Database.Options(
+                        region,
+                        new TableOperations.Endpoint(() -> "localhost:8000", () -> false),
+                        telemetry,
+                        LogOptions.DEFAULT.inMemory(),
+                        StorageOptions.DEFAULT.withArchiveBacklog(
+                            new ArchiveBacklog(Integer.MAX_VALUE, false)),
+                        INDEX_WAIT,
+                        1,
+                        0)
+                    .withArchive(
+                        new MemoryObjectStore(),
+                        ArchiveOptions.DEFAULT.recoverableTablesOnly(),
+                        ScratchStore::inMemory)));
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) throws Exception {
+    Objects.requireNonNull(database).close();
+    Objects.requireNonNull(environment).close();
+  }
+
+  /// Sets the memory budget for subsequent responses.
+  void setBudget(ResponseBudget newBudget) {
+    budget = newBudget;
+  }
+
+  /// Sends a request and returns the response body, whether or not it succeeded.
+  String responseBody(String operation, String request) {
+    return text(call(operation, request));
+  }
+
+  /// Sends a request that must succeed and returns the response body.
+  public String ok(String operation, String request) {
+    Response response = call(operation, request);
+    if (response.status() != 200) {
+      throw new AssertionError(operation + " " + request + " met " + text(response));
+    }
+    return text(response);
+  }
+
+  /// Sends a request that must fail and returns the error's name and message.
+  public String rejection(String operation, String request) {
+    Response response = call(operation, request);
+    String body = text(response);
+    int from = body.indexOf("essage':'");
+    if (response.status() == 200) {
+      throw new AssertionError("not refused: " + body);
+    }
+    return response.error()
+        + (from < 0 ? "" : ": " + body.substring(from + "essage':'".length(), body.length() - 2));
+  }
+
+  /// Sends a request that must fail and returns the whole response body.
+  public String rejectionBody(String operation, String request) {
+    Response response = call(operation, request);
+    if (response.status() == 200) {
+      throw new AssertionError("not refused: " + text(response));
+    }
+    return text(response);
+  }
+
+  /// Creates an on-demand table and waits until it is ACTIVE.
+  ///
+  /// @param keys the key attributes, such as `h:S r:N`
+  /// @param indexes local indexes, such as `name sort:S ALL`, `name sort:N KEYS_ONLY` or `name
+  ///   sort:B INCLUDE x y`
+  public void create(String name, String keys, String... indexes) {
+    String[] key = keys.split(" ", -1);
+    Set<String> definitions = new LinkedHashSet<>();
+    for (String each : key) {
+      definitions.add(definition(each));
+    }
+    List<String> local = new ArrayList<>();
+    for (String index : indexes) {
+      String[] part = index.split(" ", 4);
+      definitions.add(definition(part[1]));
+      String others =
+          part.length > 3 ? ",'NonKeyAttributes':['" + part[3].replace(" ", "','") + "']" : "";
+      local.add(
+          "{'IndexName':'%s','KeySchema':[%s,%s],'Projection':{'ProjectionType':'%s'%s}}"
+              .formatted(
+                  part[0], element(key[0], "HASH"), element(part[1], "RANGE"), part[2], others));
+    }
+    ok(
+        "CreateTable",
+        "{'TableName':'%s','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[%s],'KeySchema':[%s]%s}"
+            .formatted(
+                name,
+                String.join(",", definitions),
+                element(key[0], "HASH") + (key.length > 1 ? "," + element(key[1], "RANGE") : ""),
+                local.isEmpty() ? "" : ",'LocalSecondaryIndexes':" + local));
+    awaitActive(name);
+  }
+
+  /// Polls until a request returns the expected response. Needed for global indexes, which lag
+  /// behind their table.
+  void awaitResponse(String operation, String request, String expected) {
+    String last = "";
+    for (int i = 0; i < POLLS_MAX; i++) {
+      last = ok(operation, request);
+      if (last.equals(expected)) {
+        return;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    throw new AssertionError(
+        operation + " " + request + " does not come to " + expected + ": " + last);
+  }
+
+  /// Polls until the DescribeTable response contains the given text.
+  public void awaitDescribed(String part) {
+    for (int i = 0; i < POLLS_MAX; i++) {
+      if (ok("DescribeTable", "").contains(part)) {
+        return;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    throw new AssertionError("not described as " + part + ": " + ok("DescribeTable", ""));
+  }
+
+  /// Makes the partitions of the first table reject writes with the given error.
+  public void overload(ApiException rejection) {
+    long first =
+        partitions().stream().mapToLong(each -> each.partition().table()).min().orElseThrow();
+    partitions().stream()
+        .filter(each -> each.partition().table() == first)
+        .forEach(each -> each.setOverloadError(rejection));
+  }
+
+  /// Returns the value of a throttling metric, given its CloudWatch name.
+  public long throttles(String metric) {
+    return telemetry
+        .scrape()
+        .lines()
+        .filter(line -> line.contains("metric=\"" + metric + "\""))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
+  }
+
+  /// Returns the replicas of all tables and global indexes.
+  List<StorageReplica> partitions() {
+    return Objects.requireNonNull(database).storage().replicas().stream()
+        .filter(each -> !ReservedGroups.has(each.group()))
+        .toList();
+  }
+
+  void awaitActive(String name) {
+    for (int i = 0; i < POLLS_MAX; i++) {
+      String described = ok("DescribeTable", "{'TableName':'" + name + "'}");
+      if (described.contains("'TableStatus':'ACTIVE'")) {
+        return;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    throw new AssertionError(name + " does not become ACTIVE");
+  }
+
+  private Response call(String operation, String request) {
+    String body =
+        request.startsWith("{")
+            ? request
+            : "{'TableName':'Tab'" + (request.isEmpty() ? "" : ",") + request + "}";
+    return send(operation, body.replace('\'', '"').getBytes(UTF_8));
+  }
+
+  /// Sends a raw request body and returns the response.
+  Response send(String operation, byte[] body) {
+    CompletableFuture<Response> reply = new CompletableFuture<>();
+    Objects.requireNonNull(database)
+        .dispatcher()
+        .dispatch(operation, body, new TestCaller(reply, budget));
+    return reply.orTimeout(30, TimeUnit.SECONDS).join();
+  }
+
+  private record TestCaller(CompletableFuture<Response> reply, ResponseBudget budget)
+      implements Caller {
+    @Override
+    public void accept(Response response) {
+      reply.complete(response);
+    }
+  }
+
+  private static String text(Response response) {
+    return new String(response.body(), 0, response.length(), UTF_8).replace('"', '\'');
+  }
+
+  private static String definition(String attribute) {
+    return "{'AttributeName':'%s','AttributeType':'%s'}"
+        .formatted((Object[]) attribute.split(":", -1));
+  }
+
+  private static String element(String attribute, String type) {
+    return "{'AttributeName':'%s','KeyType':'%s'}".formatted(attribute.split(":", -1)[0], type);
+  }
+}

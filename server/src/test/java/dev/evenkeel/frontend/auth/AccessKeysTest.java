@@ -1,0 +1,213 @@
+package dev.evenkeel.frontend.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AccessKeysTest {
+  private static final String SECRET = "0123456789abcdef";
+  private static final Clock CLOCK =
+      new Clock() {
+        @Override
+        public long monotonicNanos() {
+          return 0;
+        }
+
+        @Override
+        public long wallMicros() {
+          return 1_764_000_000_500_000L;
+        }
+      };
+
+  @TempDir private Path data;
+  private Path directory;
+
+  @BeforeEach
+  void setUp() {
+    directory = data.resolve("keys");
+  }
+
+  @Test
+  void missingDirectoryHasNoKeysAndIsNotCreated() throws IOException {
+    AccessKeys keys = AccessKeys.open(directory, CLOCK);
+    assertThat(keys.isEmpty()).isTrue();
+    assertThat(keys.list()).isEmpty();
+    assertThat(keys.remove("AKIANONE")).isFalse();
+    assertThat(directory.resolve("access-keys.json")).doesNotExist();
+  }
+
+  @Test
+  void restoresLatestArchivedKeysOnlyWithTheirMasterKey() throws IOException {
+    MemoryObjectStore archive = new MemoryObjectStore();
+    AccessKeys lost = AccessKeys.open(directory, CLOCK);
+    ArchivedKeys archived = new ArchivedKeys(lost, archive);
+    AccessKey kept = lost.add("builder", SECRET);
+    AccessKey revoked = lost.add();
+    archived.save();
+    lost.remove(revoked.id());
+    archived.save();
+    Path copy =
+        Files.writeString(
+            data.resolve("copy"),
+            Files.readString(directory.resolve("master.key")) + "\r\n",
+            StandardCharsets.UTF_16);
+    AccessKeys found = AccessKeys.open(data.resolve("new"), CLOCK);
+    ArchivedKeys restoring = new ArchivedKeys(found, archive);
+
+    restoring.restore(copy);
+
+    assertThat(found.list()).containsExactly(kept);
+    assertThatThrownBy(() -> restoring.restore(data.resolve("new/master.key")))
+        .hasMessageContaining("no access keys encrypted with");
+    String name = archive.list("keys/", "").getFirst();
+    byte[] object = Objects.requireNonNull(archive.get(name));
+    assertThat(new String(object, StandardCharsets.ISO_8859_1)).doesNotContain(SECRET, "builder");
+    for (int length = 0; length < object.length; length++) {
+      archive.put(name, Arrays.copyOf(object, length));
+      assertThatThrownBy(() -> restoring.restore(copy))
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining(name);
+    }
+  }
+
+  @Test
+  void aNewNodeWithTheSameMasterKeyErasesNoArchivedKeys() throws IOException {
+    MemoryObjectStore archive = new MemoryObjectStore();
+    AccessKeys lost = AccessKeys.open(directory, CLOCK);
+    AccessKey old = lost.add();
+    new ArchivedKeys(lost, archive).save();
+    Files.delete(directory.resolve("access-keys.json"));
+    AccessKeys found = AccessKeys.open(directory, CLOCK);
+    AccessKey added = found.add();
+    ArchivedKeys archived = new ArchivedKeys(found, archive);
+
+    archived.save();
+    archived.restore(directory.resolve("master.key"));
+
+    assertThat(found.list()).containsExactlyInAnyOrder(old, added);
+  }
+
+  @Test
+  void generatedKeyLooksLikeAws() throws IOException {
+    AccessKey key = AccessKeys.open(directory, CLOCK).add();
+    assertThat(key.id()).matches("AKIA[A-Z2-7]{16}");
+    assertThat(key.secret()).matches("[A-Za-z0-9+/]{40}");
+    assertThat(key.created()).isEqualTo(Instant.ofEpochSecond(1_764_000_000));
+    assertThat(key.toString()).doesNotContain(key.secret());
+  }
+
+  @Test
+  void keysSurviveReopenInTheOrderAdded() throws IOException {
+    AccessKeys keys = AccessKeys.open(directory, CLOCK);
+    AccessKey first = keys.add("ZZZZ", SECRET);
+    AccessKey second = keys.add("AAAA", SECRET);
+    AccessKeys reopened = AccessKeys.open(directory, CLOCK);
+    assertThat(reopened.list()).containsExactly(first, second);
+    assertThat(reopened.find("AAAA")).isEqualTo(second);
+    assertThat(reopened.remove("ZZZZ")).isTrue();
+    assertThat(AccessKeys.open(directory, CLOCK).list()).containsExactly(second);
+  }
+
+  @Test
+  void keysAddedByRootBelongToDataDirectoryOwner() throws IOException {
+    UserPrincipal nobody;
+    try {
+      nobody = data.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
+      Files.setOwner(data, nobody);
+    } catch (FileSystemException | UserPrincipalNotFoundException e) {
+      assumeTrue(false, "only root may do this, on a system with a user nobody: " + e.getMessage());
+      return;
+    }
+    AccessKeys.open(directory, CLOCK).add();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.toList()) {
+        assertThat(Files.getOwner(file)).as(file.toString()).isEqualTo(nobody);
+      }
+    }
+  }
+
+  @Test
+  void runningServerSeesWhatAnotherProcessChanged() throws IOException {
+    AccessKeys running = AccessKeys.open(directory, CLOCK);
+    AccessKeys commandLine = AccessKeys.open(directory, CLOCK);
+    commandLine.add("AAAA", SECRET);
+    assertThat(running.find("AAAA")).isNull();
+    assertThat(running.refresh()).isTrue();
+    assertThat(running.find("AAAA")).isNotNull();
+    assertThat(running.refresh()).isFalse();
+    commandLine.remove("AAAA");
+    assertThat(running.refresh()).isTrue();
+    assertThat(running.isEmpty()).isTrue();
+  }
+
+  @Test
+  void secretsAreNotReadableInTheFileAndFilesArePrivate() throws IOException {
+    AccessKeys.open(directory, CLOCK).add("AAAA", SECRET);
+    assertThat(Files.readString(directory.resolve("access-keys.json")))
+        .contains("AAAA")
+        .doesNotContain(SECRET);
+    for (String file : new String[] {"access-keys.json", "master.key"}) {
+      assertThat(
+              PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(file))))
+          .isEqualTo("rw-------");
+    }
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)))
+        .isEqualTo("rwx------");
+  }
+
+  @Test
+  void secretCannotBeDecryptedUnderAnotherId() throws IOException {
+    AccessKeys.open(directory, CLOCK).add("AAAA", SECRET);
+    Path file = directory.resolve("access-keys.json");
+    Files.writeString(file, Files.readString(file).replace("AAAA", "BBBB"));
+    assertThatThrownBy(() -> AccessKeys.open(directory, CLOCK))
+        .isInstanceOf(IOException.class)
+        .hasMessage(
+            file + " cannot be used: cannot decrypt the secret of BBBB with the master key");
+  }
+
+  @Test
+  void reportsCorruptFilesAndKeepsLoadedKeys() throws IOException {
+    AccessKeys running = AccessKeys.open(directory, CLOCK);
+    running.add("AAAA", SECRET);
+    Path file = directory.resolve("access-keys.json");
+    Files.writeString(file, "{\"version\":1,\"keys\":[{\"id\"");
+    assertThatThrownBy(running::refresh).hasMessageContaining(file + " cannot be used");
+    assertThat(running.find("AAAA")).isNotNull();
+    Files.writeString(file, "{\"version\":2,\"keys\":[]}");
+    assertThatThrownBy(running::refresh).hasMessageContaining("format version 2");
+    Files.delete(directory.resolve("master.key"));
+    assertThatThrownBy(() -> AccessKeys.open(directory, CLOCK)).hasMessageContaining("is missing");
+  }
+
+  @Test
+  void rejectsInvalidIdsSecretsAndDuplicates() throws IOException {
+    AccessKeys keys = AccessKeys.open(directory, CLOCK);
+    keys.add("AAAA", SECRET);
+    assertThatThrownBy(() -> keys.add("AAAA", SECRET))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessage("access key AAAA already exists");
+    assertThatThrownBy(() -> keys.add("a/b/c", SECRET))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> keys.add("BBBB", "")).isInstanceOf(IllegalArgumentException.class);
+    assertThat(keys.list()).hasSize(1);
+  }
+}

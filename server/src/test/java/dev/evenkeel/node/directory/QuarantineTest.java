@@ -1,0 +1,124 @@
+package dev.evenkeel.node.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class QuarantineTest {
+  @TempDir private Path home;
+  private final IOException damage = new IOException("log/7 at offset 9 is rotten");
+
+  @BeforeEach
+  void fill() throws IOException {
+    fill("first");
+  }
+
+  private void fill(String content) throws IOException {
+    for (String name : List.of("log", "store")) {
+      Files.createDirectories(home.resolve(name));
+      Files.writeString(home.resolve(name).resolve("file"), content);
+    }
+    Files.writeString(home.resolve("node"), content);
+    Files.writeString(home.resolve("lock"), "not the node's");
+  }
+
+  private Quarantine quarantine() {
+    return quarantine(3);
+  }
+
+  private Quarantine quarantine(int nodes) {
+    return new Quarantine(home, nodes, _ -> {});
+  }
+
+  private void assertQuarantined(String name, String content) {
+    Path aside = home.resolve(name);
+    assertThat(aside.resolve("log").resolve("file")).hasContent(content);
+    assertThat(aside.resolve("store").resolve("file")).hasContent(content);
+    assertThat(aside.resolve("node")).hasContent(content);
+    assertThat(home.resolve("log")).doesNotExist();
+    assertThat(home.resolve("store")).doesNotExist();
+    assertThat(home.resolve("node")).doesNotExist();
+    assertThat(home.resolve("damaged")).doesNotExist();
+    assertThat(home.resolve("lock")).exists();
+  }
+
+  @Test
+  void leavesHealthyDirectoryInPlace() throws IOException {
+    quarantine().quarantineIfMarked();
+    assertThat(home.resolve("node")).hasContent("first");
+    assertThat(quarantine().isMarked()).isFalse();
+  }
+
+  @Test
+  void quarantinesDamagedDataOnNextStart() throws IOException {
+    assertThat(quarantine().markDamaged(damage))
+        .hasMessageContaining("log/7 at offset 9")
+        .hasMessageContaining("on the next start")
+        .hasMessageContaining("damaged-1");
+    assertThat(home.resolve("node")).as("as yet").hasContent("first");
+    assertThat(quarantine().isMarked()).isTrue();
+    quarantine().quarantineIfMarked();
+    assertQuarantined("damaged-1", "first");
+  }
+
+  @Test
+  void keepsFirstReason() throws IOException {
+    quarantine().markDamaged(damage);
+    quarantine().markDamaged(new IOException("something later"));
+    assertThat(home.resolve("damaged")).content().contains("log/7");
+  }
+
+  @Test
+  void secondQuarantineUsesNewDirectory() throws IOException {
+    quarantine().markDamaged(damage);
+    quarantine().quarantineIfMarked();
+    fill("second");
+    quarantine().markDamaged(damage);
+    quarantine().quarantineIfMarked();
+    assertQuarantined("damaged-2", "second");
+    assertThat(home.resolve("damaged-1").resolve("node")).hasContent("first");
+  }
+
+  /// An interrupted quarantine leaves the identity file in place, and the next attempt moves the
+  /// rest.
+  @Test
+  void resumesInterruptedQuarantine() throws IOException {
+    quarantine().markDamaged(damage);
+    Path aside = Files.createDirectory(home.resolve("damaged-1"));
+    Files.move(home.resolve("log"), aside.resolve("log"));
+    assertThat(home.resolve("node")).exists();
+    quarantine().quarantineIfMarked();
+    assertQuarantined("damaged-1", "first");
+  }
+
+  @Test
+  void leftoverMarkerIsJustRemoved() throws IOException {
+    quarantine().markDamaged(damage);
+    quarantine().quarantineIfMarked();
+    Files.writeString(home.resolve("damaged"), "still there");
+    quarantine().quarantineIfMarked();
+    assertQuarantined("damaged-1", "first");
+    assertThat(home.resolve("damaged-2")).doesNotExist();
+  }
+
+  @Test
+  void stopsEvenIfMarkerCannotBeWritten() throws IOException {
+    Files.createDirectory(home.resolve("damaged.new"));
+    List<String> reasons = new ArrayList<>();
+    new Quarantine(home, 3, reasons::add).stop(damage);
+    assertThat(reasons).singleElement().asString().contains("log/7", "marker could not be written");
+  }
+
+  @Test
+  void doesNotQuarantineWithoutPeers() throws IOException {
+    assertThat(quarantine(1).markDamaged(damage)).isSameAs(damage);
+    assertThat(quarantine(1).isMarked()).isFalse();
+  }
+}

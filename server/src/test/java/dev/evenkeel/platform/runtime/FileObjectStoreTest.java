@@ -1,0 +1,50 @@
+package dev.evenkeel.platform.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.evenkeel.platform.environment.ObjectStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests the file-based object store.
+class FileObjectStoreTest extends ObjectStoreContract {
+  @TempDir private Path directory;
+
+  @Override
+  ObjectStore create() {
+    return new FileObjectStore(directory.resolve("archive"), 0);
+  }
+
+  @Test
+  void ignoresPartialFiles() throws IOException {
+    ObjectStore objects = create();
+    objects.put("log/1", new byte[] {1});
+    Files.write(directory.resolve("archive/log/2-0.part"), new byte[] {1});
+    assertThat(objects.list("log/", "")).isEqualTo(List.of("log/1"));
+  }
+
+  @Test
+  void enforcesItsSizeLimit() throws IOException {
+    Files.createDirectories(directory.resolve("archive"));
+    Files.write(directory.resolve("archive/other"), new byte[3 << 20]);
+    ObjectStore objects = new FileObjectStore(directory.resolve("archive"), 5 << 20);
+    objects.put("log/1", new byte[1 << 20]);
+    assertThatThrownBy(() -> objects.put("log/2", new byte[2 << 20]))
+        .hasMessage("the directory is full: its limit is 5 MB (--archive-max)");
+    objects.put("log/3", new byte[1 << 20]);
+    assertThat(objects.list("log/", "")).containsExactly("log/1", "log/3");
+  }
+
+  @Test
+  void rejectsNamesOutsideTheDirectory() {
+    ObjectStore objects = create();
+    assertThatThrownBy(() -> objects.put("../out", new byte[0]))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> objects.deleteAll("/")).isInstanceOf(IllegalArgumentException.class);
+  }
+}

@@ -1,0 +1,163 @@
+package dev.evenkeel.replication.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.cluster.message.Page;
+import dev.evenkeel.cluster.message.PageRead;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.expression.Condition;
+import dev.evenkeel.data.expression.Function;
+import dev.evenkeel.data.expression.Operand;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.KeySchema.KeyAttribute;
+import dev.evenkeel.engine.storage.Batch;
+import dev.evenkeel.engine.storage.DiskStores;
+import dev.evenkeel.engine.storage.ItemStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PageReaderTest {
+  private static final long TABLE = 7;
+  private static final int ALL = Integer.MAX_VALUE;
+  private static final AttributeValue.S PARTITION = new AttributeValue.S("p");
+
+  @TempDir Path parent;
+
+  @Test
+  void memoryReadMatchesBlockingRead() throws IOException {
+    try (ItemStore store = open()) {
+      put(store, 20, 100);
+      for (boolean descending : new boolean[] {false, true}) {
+        for (int itemsMax : new int[] {1, 19, 20, 21}) {
+          PageRead read = read(descending, itemsMax, 1 << 20, null);
+          Page page = PageReader.read(store, read, () -> false);
+          assertThat(page.items()).hasSize(Math.min(itemsMax, 20));
+          assertThat(PageReader.readMemory(store, read)).isEqualTo(page);
+        }
+        PageRead short1 = read(descending, ALL, 250, null);
+        assertThat(PageReader.readMemory(store, short1))
+            .isEqualTo(PageReader.read(store, short1, () -> false));
+      }
+    }
+  }
+
+  @Test
+  void memoryReadFailsUntilThePageIsCached() throws IOException {
+    try (ItemStore store = open()) {
+      put(store, 20, 100);
+      store.flush();
+    }
+    try (ItemStore store = open()) {
+      PageRead read = read(false, ALL, 1 << 20, null);
+      assertThat(PageReader.readMemory(store, read)).isNull();
+      Page page = PageReader.read(store, read, () -> false);
+      assertThat(PageReader.readMemory(store, read)).isEqualTo(page);
+    }
+  }
+
+  @Test
+  void largePageIsNotReadFromMemory() throws IOException {
+    try (ItemStore store = open()) {
+      put(store, 257, 10);
+      assertThat(PageReader.readMemory(store, read(false, ALL, 1 << 20, null))).isNull();
+      assertThat(PageReader.readMemory(store, read(false, 256, 1 << 20, null))).isNotNull();
+      put(store, 20, 10_000);
+      assertThat(PageReader.readMemory(store, read(false, 8, 1 << 20, null))).isNull();
+      assertThat(PageReader.readMemory(store, read(false, 7, 1 << 20, null))).isNotNull();
+    }
+  }
+
+  @Test
+  void pageWithExpensiveFilterIsNotReadFromMemory() throws IOException {
+    try (ItemStore store = open()) {
+      put(store, 3, 10_000);
+      Condition once = contains("x");
+      PageRead read = read(false, ALL, 1 << 20, null);
+      assertThat(PageReader.readMemory(store, filtered(read, once))).isNotNull();
+      Condition often = new Condition.Or(Collections.nCopies(100, once));
+      assertThat(PageReader.readMemory(store, filtered(read, often))).isNull();
+    }
+  }
+
+  @Test
+  void abandonedPageEndsEarlyButIsValid() throws IOException {
+    try (ItemStore store = open()) {
+      put(store, 20, 100);
+      PageRead read = read(false, ALL, 1 << 20, null);
+      AtomicInteger checks = new AtomicInteger();
+      Page page = PageReader.read(store, read, () -> checks.incrementAndGet() == 7);
+      assertThat(page)
+          .isEqualTo(PageReader.read(store, read(false, 7, 1 << 20, null), () -> false));
+      assertThat(page.last()).isEqualTo(page.items().get(6));
+    }
+  }
+
+  private static Condition contains(String part) {
+    Operand literal = new Operand.Literal(new AttributeValue.S(part));
+    return new Condition.Predicate(
+        new Operand.Call(
+            Function.CONTAINS, List.of(dev.evenkeel.data.expression.Path.of("x"), literal)));
+  }
+
+  private static PageRead filtered(PageRead read, Condition filter) {
+    return new PageRead(
+        read.range(), read.descending(), read.itemsMax(), read.bytesMax(), filter, read.fetch());
+  }
+
+  @Test
+  void fetchesItemsOfIndexEntriesFromMemory() throws IOException {
+    KeySchema keys =
+        new KeySchema(
+            new KeyAttribute("pk", AttributeValue.Type.S),
+            new KeyAttribute("sk", AttributeValue.Type.N));
+    PageRead.Fetch fetch = new PageRead.Fetch(TABLE + 1, keys);
+    try (ItemStore store = open()) {
+      put(store, 5, 100);
+      try (Batch batch = store.batch()) {
+        BinaryItem item = BinaryItem.of(Map.of("whole", PARTITION));
+        batch.put(StoredKeys.item(TABLE + 1, PARTITION, AttributeValue.N.of(2)), item.bytes());
+        store.write(batch);
+      }
+      PageRead read = read(false, ALL, 1 << 20, fetch);
+      Page page = Objects.requireNonNull(PageReader.readMemory(store, read));
+      assertThat(page).isEqualTo(PageReader.read(store, read, () -> false));
+      assertThat(page.items().get(2).has("whole")).isTrue();
+      assertThat(page.fetchedBytes()).isEqualTo(4096);
+    }
+  }
+
+  private ItemStore open() throws IOException {
+    return DiskStores.open(parent.resolve("store"));
+  }
+
+  private static void put(ItemStore store, int items, int bytes) throws IOException {
+    try (Batch batch = store.batch()) {
+      for (int i = 0; i < items; i++) {
+        AttributeValue sort = AttributeValue.N.of(i);
+        BinaryItem item =
+            BinaryItem.of(
+                Map.of("pk", PARTITION, "sk", sort, "x", new AttributeValue.S("x".repeat(bytes))));
+        batch.put(StoredKeys.item(TABLE, PARTITION, sort), item.bytes());
+      }
+      store.write(batch);
+    }
+  }
+
+  private static PageRead read(
+      boolean descending, int itemsMax, long bytesMax, PageRead.@Nullable Fetch fetch) {
+    byte[] from = StoredKeys.item(TABLE, PARTITION, AttributeValue.N.of(0));
+    byte[] to = StoredKeys.item(TABLE, PARTITION, AttributeValue.N.of(1_000));
+    return new PageRead(
+        new StoredKeys.Range(from, to), descending, itemsMax, bytesMax, null, fetch);
+  }
+}

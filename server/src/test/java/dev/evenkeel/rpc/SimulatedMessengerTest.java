@@ -1,9 +1,0 @@
-package dev.evenkeel.rpc;
-
-/// Runs the messenger contract over the simulated network.
-class SimulatedMessengerTest extends MessengerContract {
-  @Override
-  MessengerWorld open() {
-    return new SimulatedWorld(1);
-  }
-}

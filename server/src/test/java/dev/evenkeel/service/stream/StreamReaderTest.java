@@ -1,0 +1,261 @@
+package dev.evenkeel.service.stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.DeletedTables;
+import dev.evenkeel.cluster.message.ChangePosition;
+import dev.evenkeel.cluster.message.ChangeRecord;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.cluster.router.InMemorySystemTable;
+import dev.evenkeel.cluster.router.OnlyReplica;
+import dev.evenkeel.cluster.router.ReplicaLocator;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.cluster.router.Tables;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.replication.replica.OnePartition;
+import dev.evenkeel.replication.storagenode.StreamRetention;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Tests the time-dependent behavior of streams: iterator expiry and record retention.
+final class StreamReaderTest {
+  private static final long GROUP = OnePartition.TABLE.id();
+
+  /// A partition schema with the table's stream enabled.
+  private static final PartitionSchema WITH_STREAM =
+      new PartitionSchema(
+          1,
+          List.of(),
+          Tables.rich(GROUP, "tab", Table.Status.ACTIVE).derivedState().streams().current(),
+          null);
+
+  private final OnePartition partition;
+  private final StreamReader reader;
+  private final StreamRetention retention;
+  private final TableStream stream;
+
+  /// How far the reader's clock is ahead of the partition's.
+  private Duration clockOffset = Duration.ZERO;
+
+  private final Clock clock =
+      new Clock() {
+        @Override
+        public long monotonicNanos() {
+          return partition().environment().clock().monotonicNanos();
+        }
+
+        @Override
+        public long wallMicros() {
+          return partition().environment().clock().wallMicros() + clockOffset.toNanos() / 1_000;
+        }
+      };
+
+  /// Routes all requests to the single local replica.
+  private final ReplicaLocator replicas = new OnlyReplica(() -> partition().replica());
+
+  StreamReaderTest() throws IOException {
+    partition = new OnePartition();
+    InMemorySystemTable items = new InMemorySystemTable();
+    Catalogue catalogue = Catalogue.open(items);
+    Table table = Tables.rich(GROUP, "tab", Table.Status.ACTIVE);
+    catalogue.create(table);
+    reader =
+        new StreamReader(
+            catalogue,
+            new DeletedTables(items),
+            new RequestRouter(partition.environment(), replicas),
+            clock);
+    retention = new StreamRetention(clock, TableStreams.RETENTION);
+    stream = reader.streams("tab", null).getFirst();
+  }
+
+  private OnePartition partition() {
+    return partition;
+  }
+
+  @BeforeEach
+  void write() {
+    partition.change(new Request.Configure(GROUP, WITH_STREAM));
+    for (String key : List.of("a", "b", "c")) {
+      partition.put(key, "1");
+    }
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    partition.close();
+  }
+
+  private String iterator(StreamReader.Start start, @Nullable String number) {
+    return reader.iterator(stream, stream.shardId(GROUP), start, number).encode();
+  }
+
+  private List<ChangeRecord> all() {
+    return reader
+        .records(iterator(StreamReader.Start.TRIM_HORIZON, null), 1_000, StreamReader.BYTES_MAX)
+        .records();
+  }
+
+  private void trim(ChangePosition upTo) {
+    assertThat(partition.change(new Request.TrimChanges(GROUP, upTo, 1)))
+        .isInstanceOf(WriteOutcome.Applied.class);
+  }
+
+  private static void assertRejected(ApiException.Kind kind, ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(
+            ApiException.class, error -> assertThat(error.kind()).isEqualTo(kind));
+  }
+
+  @Test
+  void iteratorExpiresAfterFifteenMinutes() {
+    String iterator = iterator(StreamReader.Start.TRIM_HORIZON, null);
+    clockOffset = Duration.ofMinutes(14);
+    assertThat(reader.records(iterator, 10, StreamReader.BYTES_MAX).records()).hasSize(3);
+    clockOffset = Duration.ofMinutes(16);
+    assertRejected(
+        ApiException.Kind.EXPIRED_ITERATOR,
+        () -> reader.records(iterator, 10, StreamReader.BYTES_MAX));
+  }
+
+  @Test
+  void rejectsReadOfTrimmedRecords() {
+    List<ChangeRecord> records = all();
+    String early = iterator(StreamReader.Start.TRIM_HORIZON, null);
+    String first = SequenceNumber.of(records.get(0).position());
+    String second = SequenceNumber.of(records.get(1).position());
+    trim(records.get(1).position());
+
+    assertRejected(
+        ApiException.Kind.TRIMMED_DATA_ACCESS,
+        () -> reader.records(early, 10, StreamReader.BYTES_MAX));
+    assertRejected(
+        ApiException.Kind.TRIMMED_DATA_ACCESS,
+        () -> iterator(StreamReader.Start.AFTER_SEQUENCE_NUMBER, first));
+    assertRejected(
+        ApiException.Kind.TRIMMED_DATA_ACCESS,
+        () -> iterator(StreamReader.Start.AT_SEQUENCE_NUMBER, second));
+    String after = iterator(StreamReader.Start.AFTER_SEQUENCE_NUMBER, second);
+    assertThat(reader.records(after, 10, StreamReader.BYTES_MAX).records())
+        .isEqualTo(records.subList(2, 3));
+    assertThat(all()).isEqualTo(records.subList(2, 3));
+    assertThat(reader.shards(stream, null, null, 9).getFirst().first()).isGreaterThan(second);
+    String oldest = reader.shards(stream, null, null, 9).getFirst().first();
+    String at = iterator(StreamReader.Start.AT_SEQUENCE_NUMBER, oldest);
+    assertThat(reader.records(at, 10, StreamReader.BYTES_MAX).records())
+        .isEqualTo(records.subList(2, 3));
+  }
+
+  @Test
+  void recordsAreKeptForADay() {
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
+        .isEqualTo(ChangePosition.START);
+    clockOffset = TableStreams.RETENTION.minusMinutes(1);
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
+        .isEqualTo(ChangePosition.START);
+    ChangePosition last = all().getLast().position();
+    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(last);
+  }
+
+  /// Sets the wall-clock time reported by two other nodes.
+  private void setPeerClocks(long wallMicros) {
+    partition.receiveClock(2, wallMicros);
+    partition.receiveClock(3, wallMicros);
+  }
+
+  @Test
+  void doesNotTrimWhileClockIsAheadOfPeers() {
+    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    long wall = partition.environment().clock().wallMicros();
+    setPeerClocks(wall);
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
+        .isEqualTo(all().getLast().position());
+    setPeerClocks(wall - Duration.ofDays(1).toNanos() / 1_000);
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM)).isNull();
+    partition.change(new Request.Configure(GROUP, new PartitionSchema(2, List.of(), null, null)));
+    assertThat(retention.consumedUpTo(partition.replica(), partition.replica().schema())).isNull();
+    assertThat(retention.isDoneWith(partition.replica())).isFalse();
+  }
+
+  @Test
+  void retentionScanResumesWhereItStopped() {
+    StreamRetention bounded = new StreamRetention(clock, TableStreams.RETENTION, 2);
+    partition.put("d", "1");
+    List<ChangePosition> positions = all().stream().map(ChangeRecord::position).toList();
+    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(1));
+    assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(3));
+    assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(3));
+    trim(positions.get(2));
+    assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(3));
+    clockOffset = clockOffset.plusMinutes(1);
+    partition.put("e", "1");
+    assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM))
+        .isEqualTo(all().getLast().position())
+        .isGreaterThan(positions.get(3));
+  }
+
+  @Test
+  void clockSetBackRetainsRecords() {
+    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
+        .isEqualTo(all().getLast().position());
+    clockOffset = Duration.ZERO;
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
+        .isEqualTo(ChangePosition.START);
+    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
+        .isEqualTo(all().getLast().position());
+  }
+
+  @Test
+  void recordsOfAStreamThatEndedAreKeptForADayToo() {
+    PartitionSchema off = new PartitionSchema(2, List.of(), null, null);
+    partition.change(new Request.Configure(GROUP, off));
+    assertThat(retention.consumedUpTo(partition.replica(), off)).isEqualTo(ChangePosition.START);
+    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    assertThat(retention.consumedUpTo(partition.replica(), off)).isEqualTo(ChangePosition.END);
+  }
+
+  @Test
+  void shardIdContainsCreationTime() {
+    long created = TableStreams.createdMillis(stream.settings().label());
+    assertThat(stream.shardId(GROUP)).matches("shardId-[0-9]{20}-[0-9a-f]{8}");
+    assertThat(Long.parseLong(stream.shardId(GROUP), 8, 28, 10)).isEqualTo(created);
+    Table other = Tables.rich(GROUP + 1, "other", Table.Status.ACTIVE);
+    assertThat(new TableStream(other, stream.settings()).shardId(0))
+        .isNotEqualTo(stream.shardId(GROUP));
+  }
+
+  @Test
+  void sequenceNumbersSortLikePositions() {
+    List<ChangePosition> positions =
+        List.of(
+            ChangePosition.START,
+            new ChangePosition(0, 9),
+            new ChangePosition(1, 0),
+            new ChangePosition(9, Integer.MAX_VALUE),
+            new ChangePosition(10, 0),
+            ChangePosition.END);
+    List<String> numbers = positions.stream().map(SequenceNumber::of).toList();
+    assertThat(numbers).isSorted().doesNotHaveDuplicates();
+    assertThat(numbers.stream().map(SequenceNumber::parse).toList()).isEqualTo(positions);
+    for (String wrong : List.of("", "1".repeat(29), "2" + "0".repeat(29), "1" + "9".repeat(29))) {
+      assertThat(SequenceNumber.parse(wrong)).as(wrong).isNull();
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package dev.evenkeel.service.transaction;
+
+import dev.evenkeel.platform.environment.Clock;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/// A clock that tests advance manually.
+final class SteppedClock implements Clock {
+  private long nanos = 7_000_000_000L;
+  private long wallMicros = 1_700_000_000_000_000L;
+
+  void advance(Duration time) {
+    nanos += time.toNanos();
+    jump(time);
+  }
+
+  /// Moves only the wall clock.
+  void jump(Duration by) {
+    wallMicros += TimeUnit.NANOSECONDS.toMicros(by.toNanos());
+  }
+
+  @Override
+  public long monotonicNanos() {
+    return nanos;
+  }
+
+  @Override
+  public long wallMicros() {
+    return wallMicros;
+  }
+}

@@ -1,0 +1,67 @@
+package dev.evenkeel.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The outcome of a request, as the client sees it.
+///
+/// @param error the error name, or empty on success or if there was no response
+/// @param body the JSON response body
+public record ClientResponse(Kind kind, String error, String body) {
+  static final ClientResponse NEVER_SENT = new ClientResponse(Kind.NEVER_SENT, "", "");
+  static final ClientResponse LOST = new ClientResponse(Kind.LOST, "", "");
+
+  /// The kind of outcome.
+  public enum Kind {
+    OK,
+    ERROR,
+    /// The node was not accepting requests.
+    NEVER_SENT,
+    /// The node crashed while handling the request.
+    LOST
+  }
+
+  public boolean isOk() {
+    return kind == Kind.OK;
+  }
+
+  public boolean isConditionFailed() {
+    return error.equals("ConditionalCheckFailedException");
+  }
+
+  /// Whether the outcome is unknown: a write may have been applied, or may still appear after a
+  /// restart.
+  public boolean isUnknown() {
+    return kind == Kind.LOST || error.equals("InternalServerError");
+  }
+
+  /// Returns the value of the first string attribute with this name, or null if there is none.
+  public @Nullable String string(String attribute) {
+    List<String> values = strings(attribute);
+    return values.isEmpty() ? null : values.getFirst();
+  }
+
+  /// Returns the values of all string attributes with this name, in order.
+  public List<String> strings(String attribute) {
+    return all(attribute, "S");
+  }
+
+  /// Returns the value of the first number attribute with this name, or null if there is none.
+  public @Nullable String number(String attribute) {
+    List<String> values = all(attribute, "N");
+    return values.isEmpty() ? null : values.getFirst();
+  }
+
+  private List<String> all(String attribute, String type) {
+    Matcher matcher =
+        Pattern.compile("\"" + attribute + "\":\\{\"" + type + "\":\"([^\"]*)\"\\}").matcher(body);
+    List<String> values = new ArrayList<>();
+    while (matcher.find()) {
+      values.add(matcher.group(1));
+    }
+    return values;
+  }
+}

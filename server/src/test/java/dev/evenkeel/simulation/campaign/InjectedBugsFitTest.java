@@ -1,0 +1,39 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Tests that every injected bug still applies to the current source and compiles. A change that
+/// breaks one is then noticed without running `make mutants`.
+@Tag("extended")
+class InjectedBugsFitTest {
+  static Stream<InjectedBug> bugs() {
+    return Stream.of(
+            InjectedBugsTest.bugs(),
+            InjectedBugsTest.bugsOfChecksums(),
+            DerivedDataBugsTest.bugs(),
+            ArchiveBugsTest.bugs(),
+            ControlPlaneBugsTest.faults().flatMap(fault -> fault.bugs().stream()).distinct(),
+            IndexBugsTest.bugs(),
+            TransactionBugsTest.bugs(),
+            ReplicaBugsTest.bugs().map(ReplicaBugsTest.BugWithFaults::bug),
+            ReplicaBugsTest.bugsOfOneHistory().map(ReplicaBugsTest.BugWithTest::bug),
+            ReplicaBugsTest.bugsOfOneFact().map(ReplicaBugsTest.BugWithTest::bug),
+            PartitionBugsTest.bugs().map(ReplicaBugsTest.BugWithTest::bug),
+            SplitBugsTest.bugs().map(ReplicaBugsTest.BugWithTest::bug))
+        .flatMap(each -> each);
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void bugAppliesAndCompiles(InjectedBug bug) throws IOException {
+    assertThat(bug.wrong()).isNotEqualToIgnoringWhitespace(bug.right());
+    assertThatCode(() -> MutantLoader.inject(bug)).doesNotThrowAnyException();
+  }
+}

@@ -1,0 +1,99 @@
+package dev.evenkeel.tools.cli;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.tools.cli.server.Launcher;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// A launcher whose fake nodes stop immediately. It can also simulate a startup error or a bug.
+public final class FakeLauncher implements Launcher {
+  private static final Clock FIXED_CLOCK =
+      new Clock() {
+        @Override
+        public long monotonicNanos() {
+          return 0;
+        }
+
+        @Override
+        public long wallMicros() {
+          return 1_000_000L;
+        }
+      };
+
+  private final Path keysDirectory;
+  @Nullable CommandException error;
+  @Nullable RuntimeException bug;
+  Optional<String> failure = Optional.empty();
+
+  /// Runs while the fake node is up.
+  Runnable whileRunning = () -> {};
+
+  public FakeLauncher(Path directory) {
+    this.keysDirectory = directory.resolve("keys");
+  }
+
+  @Override
+  public Running start(Settings settings, Consumer<Runnable> stoppable) throws CommandException {
+    if (error != null) {
+      throw error;
+    }
+    if (bug != null) {
+      throw bug;
+    }
+    return new Stopped(failure, whileRunning);
+  }
+
+  @Override
+  public AccessKeys accessKeys(Settings settings) {
+    try {
+      return accessKeys();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  AccessKeys accessKeys() throws IOException {
+    return AccessKeys.open(keysDirectory, FIXED_CLOCK);
+  }
+
+  private record Stopped(Optional<String> failure, Runnable whileRunning) implements Running {
+    @Override
+    public InetSocketAddress address() {
+      return new InetSocketAddress(InetAddress.getLoopbackAddress(), 4711);
+    }
+
+    @Override
+    public int accessKeys() {
+      return 0;
+    }
+
+    @Override
+    public String restore(String region, @Nullable Instant at) throws CommandException {
+      throw CommandException.failure("the archive has no other region");
+    }
+
+    @Override
+    public Optional<String> await() {
+      whileRunning.run();
+      return failure;
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  @Override
+  public void restoreKeys(Settings settings, Path masterKey) throws CommandException {
+    throw CommandException.failure("there is no archive");
+  }
+}

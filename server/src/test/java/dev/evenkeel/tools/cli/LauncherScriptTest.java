@@ -1,0 +1,213 @@
+package dev.evenkeel.tools.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Runs the launcher scripts in a temporary project with stubs for Maven and the JDK. The `java`
+/// stub prints its arguments.
+class LauncherScriptTest {
+  private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
+  private static final String MAVEN =
+      """
+      #!/bin/sh
+      echo "[INFO] --- maven-compiler-plugin:1:compile"
+      test ! -e "$PWD/broken" || exit 1
+      for argument; do
+        case $argument in -Dapp.directory=*) app=${argument#*=} ;; esac
+      done
+      mkdir -p "$app/lib"
+      date +%N >"$app/evenkeel.jar"
+      """;
+
+  @TempDir private Path directory;
+  private final Map<String, String> variables = new HashMap<>();
+
+  /// @param out standard output
+  /// @param err standard error
+  private record Run(int code, String out, String err) {}
+
+  @BeforeEach
+  void copy() throws IOException {
+    assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "no /bin/bash on this machine");
+    Files.createDirectories(directory.resolve("server/src/main"));
+    Files.createDirectories(directory.resolve("scripts"));
+    Files.createDirectories(directory.resolve("packaging"));
+    for (String file :
+        List.of("evenkeel", "pom.xml", "server/pom.xml", "packaging/run", "packaging/rehearse")) {
+      Files.copy(PROJECT.resolve(file), directory.resolve(file));
+    }
+    try (Stream<Path> scripts = Files.list(PROJECT.resolve("scripts"))) {
+      for (Path script : scripts.toList()) {
+        Files.copy(script, directory.resolve("scripts").resolve(script.getFileName()));
+      }
+    }
+    program("bin/mvn", MAVEN);
+    program("jdk/bin/java", "#!/bin/sh\necho \"$@\"\n");
+    program("jdk/bin/javac", "#!/bin/sh\n");
+    program("jdk/bin/jar", "#!/bin/sh\nmkdir -p $4\n: >$4/some.so\n");
+    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
+    variables.put("PATH", directory.resolve("bin") + ":/usr/bin:/bin");
+    variables.put("JAVA_HOME", directory.resolve("jdk").toString());
+    variables.put("HOME", directory.toString());
+  }
+
+  private void program(String name, String text) throws IOException {
+    Path path = directory.resolve(name);
+    Files.createDirectories(path.getParent());
+    Files.writeString(path, text);
+    assertThat(path.toFile().setExecutable(true)).isTrue();
+  }
+
+  private Run run(String... arguments) throws IOException, InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder(directory.resolve("evenkeel").toString());
+    builder.command().addAll(List.of(arguments));
+    builder.environment().clear();
+    builder.environment().putAll(variables);
+    Path out = directory.resolve("out");
+    Path err = directory.resolve("err");
+    Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+    int code = process.waitFor();
+    return new Run(
+        code,
+        Files.readString(out, StandardCharsets.UTF_8),
+        Files.readString(err, StandardCharsets.UTF_8));
+  }
+
+  private String program() throws IOException {
+    return Files.readString(directory.resolve("server/target/app/evenkeel.jar"));
+  }
+
+  private void changeSources() throws IOException {
+    Path source = Files.writeString(directory.resolve("server/src/main/Changed.java"), "");
+    Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
+  }
+
+  private static void assertRejected(Run run, String text) {
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.out()).isEmpty();
+    assertThat(run.err()).startsWith("evenkeel: ").contains(text).containsOnlyOnce("\n");
+  }
+
+  @Test
+  void startBuildsIfJarIsMissingOrStale() throws Exception {
+    Run first = run("start", "--port", "0");
+    assertThat(first.code()).as(first.err()).isZero();
+    assertThat(first.out()).endsWith("evenkeel.jar start --port 0\n");
+    assertThat(first.err()).contains("building");
+    String built = program();
+    assertThat(run("start").err()).isEmpty();
+    changeSources();
+    assertThat(run("start").err()).contains("building");
+    assertThat(program()).isNotEqualTo(built);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "status",
+        "health",
+        "keys",
+        "ttl",
+        "bench",
+        "put",
+        "tables",
+        "split",
+        "completion"
+      })
+  void clientCommandsNeverBuild(String command) throws Exception {
+    assertRejected(run(command), "nothing is built yet");
+    run("start");
+    changeSources();
+    Run result = run(command);
+    assertThat(result.code()).isZero();
+    assertThat(result.out()).endsWith("evenkeel.jar " + command + "\n");
+    assertThat(result.err()).isEmpty();
+  }
+
+  @Test
+  void failedBuildKeepsThePreviousJar() throws Exception {
+    run("start");
+    String built = program();
+    changeSources();
+    Files.createFile(directory.resolve("broken"));
+    Run failed = run("start");
+    assertThat(failed.code()).isEqualTo(1);
+    assertThat(failed.err()).contains("the build failed");
+    assertThat(program()).isEqualTo(built);
+    assertThat(run("status").code()).isZero();
+  }
+
+  @Test
+  void reportsMissingToolInOneLine() throws Exception {
+    Files.delete(directory.resolve("bin/mvn"));
+    variables.put("PATH", directory.resolve("bin") + ":" + bareTools());
+    assertRejected(run("start"), "Maven");
+    // Require JDK 99, because the script would find this machine's JDK 25 in a standard location.
+    Path search = directory.resolve("scripts/find-java");
+    Files.writeString(search, Files.readString(search).replace("wanted=25", "wanted=99"));
+    assertRejected(run("start"), "no JDK 99");
+  }
+
+  /// Returns a directory with only the tools that the scripts need, excluding Maven and Java.
+  private Path bareTools() throws IOException {
+    for (String tool : List.of("bash", "dirname", "readlink", "find", "mkdir", "flock", "grep")) {
+      program("tools/" + tool, "#!/bin/sh\nexec /usr/bin/" + tool + " \"$@\"\n");
+    }
+    return directory.resolve("tools");
+  }
+
+  @Test
+  void reportsUnwritableDirectoryInOneLine() throws Exception {
+    // Root ignores permissions, so block the path with a regular file instead.
+    Files.createFile(directory.resolve("server/target"));
+    assertRejected(run("start"), "server/target is not writable");
+  }
+
+  @Test
+  void worksWithoutHomeVariable() throws Exception {
+    variables.remove("HOME");
+    assertThat(run("start").code()).isZero();
+  }
+
+  @Test
+  void usesAotCacheOnlyIfItExists() throws Exception {
+    assertThat(run("start").out()).doesNotContain("AOTCache");
+    Files.createFile(directory.resolve("server/target/app/evenkeel.aot"));
+    assertThat(run("start").out()).contains("-XX:AOTCache=").contains("/app/evenkeel.aot ");
+  }
+
+  @Test
+  void selectsUtf8LocaleIfNoneIsSet() throws Exception {
+    assumeTrue(System.getProperty("os.name").equals("Linux"), "elsewhere Java takes UTF-8 always");
+    program("jdk/bin/java", "#!/bin/sh\necho \"$LC_ALL $*\"\n");
+    variables.put("LC_ALL", "C");
+    assertThat(run("start", "x").out()).startsWith("C.UTF-8 ");
+    variables.put("LC_ALL", "C.utf8");
+    assertThat(run("start", "x").out()).startsWith("C.utf8 ");
+  }
+
+  @Test
+  void theJvmIsGivenOneCollector() throws Exception {
+    assertThat(run("start").out()).contains("-XX:+UseG1GC");
+    variables.put("EVENKEEL_JAVA_OPTIONS", "-Dsome=thing -XX:+UseZGC");
+    assertThat(run("start").out())
+        .contains("-Dsome=thing -XX:+UseZGC")
+        .doesNotContain("-XX:+UseG1GC");
+  }
+}

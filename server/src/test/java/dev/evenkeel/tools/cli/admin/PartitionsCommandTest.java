@@ -1,0 +1,32 @@
+package dev.evenkeel.tools.cli.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Tests the table that `evenkeel partitions` prints.
+class PartitionsCommandTest {
+  private static List<String> lines(String json) throws Exception {
+    return PartitionsCommand.table(Responses.elements(JsonText.parse(json.replace('\'', '"'))))
+        .lines();
+  }
+
+  @Test
+  void eachZoneHasAColumn() throws Exception {
+    assertThat(
+            lines(
+                "[{'partition':'21','from':'','to':'80','items':1200,'bytes':2048,'leader':2,"
+                    + "'members':[{'node':3,'zone':'c','kind':'log'},"
+                    + "{'node':1,'zone':'a','kind':'storage'},{'node':2,'zone':'b','kind':'storage'}]},"
+                    + "{'partition':'22','from':'80','to':'','items':0,'bytes':0,'leader':0,"
+                    + "'members':[{'node':1,'zone':'a','kind':'storage'},"
+                    + "{'node':4,'zone':'a','kind':'storage'}]}]"))
+        .containsExactly(
+            "PARTITION  FROM   ITEMS  SIZE    ZONE a  ZONE b   ZONE c",
+            "21         start  1200   2.0 KB  1       2 leads  3 log",
+            "22         80     0      0 B     1, 4");
+  }
+}

@@ -1,0 +1,101 @@
+package dev.evenkeel.tools.cli.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.evenkeel.tools.cli.FakeLauncher;
+import dev.evenkeel.tools.cli.RootCommand;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Tests the output and exit status of `evenkeel status`.
+class StatusCommandTest {
+  private static final String AT_RISK =
+      "{\"tolerates\":\"zone\",\"state\":\"at risk\",\"problems\":[\"node 2 is away\"]}";
+
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+  /// Runs the command against a node that returns this status, and expects success.
+  private void runSuccessfully(String status) throws IOException {
+    assertThat(run(List.of(status))).isZero();
+  }
+
+  /// Runs the command against a node that returns these bodies in order, and then repeats the last.
+  private int run(List<String> statuses, String... options) throws IOException {
+    Queue<String> remaining = new ConcurrentLinkedQueue<>(statuses);
+    HttpServer node =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/status",
+        exchange -> {
+          byte[] body =
+              (remaining.size() > 1 ? remaining.remove() : remaining.element()).getBytes(UTF_8);
+          exchange.sendResponseHeaders(200, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    node.start();
+    try {
+      CommandContext context =
+          new CommandContext(
+              Map.of(), new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
+      String endpoint = "http://127.0.0.1:" + node.getAddress().getPort();
+      String[] arguments =
+          Stream.concat(Stream.of("status", "--endpoint", endpoint), Stream.of(options))
+              .toArray(String[]::new);
+      return RootCommand.run(arguments, new FakeLauncher(Path.of("unused")), context);
+    } finally {
+      node.stop(0);
+    }
+  }
+
+  @Test
+  void printsJsonToStdoutAndProblemsToStderr() throws Exception {
+    String status = "{\"nodes\":[],\"state\":\"failing\",\"problems\":[\"2 is away\",\"3 too\"]}\n";
+    runSuccessfully(status);
+    assertThat(out.toString(UTF_8)).isEqualTo(status);
+    assertThat(err.toString(UTF_8).lines())
+        .containsExactly("evenkeel: 2 is away", "evenkeel: 3 too");
+  }
+
+  @Test
+  void waitReturnsOnlyWhenHealthy() throws Exception {
+    String healthy = "{\"tolerates\":\"zone\",\"state\":\"sound\",\"problems\":[]}\n";
+    assertThat(run(List.of(AT_RISK, healthy), "--wait")).isZero();
+    assertThat(out.toString(UTF_8)).isEqualTo(healthy);
+    assertThat(err.toString(UTF_8).lines()).containsExactly("evenkeel: waiting: node 2 is away");
+  }
+
+  @Test
+  void waitFailsWithTheReasonAfterItsTimeout() throws Exception {
+    assertThat(run(List.of(AT_RISK), "--wait", "--timeout", "0")).isEqualTo(1);
+    assertThat(err.toString(UTF_8)).contains("not healthy after 0 s: node 2 is away");
+    assertThat(run(List.of(AT_RISK), "--timeout", "5")).isEqualTo(2);
+  }
+
+  @Test
+  void waitDoesNotTrustAnEarlierRelease() throws Exception {
+    String healthy = "{\"state\":\"sound\",\"problems\":[]}\n";
+    assertThat(run(List.of(healthy), "--wait", "--timeout", "0")).isEqualTo(1);
+    assertThat(err.toString(UTF_8)).contains("runs an earlier release");
+  }
+
+  @Test
+  void healthyClusterPrintsNothingToStderr() throws Exception {
+    runSuccessfully("{\"nodes\":[],\"state\":\"sound\",\"problems\":[]}\n");
+    assertThat(err.size()).isZero();
+  }
+}

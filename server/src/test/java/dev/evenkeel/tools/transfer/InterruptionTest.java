@@ -1,0 +1,171 @@
+package dev.evenkeel.tools.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.transfer.Export.Form;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Tests that interrupted imports and exports resume without losing items or starting over.
+class InterruptionTest {
+  private static final int ITEMS = 2_000;
+  private static final ReadingOptions PLAIN =
+      new ReadingOptions(null, null, Map.of(), ReadingOptions.Format.AUTO);
+
+  @TempDir private Path directory;
+  private final AtomicLong resumedAfter = new AtomicLong();
+  private FakeTable table;
+
+  @BeforeEach
+  void open() throws IOException {
+    table = new FakeTable();
+  }
+
+  @AfterEach
+  void close() {
+    table.close();
+  }
+
+  private Import.Outcome importFile(Path file) throws Exception {
+    Import.Listener listener =
+        new Import.Listener() {
+          @Override
+          public void onStart(String note) {}
+
+          @Override
+          public void onResume(long items) {
+            resumedAfter.set(items);
+          }
+
+          @Override
+          public void onRejected(long line, String reason) {}
+
+          @Override
+          public void warn(String warning) {}
+        };
+    return new Import(table.client(), FakeTable.shape(), Duration.ofSeconds(20), listener)
+        .run(file, PLAIN, true, new TransferProgress());
+  }
+
+  private Path items(int count) throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      lines.add("{\"p\":\"%05d\",\"n\":%d}".formatted(i, i));
+    }
+    return Files.write(directory.resolve("items.jsonl"), lines);
+  }
+
+  @Test
+  void importResumes() throws Exception {
+    Path file = items(ITEMS);
+    table.successesMax = 50;
+    Import broken =
+        new Import(
+            table.client(), FakeTable.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
+    assertThatThrownBy(() -> broken.run(file, PLAIN, true, new TransferProgress()))
+        .isInstanceOf(ClientException.class)
+        .hasMessage("gone");
+    assertThat(table.items).hasSizeLessThan(ITEMS);
+    table.successesMax = Integer.MAX_VALUE;
+    assertThat(importFile(file).items()).isEqualTo(ITEMS);
+    assertThat(resumedAfter.get()).isPositive().isLessThanOrEqualTo(50 * 25);
+    assertThat(table.items).hasSize(ITEMS);
+    assertThat(directory).isDirectoryNotContaining("glob:**progress*");
+  }
+
+  @Test
+  void importOfAChangedFileStartsOver() throws Exception {
+    table.successesMax = 10;
+    Import broken =
+        new Import(
+            table.client(), FakeTable.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
+    Path file = items(ITEMS);
+    assertThatThrownBy(() -> broken.run(file, PLAIN, true, new TransferProgress()))
+        .isInstanceOf(ClientException.class);
+    table.successesMax = Integer.MAX_VALUE;
+    importFile(items(ITEMS + 1));
+    assertThat(resumedAfter.get()).isZero();
+    assertThat(table.items).hasSize(ITEMS + 1);
+  }
+
+  @Test
+  void retriesUnprocessedItems() throws Exception {
+    table.unprocessed = 20;
+    importFile(items(200));
+    assertThat(table.items).hasSize(200);
+  }
+
+  @Test
+  void lastItemWithTheSameKeyWins() throws Exception {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < 500; i++) {
+      lines.add("{\"p\":\"%d\",\"n\":%d}".formatted(i % 7, i));
+    }
+    Import.Outcome outcome = importFile(Files.write(directory.resolve("a.jsonl"), lines));
+    assertThat(outcome.repeated()).isEqualTo(493);
+    for (int i = 493; i < 500; i++) {
+      assertThat(table.items.get("" + i % 7)).asString().contains("S[value=" + i + "]");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Form.class)
+  void exportResumes(Form form) throws Exception {
+    importFile(items(ITEMS));
+    table.requests.set(0);
+    table.successesMax = 100;
+    Path file = directory.resolve("out");
+    assertThatThrownBy(() -> export(form, Duration.ZERO).run(file, resumedAfter::set))
+        .isInstanceOf(ClientException.class);
+    assertThat(file).doesNotExist();
+    table.requests.set(0);
+    table.successesMax = Integer.MAX_VALUE;
+    export(form, Duration.ofSeconds(20)).run(file, resumedAfter::set);
+    // Pages that were in flight in other segments when one failed may not have been saved.
+    assertThat(resumedAfter.get()).isBetween(900L, 1_000L);
+    assertThat(table.requests.get()).isLessThan(110);
+    FakeTable before = table;
+    try (FakeTable copied = new FakeTable()) {
+      table = copied;
+      assertThat(importFile(file).items()).isEqualTo(ITEMS);
+      assertThat(copied.items).isEqualTo(before.items);
+    } finally {
+      table = before;
+    }
+    assertThat(directory).isDirectoryNotContaining("glob:**out.*");
+  }
+
+  private Export export(Form form, Duration retryTimeout) {
+    return new Export(
+        table.client(), FakeTable.shape(), form, retryTimeout, new TransferProgress());
+  }
+
+  /// A listener that ignores all events.
+  private static final class NoopListener implements Import.Listener {
+    @Override
+    public void onStart(String note) {}
+
+    @Override
+    public void onResume(long items) {}
+
+    @Override
+    public void onRejected(long line, String reason) {}
+
+    @Override
+    public void warn(String warning) {}
+  }
+}

@@ -1,6 +1,0 @@
-/// Tests of the write-ahead log. [LogWorld] runs a log on one thread, with a disk that loses
-/// unsynced data. [LogModel] tracks which records must survive recovery.
-@NullMarked
-package dev.evenkeel.wal;
-
-import org.jspecify.annotations.NullMarked;
