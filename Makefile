@@ -124,7 +124,7 @@ growth: ## an on-demand table that grows to 8,000 writes a second, in virtual ti
 package: ## the runnable program: server/target/app
 	./evenkeel --version
 
-dist: ## packages for Linux on x64, under dist/: a tarball, a Debian package, an image for containers; see docs/installing.md
+dist: ## packages for Linux on x64, under dist/: a tarball, a Debian package, an image for containers; see docs/get-started/installation.md
 	@rm -rf dist
 	@program=$$(./packaging/program) && \
 	  ./packaging/tarball "$$program" && \

@@ -11,7 +11,7 @@
 
   <artifactId>evenkeel-bench</artifactId>
   <name>Evenkeel benchmark</name>
-  <description>The server next to a bare one: what the figures of bench/README.md come from</description>
+  <description>The server next to a bare one: what the figures in docs/reference/performance.md come from</description>
 
   <dependencies>
     <dependency>

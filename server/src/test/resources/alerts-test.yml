@@ -1,4 +1,4 @@
-# What promtool makes of the alert rules in docs/watching.md: each fires for its reason, and none in a quiet region.
+# What promtool makes of the alert rules in docs/operate/monitoring.md: each fires for its reason, and none in a quiet region.
 rule_files:
   - alerts.yml
 
