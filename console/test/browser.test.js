@@ -1,4 +1,4 @@
-// The page in a real browser, against the server that EVENKEEL_ENDPOINT names. Skipped without one of them.
+// Tests the console in a real browser against the server at EVENKEEL_ENDPOINT. Skipped if either is missing.
 
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync } from 'node:fs';
@@ -13,16 +13,16 @@ const browserPath = [process.env.CHROMIUM ?? '', ...(process.env.PATH ?? '').spl
   .flatMap((folder) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(folder, name)))]
   .find((path) => path !== '' && existsSync(path));
 
-const skip = !ENDPOINT ? 'EVENKEEL_ENDPOINT names no server' : !browserPath ? 'there is no Chromium' : false;
+const skip = !ENDPOINT ? 'EVENKEEL_ENDPOINT is not set' : !browserPath ? 'Chromium is not installed' : false;
 
-/** A name of its own for each run, for a server may be used again. */
+/** Unique for each run, because the server may be reused. */
 const TABLE = `places-${Date.now()}`;
 
 /** @type {import('playwright-core').Browser} */
 let browser;
 /** @type {import('playwright-core').Page} */
 let page;
-/** What the page complained of. @type {string[]} */
+/** Errors that the page reported. @type {string[]} */
 const complaints = [];
 
 before(async () => {
@@ -30,7 +30,7 @@ before(async () => {
     browser = await chromium.launch({ executablePath: browserPath });
     page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     page.on('pageerror', (error) => complaints.push(String(error)));
-    // Chromium also writes down each answer that is an error, which the service may well give.
+    // Chromium also logs every HTTP error response, and some of those are expected.
     page.on('console', (message) => message.type() === 'error' && !message.text().startsWith('Failed to load')
       && complaints.push(message.text()));
     page.setDefaultTimeout(20_000);
@@ -52,14 +52,14 @@ const button = (name) => page.getByRole('button', { name, exact: true });
 
 const rows = () => page.locator('.grid tbody tr');
 
-/** Makes an item by the form. @param {Record<string, string>} fields @param {Record<string, string>} [more] */
+/** Creates an item with the form. @param {Record<string, string>} fields @param {Record<string, string>} [more] */
 async function add(fields, more = {}) {
-  await button('New item').click();
+  await button('Create item').click();
   for (const [name, value] of Object.entries(fields)) {
     await page.getByLabel(name, { exact: true }).last().fill(value);
   }
   for (const [name, value] of Object.entries(more)) {
-    await page.getByLabel('Name of a new attribute').fill(name);
+    await page.getByLabel('New attribute name').fill(name);
     await button('Add').click();
     await page.getByLabel(name, { exact: true }).fill(value);
   }
@@ -67,18 +67,18 @@ async function add(fields, more = {}) {
   await page.locator('dialog').waitFor({ state: 'detached' });
 }
 
-test('a table is made', { skip }, async () => {
+test('creates a table', { skip }, async () => {
   await page.goto(`${ENDPOINT}/console`);
-  await page.getByRole('link', { name: 'New table' }).first().click();
+  await page.getByRole('link', { name: 'Create table' }).first().click();
   await page.getByLabel('Name', { exact: true }).fill(TABLE);
   await page.getByLabel('Partition key').fill('country');
   await page.getByLabel('Sort key (optional)').fill('city');
   await picture('new-table');
-  await button('Make the table').click();
+  await button('Create table').click();
   await page.getByRole('heading', { name: TABLE }).waitFor();
 });
 
-test('items are added, found by their key, changed, and deleted', { skip }, async () => {
+test('creates, queries, edits and deletes items', { skip }, async () => {
   await add({ country: 'PT', city: 'Porto' }, { river: 'Douro' });
   await add({ country: 'PT', city: 'Lisboa' }, { river: 'Tejo' });
   await add({ country: 'ES', city: 'Vigo' });
@@ -94,7 +94,7 @@ test('items are added, found by their key, changed, and deleted', { skip }, asyn
   await page.getByRole('cell', { name: '231962' }).waitFor();
   await picture('items');
 
-  await page.getByLabel('Choose row 1').check();
+  await page.getByLabel('Select row 1').check();
   await button('Delete 1…').click();
   await button('Delete').click();
   await page.locator('dialog').waitFor({ state: 'detached' });
@@ -102,7 +102,7 @@ test('items are added, found by their key, changed, and deleted', { skip }, asyn
   assert.equal(await rows().count(), 1);
 });
 
-test('what others changed meanwhile is not written over', { skip }, async () => {
+test('does not overwrite a concurrent update', { skip }, async () => {
   await button('PT').click();
   const other = await browser.newPage();
   await other.goto(page.url());
@@ -113,12 +113,12 @@ test('what others changed meanwhile is not written over', { skip }, async () => 
   await other.close();
   await page.getByLabel('river', { exact: true }).fill('Ouro');
   await button('Save').click();
-  await page.getByText('Somebody has changed or deleted this item meanwhile.').waitFor();
-  await button('Show it as it is now').click();
+  await page.getByText('This item was modified or deleted after you loaded it.').waitFor();
+  await button('Reload items').click();
   await page.getByRole('cell', { name: 'Rio Douro' }).waitFor();
 });
 
-test('what users stored is text, whatever it holds', { skip }, async () => {
+test('renders stored markup as text', { skip }, async () => {
   const markup = '<img src=x onerror="document.title = \'script\'"><b>bold</b>';
   await add({ country: markup, city: markup });
   await page.getByText('Scan', { exact: true }).click();
@@ -128,18 +128,18 @@ test('what users stored is text, whatever it holds', { skip }, async () => {
   assert.equal(await page.title(), 'Evenkeel');
 });
 
-test('a file of a spreadsheet is imported', { skip }, async () => {
+test('imports a CSV file from a spreadsheet', { skip }, async () => {
   await button('Import…').click();
   const text = 'Cities of 2026;;\r\ncountry;city;people\r\nFR;Brest;139456\r\nIE;Cork;222333\r\n';
   await page.locator('input[type=file]').setInputFiles(
     { name: 'cities.csv', mimeType: 'text/csv', buffer: Buffer.from(`\uFEFF${text}`, 'utf16le') });
-  await page.getByText('CSV in UTF-16LE with semicolons, 1 row above the names left out').waitFor();
+  await page.getByText('CSV in UTF-16LE with semicolons, 1 row above the header skipped').waitFor();
   await picture('import');
   await button('Import').click();
   await page.getByRole('cell', { name: 'Brest' }).waitFor();
 });
 
-test('a statement answers, and its link opens it again', { skip }, async () => {
+test('runs a PartiQL statement and reruns it from its link', { skip }, async () => {
   await page.getByRole('link', { name: 'PartiQL' }).click();
   await page.getByLabel('Statement').fill(`SELECT city FROM "${TABLE}" WHERE country = 'FR'`);
   await button('Run').click();
@@ -148,13 +148,13 @@ test('a statement answers, and its link opens it again', { skip }, async () => {
   await page.getByRole('cell', { name: 'Brest' }).waitFor();
 });
 
-test('a table is deleted by whoever types its name', { skip }, async () => {
+test('deletes a table only after the user types its name', { skip }, async () => {
   await page.getByRole('link', { name: TABLE }).click();
   await page.getByRole('link', { name: 'Settings' }).click();
   await picture('settings');
-  await button('Delete the table…').click();
+  await button('Delete table…').click();
   assert.ok(await button('Delete').isDisabled());
-  await page.getByLabel(`Type ${TABLE} to go on`).fill(TABLE);
+  await page.getByLabel(`Type ${TABLE} to confirm`).fill(TABLE);
   await button('Delete').click();
   await page.getByRole('heading', { name: TABLE }).waitFor({ state: 'detached' });
   assert.deepEqual(complaints, []);

@@ -7,7 +7,7 @@ import { PAGE } from './page.js';
 /** @param {string} name */
 const text = (name) => readFileSync(fileURLToPath(new URL(`${PAGE}/${name}`, import.meta.url)), 'utf8');
 
-/** The modules that one needs, and those that they need. @param {string} name @param {Set<string>} found */
+/** Collects the transitive imports of a module. @param {string} name @param {Set<string>} found */
 function follow(name, found) {
   for (const [, from] of text(name).matchAll(/^(?:import|export) [^;]*?from '\.\/([^']+)';/gms)) {
     if (!found.has(from)) {
@@ -18,7 +18,7 @@ function follow(name, found) {
   return found;
 }
 
-test('the browser fetches all modules at once, not each when another asks for it', () => {
+test('preloads every module, so that the browser fetches them in parallel', () => {
   const fetched = [...text('index.html').matchAll(/rel="modulepreload" href="([^"]+)"/g)].map(([, name]) => name);
   assert.deepEqual(fetched, [...follow('main.js', new Set())].sort());
 });

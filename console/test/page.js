@@ -1,2 +1,2 @@
-/** Where the page's modules lie. */
+/** The directory of the console's modules. */
 export const PAGE = new URL('../../server/src/main/resources/dev/evenkeel/console', import.meta.url).href;

@@ -20,7 +20,7 @@ const SCHEMA = schemaOf({
 /** @param {string} name @param {string} operator @param {string} value @param {object} [more] */
 const term = (name, operator, value, more = {}) => ({ name, operator, type: 'S', value, ...more });
 
-test('a query is made of keys, with their types, and of filters', () => {
+test('builds a query from typed key conditions and filters', () => {
   const { operation, body } = requestOf(SCHEMA, { ...EVERYTHING, backwards: true,
     keys: [term('a', '=', 'x'), term('b', 'between', '1', { upper: '2' })],
     filters: [term('address.city', 'begins_with', 'P'), term('tags[0]', 'not exists', '')] });
@@ -32,12 +32,12 @@ test('a query is made of keys, with their types, and of filters', () => {
   assert.equal(body.ScanIndexForward, false);
 });
 
-test('what a query lacks is said before it is sent', () => {
+test('rejects an invalid query before sending it', () => {
   assert.throws(() => requestOf(SCHEMA, EVERYTHING), Incomplete);
-  assert.throws(() => requestOf(SCHEMA, { ...EVERYTHING, keys: [term('a', '=', 'x'), term('b', '=', 'y')] }), /no number/);
+  assert.throws(() => requestOf(SCHEMA, { ...EVERYTHING, keys: [term('a', '=', 'x'), term('b', '=', 'y')] }), /not a number/);
 });
 
-/** Answers requests with these in turn, and keeps what they were. @param {any[]} answers */
+/** Stubs fetch to return these responses in order, and records the requests. @param {any[]} answers */
 function serve(answers) {
   /** @type {any[]} */
   const bodies = [];
@@ -51,7 +51,7 @@ function serve(answers) {
 /** @param {number} at */
 const item = (at) => ({ a: { S: 'x' }, b: { N: String(at) }, c: { S: 'y' } });
 
-test('reading goes on until the page is full, and the next one begins behind its last item', async () => {
+test('reads until the page is full and starts the next page after its last item', async () => {
   const bodies = serve([
     { Items: [], ScannedCount: 900, LastEvaluatedKey: { a: { S: 'x' }, b: { N: '0' } },
       ConsumedCapacity: { CapacityUnits: 128 } },
@@ -65,13 +65,13 @@ test('reading goes on until the page is full, and the next one begins behind its
   assert.equal(bodies[0].Limit, undefined);
 });
 
-test('the last page has no next', async () => {
+test('the last page has no next key', async () => {
   serve([{ Items: [item(1)], ScannedCount: 1 }]);
   const page = await readPage(SCHEMA, requestOf(SCHEMA, { ...EVERYTHING, scan: true }), { size: 1 });
   assert.equal(page.next, undefined);
 });
 
-test('code to copy keeps what users typed in quotes', () => {
+test('code samples quote user input', () => {
   const request = requestOf(SCHEMA, { ...EVERYTHING, keys: [term('a', '=', 'it\'s $HOME "x"')] });
   assert.match(LANGUAGES['AWS CLI'](request, 'http://h'), /it'\\''s \$HOME/);
   assert.match(LANGUAGES.Python(request, 'http://h'), /"it's \$HOME \\"x\\""/);

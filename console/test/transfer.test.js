@@ -22,7 +22,7 @@ const read = (name, bytes) => {
 };
 
 for (const [name, { ending, write }] of Object.entries(FORMATS)) {
-  test(`items written as ${name} come back`, () => {
+  test(`items survive a round trip through ${name}`, () => {
     const items = [PORTO, { ...PORTO, city: { S: 'Faro' } }];
     const found = read(`places.${ending}`, utf8(write(SCHEMA, items)));
     assert.deepEqual(found.items, items);
@@ -30,7 +30,7 @@ for (const [name, { ending, write }] of Object.entries(FORMATS)) {
   });
 }
 
-test('sets and binaries come back from plain files too, as from those of the command line', () => {
+test('sets and binary values survive a round trip through plain formats, as with the CLI', () => {
   const item = { ...PORTO, tags: { SS: ['a', 'b'] }, photo: { B: 'aGk=' }, sizes: { M: { S: { S: 'small' } } } };
   for (const { ending, write } of Object.values(FORMATS)) {
     assert.deepEqual(read(`a.${ending}`, utf8(write(SCHEMA, [item]))).items, [item]);
@@ -44,14 +44,14 @@ test('sets and binaries come back from plain files too, as from those of the com
   assert.deepEqual(rows.items[0].city, { S: '4000' });
 });
 
-test('a spreadsheet takes no text for a formula, and the text comes back as it was', () => {
+test('escapes strings that look like formulas and restores them on import', () => {
   const item = { country: { S: '=1+1' }, city: { S: '@x' }, note: { S: '-1 or so' }, cold: { N: '-3' } };
   const text = FORMATS.csv.write(SCHEMA, [item]);
   assert.match(text, /'=1\+1,'@x,'-1 or so,-3/);
   assert.deepEqual(read('a.csv', utf8(text)).items, [item]);
 });
 
-test('files are read as people and spreadsheets save them', () => {
+test('detects common encodings, delimiters and header rows', () => {
   const rows = 'Places of 2026;;\r\n\r\ncountry;city;people\r\nPT;Póvoa, "velha";231962\r\n;;\r\n';
   const quoted = rows.replace('Póvoa, "velha"', '"Póvoa, ""velha"""');
   const encodings = [utf8(`\uFEFF${quoted}`), utf8(quoted.replaceAll('\r', '')), utf16(quoted), utf16(quoted, false),
@@ -63,23 +63,23 @@ test('files are read as people and spreadsheets save them', () => {
   }
 });
 
-test('a file without the key is refused with what it begins with', () => {
+test('rejects a file without key columns and quotes its first line', () => {
   assert.throws(() => open(SCHEMA, 'a.csv', utf8('land,stadt\nPT,Porto\n')), /country and city.*Line 1 is: land,stadt/);
 });
 
-test('what cannot be taken is named by its line, the rest goes on', () => {
+test('reports invalid rows by line number and keeps the valid rows', () => {
   const { items, problems } = read('a.csv', utf8('country,city\nPT,Porto\nPT,\n"E\nS",Vigo\n,Brest\n'));
   assert.equal(items.length, 2);
-  assert.deepEqual(problems, ['Line 3: the key city is missing', 'Line 6: the key country is missing']);
+  assert.deepEqual(problems, ['Line 3: missing key attribute city', 'Line 6: missing key attribute country']);
 });
 
-test('numbers with leading zeros are text, unless somebody says otherwise', () => {
+test('imports numbers with leading zeros as strings by default', () => {
   const draft = open(SCHEMA, 'a.csv', utf8('country,city,code\nPT,Porto,04000\n'));
   assert.equal(draft.items(draft.columns).items[0].code.S, '04000');
   const columns = draft.columns.map((/** @type {any} */ each) => (each.name === 'code' ? { ...each, type: 'N' } : each));
   assert.equal(draft.items(columns).items[0].code.N, '04000');
 });
 
-test('a quoted cell that never ends is named', () => {
-  assert.throws(() => csv.parse('a,b\n"c,d\n', ','), /Line 2: .* never ends/);
+test('reports an unterminated quoted cell', () => {
+  assert.throws(() => csv.parse('a,b\n"c,d\n', ','), /Line 2: .* no closing quote/);
 });

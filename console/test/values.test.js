@@ -7,20 +7,20 @@ const { complaint, isSame, lineText, plainItem, summary, withTypesOf } = await i
 
 const LONG = '12345678901234567890123456789012345678';
 
-test('numbers keep every digit on their way through plain JSON', () => {
+test('numbers keep their full precision in plain JSON', () => {
   const item = { n: { N: LONG }, small: { N: '1E-130' } };
   assert.deepEqual(parseItem(plainItem(item)), item);
 });
 
-test('a mistake in JSON is named with its line', () => {
+test('reports invalid JSON with a line number', () => {
   assert.throws(() => parseItem('{\n  "a": 1,\n  "a": 2 }'), (/** @type {any} */ error) =>
-    error instanceof JsonError && error.line === 3 && /twice/.test(error.message));
-  assert.throws(() => parseItem('[1]'), /an item is an object/);
+    error instanceof JsonError && error.line === 3 && /duplicate/.test(error.message));
+  assert.throws(() => parseItem('[1]'), /must be a JSON object/);
   assert.throws(() => parseValue('{"a": 01}'), /comma or }/);
   assert.throws(() => parseValue('"a\nb"'), /line break/);
 });
 
-test('names that JavaScript knows are names like others', () => {
+test('treats built-in JavaScript property names as ordinary attribute names', () => {
   const item = parseItem('{"__proto__": 1, "constructor": "x"}');
   assert.deepEqual(Object.keys(item), ['__proto__', 'constructor']);
   assert.equal(plainItem(item), '{\n  "__proto__": 1,\n  "constructor": "x"\n}');
@@ -33,19 +33,19 @@ test('a set that is edited as a list stays a set, and binary stays binary', () =
     tags: { SS: ['a', 'b'] }, blob: { B: 'QUI=' }, inner: { L: [{ NS: ['2'] }] }, new: { L: [{ S: 'a' }] } } });
 });
 
-test('typed JSON is told from plain JSON', () => {
+test('distinguishes DynamoDB JSON from plain JSON', () => {
   const item = { a: { S: 'x' }, b: { M: { c: { NULL: true }, d: { L: [{ BOOL: false }] } } }, e: { NS: ['1'] } };
   assert.deepEqual(typedItem(parseValue(JSON.stringify(item))), item);
   assert.equal(typedItem(parseValue('{"a": "x"}')), undefined);
   assert.equal(typedItem(parseValue('{"a": {"S": 1}}')), undefined);
 });
 
-test('several values are read from lines, lists and what stands between', () => {
+test('parses multiple values from lines and lists', () => {
   assert.equal(parseMany('{"a":1}\n{"a":2}\n').length, 2);
   assert.equal(parseMany('[{"a":1}]')[0].L.length, 1);
 });
 
-test('a long value has a short text, in no time', () => {
+test('summarises a large value quickly', () => {
   const large = { L: Array.from({ length: 100_000 }, () => ({ S: 'x'.repeat(100) })) };
   assert.equal(summary(large, 50).length, 51);
   assert.equal(summary({ S: 'short' }), 'short');
@@ -53,7 +53,7 @@ test('a long value has a short text, in no time', () => {
   assert.equal(lineText({ M: { a: { SS: ['x'] } } }), '{"a": ["x"]}');
 });
 
-test('order counts in lists only', () => {
+test('order matters only in lists', () => {
   assert.ok(isSame({ SS: ['a', 'b'] }, { SS: ['b', 'a'] }));
   assert.ok(isSame({ M: { a: { N: '1' }, b: { N: '2' } } }, { M: { b: { N: '2' }, a: { N: '1' } } }));
   assert.ok(!isSame({ L: [{ N: '1' }, { N: '2' }] }, { L: [{ N: '2' }, { N: '1' }] }));
@@ -61,8 +61,8 @@ test('order counts in lists only', () => {
   assert.ok(!isSame(undefined, { S: '' }));
 });
 
-test('what the service would refuse is said before', () => {
-  assert.match(complaint({ N: '1,5' }), /no number/);
+test('detects values that the service would reject', () => {
+  assert.match(complaint({ N: '1,5' }), /not a number/);
   assert.match(complaint({ NS: [] }), /at least one/);
   assert.match(complaint({ BS: ['?'] }), /Base64/);
   assert.equal(complaint({ N: '-1.5e3' }), '');

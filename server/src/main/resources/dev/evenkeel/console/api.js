@@ -1,20 +1,20 @@
-// The only door to the server: DynamoDB's own operations, called as any client calls them.
+// All communication with the server. The console calls the same DynamoDB operations as any other client.
 
 /** @typedef {import('./values.js').Item} Item */
 
 /**
  * @typedef {object} Session
  * @property {string} region
- * @property {boolean} keys whether the server has access keys, so that one has to sign in
- * @property {string} user id of the access key that is signed in; empty when nobody is
+ * @property {boolean} keys whether the server has access keys, which makes signing in mandatory
+ * @property {string} user access key ID of the signed-in user; empty if not signed in
  */
 
-/** An error of the service, with its own words. */
+/** An error response from the service, with its original type and message. */
 export class ServiceError extends Error {
   /**
    * @param {string} type such as `ValidationException`
    * @param {string} message
-   * @param {Record<string, any>} members of the answer
+   * @param {Record<string, any>} members of the response body
    */
   constructor(type, message, members = {}) {
     super(message || type);
@@ -23,10 +23,10 @@ export class ServiceError extends Error {
   }
 }
 
-/** Told when the server no longer knows who we are. */
+/** Listeners to notify when the session is no longer valid. */
 const signedOut = new Set();
 
-/** @param {() => void} listener @returns {() => void} what ends the listening */
+/** @param {() => void} listener @returns {() => void} a function that removes the listener */
 export function onSignedOut(listener) {
   signedOut.add(listener);
   return () => signedOut.delete(listener);
@@ -38,7 +38,7 @@ export function onSignedOut(listener) {
  * @param {string} operation such as `GetItem`
  * @param {object} body
  * @param {AbortSignal} [signal]
- * @returns {Promise<any>} the answer
+ * @returns {Promise<any>} the response body
  */
 export async function call(operation, body, signal) {
   const answer = await send('api', {
@@ -84,7 +84,7 @@ async function send(path, request) {
     if (error instanceof DOMException && error.name === 'AbortError') {
       throw error;
     }
-    throw new ServiceError('NoAnswer', 'The server does not answer. Is it still running?');
+    throw new ServiceError('NoAnswer', 'The server is not responding. Check that it is running.');
   }
 }
 
@@ -94,7 +94,7 @@ export async function session() {
 }
 
 /**
- * Signs in; the server keeps the secret, the browser only a cookie that no script can read.
+ * Signs in. The browser stores only a cookie that scripts cannot read, never the secret key.
  *
  * @param {string} id @param {string} secret @returns {Promise<Session>}
  */
@@ -105,7 +105,7 @@ export async function signIn(id, secret) {
     body: JSON.stringify({ id, secret }),
   });
   if (!answer.ok) {
-    throw new ServiceError('SignIn', 'There is no such access key, or the secret is another one.');
+    throw new ServiceError('SignIn', 'Incorrect access key ID or secret access key.');
   }
   return answer.json();
 }
@@ -116,13 +116,13 @@ export async function signOut() {
 }
 
 /**
- * All pages of a listing.
+ * Reads all pages of a list operation.
  *
  * @template T
  * @param {string} operation @param {object} body
- * @param {string} from member of the answer that says where the next page begins
- * @param {string} to member of the request that takes it
- * @param {string} list member that holds what is listed
+ * @param {string} from response member that holds the pagination token
+ * @param {string} to request member that accepts the token
+ * @param {string} list response member that holds the results
  * @returns {Promise<T[]>}
  */
 export async function listAll(operation, body, from, to, list) {

@@ -1,4 +1,4 @@
-// Shows the call of a search as other programs write it.
+// Shows the current query or scan as a code sample.
 
 import { html, useState } from './vendor/preact.js';
 import { LANGUAGES } from './code.js';
@@ -13,7 +13,7 @@ export function Code({ request, onClose }) {
     await navigator.clipboard.writeText(text);
     setCopied(true);
   };
-  return html`<${Dialog} wide title="The same search elsewhere" onClose=${onClose}>
+  return html`<${Dialog} wide title="Code sample" onClose=${onClose}>
     <div class="tabs" role="group" aria-label="Language">${Object.keys(LANGUAGES).map((each) =>
       html`<button key=${each} type="button" aria-pressed=${each === language} onClick=${() => {
         setLanguage(each);

@@ -1,4 +1,4 @@
-// The same call as other programs write it, to copy.
+// Generates code samples of a request for the AWS CLI and the SDKs.
 
 /** @typedef {{ operation: string, body: Record<string, any> }} Request */
 
@@ -6,11 +6,11 @@
 const lower = (name, between) =>
   name.replace(/(?<=[a-z])(?=[A-Z])/g, between).toLowerCase();
 
-/** @param {string} text in single quotes, whatever it holds */
+/** Quotes any string for the shell. @param {string} text */
 const shell = (text) => `'${text.replaceAll("'", "'\\''")}'`;
 
 /**
- * A literal of a language that writes lists and maps much as JSON does.
+ * Formats a literal for a language whose lists and maps resemble JSON.
  *
  * @param {any} value
  * @param {{ words: Record<string, string>, binary: (base64: string) => string }} language
@@ -30,7 +30,7 @@ function literal(value, language, margin = '') {
 }
 
 /**
- * Binary is Base64 on the wire only; SDKs take bytes. An attribute that is called B holds an object.
+ * Binary values are Base64 only on the wire; SDKs expect bytes. An attribute named B holds an object, not a string.
  *
  * @param {string} name @param {any} value @param {Parameters<typeof literal>[1]} language @param {string} margin
  */
@@ -54,11 +54,11 @@ const JAVASCRIPT = {
   binary: (/** @type {string} */ base64) => `Buffer.from(${JSON.stringify(base64)}, "base64")`,
 };
 
-/** Java's text blocks and literals know fewer escapes than JSON has. @param {string} text */
+/** Formats a Java string literal, escaping non-ASCII characters. @param {string} text */
 const java = (text) => JSON.stringify(text).replace(/[\u007f-\uffff]/g,
   (each) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** @param {any} value an attribute value in the typed form @returns {string} */
+/** @param {any} value an attribute value in DynamoDB JSON @returns {string} */
 function javaValue(value) {
   const [type, content] = Object.entries(value)[0];
   const list = (/** @type {string[]} */ members) => `List.of(${members.join(', ')})`;
@@ -90,7 +90,7 @@ const javaBytes = (base64) =>
 const javaMap = (item) => `Map.ofEntries(${Object.entries(item)
   .map(([name, value]) => `\n        Map.entry(${java(name)}, ${javaValue(value)})`).join(',')})`;
 
-/** Members that hold attribute values by name. */
+/** Request members that map names to attribute values. */
 const ITEMS = ['Item', 'Key', 'ExclusiveStartKey', 'ExpressionAttributeValues'];
 
 /** @param {string} name @param {any} value */
@@ -110,17 +110,17 @@ export const LANGUAGES = {
     `aws dynamodb ${lower(operation, '-')} --endpoint-url ${endpoint} \\\n  --cli-input-json ${
       shell(JSON.stringify(body, undefined, 2))}`,
   Python: ({ operation, body }, endpoint) =>
-    `import base64\n\nimport boto3\n\nclient = boto3.client("dynamodb", endpoint_url="${endpoint}")\nanswer = client.${
+    `import base64\n\nimport boto3\n\nclient = boto3.client("dynamodb", endpoint_url="${endpoint}")\nresponse = client.${
       lower(operation, '_')}(**${literal(body, PYTHON)})`,
   JavaScript: ({ operation, body }, endpoint) =>
     `import { DynamoDBClient, ${operation}Command } from "@aws-sdk/client-dynamodb";\n\nconst client = new DynamoDBClient({ endpoint: "${
-      endpoint}" });\nconst answer = await client.send(new ${operation}Command(${
+      endpoint}" });\nconst response = await client.send(new ${operation}Command(${
       literal(body, JAVASCRIPT)}));`,
   Java: ({ operation, body }, endpoint) => {
     const members = Object.entries(body).map(([name, value]) =>
       `\n    .${name[0].toLowerCase()}${name.slice(1)}(${javaMember(name, value)})`);
     const method = operation[0].toLowerCase() + operation.slice(1);
     return `DynamoDbClient client = DynamoDbClient.builder().endpointOverride(URI.create("${
-      endpoint}")).build();\n\nvar answer = client.${method}(request -> request${members.join('')});`;
+      endpoint}")).build();\n\nvar response = client.${method}(request -> request${members.join('')});`;
   },
 };

@@ -1,13 +1,13 @@
-// Tables as text: what spreadsheets save, and what they may open without taking text for formulas.
+// Reads CSV as spreadsheets save it, and writes CSV in which spreadsheets do not mistake strings for formulas.
 
 /**
  * @typedef {object} Row
- * @property {number} line of the file, from 1
+ * @property {number} line number in the file, starting at 1
  * @property {string[]} cells
  */
 
 /**
- * The text of a file, in whatever encoding people's programs save it.
+ * Detects the encoding of a file and decodes it.
  *
  * @param {Uint8Array} bytes @returns {{ text: string, encoding: string }}
  */
@@ -26,7 +26,7 @@ function encodingOf(bytes) {
   if (first === 0xfe && second === 0xff) {
     return 'utf-16be';
   }
-  // Without a mark, every other byte of Latin text in UTF-16 is 0.
+  // Without a byte order mark, every other byte of Latin text in UTF-16 is 0.
   const head = bytes.subarray(0, 1000);
   const zeros = [0, 1].map((odd) => head.filter((byte, at) => byte === 0 && at % 2 === odd).length);
   if (Math.max(...zeros) > head.length / 4) {
@@ -40,7 +40,7 @@ function encodingOf(bytes) {
   }
 }
 
-/** What stands between cells: whatever of these divides the first lines most evenly. @param {string} text */
+/** Detects the delimiter: the candidate that splits the first lines most consistently. @param {string} text */
 export function delimiterOf(text) {
   const lines = text.split(/\r\n?|\n/, 20).filter((line) => line.trim() !== '');
   const counted = [',', ';', '\t', '|'].map((delimiter) => {
@@ -51,7 +51,7 @@ export function delimiterOf(text) {
   return counted[0].delimiter;
 }
 
-/** Rows with at least one cell that is not empty. @param {string} text @param {string} delimiter @returns {Row[]} */
+/** Parses CSV, skipping blank rows. @param {string} text @param {string} delimiter @returns {Row[]} */
 export function parse(text, delimiter) {
   /** @type {Row[]} */
   const rows = [];
@@ -84,36 +84,36 @@ export function parse(text, delimiter) {
   return rows;
 }
 
-/** Where a quoted cell ends. @param {string} text @param {number} from @param {number} line */
+/** Finds the closing quote of a cell. @param {string} text @param {number} from @param {number} line */
 function closing(text, from, line) {
   let at = text.indexOf('"', from + 1);
   while (text[at + 1] === '"') {
     at = text.indexOf('"', at + 2);
   }
   if (at < 0) {
-    throw new Error(`Line ${line}: a cell begins with " and never ends.`);
+    throw new Error(`Line ${line}: a quoted cell has no closing quote.`);
   }
   return at;
 }
 
-/** What a spreadsheet takes for a formula. */
+/** Strings that a spreadsheet treats as formulas. */
 const FORMULA = /^[=+\-@\t\r]/;
 
-/** Numbers may begin with a sign and are no formulas. */
+/** A number may start with a sign, but is not a formula. */
 const NUMBER = /^[-+]?\d+(\.\d+)?([eE][-+]?\d+)?$/;
 
-/** @param {string} text @returns {string} one cell; text that looks like a formula gets an apostrophe in front */
+/** @param {string} text @returns {string} one cell; a string that looks like a formula is prefixed with an apostrophe */
 function cellOf(text) {
   const safe = FORMULA.test(text) && !NUMBER.test(text) ? `'${text}` : text;
   return /[",;\t\r\n]|^\s|\s$/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
-/** Text behind an apostrophe that would else be a formula, a number, a truth value or JSON. */
+/** An apostrophe before a string that would otherwise be read as a formula, number, Boolean or JSON. */
 const MARKED = /^'+([=+\-@\t\r]|(\d+(\.\d+)?|true|false|\[.*\]|\{.*\})$)/is;
 
-/** The text of a cell as it was before [cellOf]. @param {string} cell */
+/** Removes the apostrophe that [cellOf] added. @param {string} cell */
 export const contentOf = (cell) => (MARKED.test(cell) ? cell.slice(1) : cell);
 
-/** With a mark in front, by which spreadsheets know UTF-8. @param {string[][]} rows */
+/** Formats CSV with a byte order mark, so that spreadsheets detect UTF-8. @param {string[][]} rows */
 export const format = (rows) =>
   `\uFEFF${rows.map((row) => `${row.map(cellOf).join(',')}\r\n`).join('')}`;

@@ -1,4 +1,4 @@
-// An item as a list of attributes, each with its type.
+// The form view of an item: a list of attributes with their types.
 
 import { html, useState } from './vendor/preact.js';
 import { parseValue } from './json.js';
@@ -8,14 +8,14 @@ import { TYPES, contentOf, isSet, lineText, plainText, typeOf, withTypesOf } fro
 /** @typedef {import('./values.js').Item} Item */
 /** @typedef {import('./values.js').Value} Value */
 
-/** A value to begin with, for each type. @type {Record<string, Value>} */
+/** The initial value for each type. @type {Record<string, Value>} */
 const EMPTY = {
   S: { S: '' }, N: { N: '0' }, B: { B: '' }, BOOL: { BOOL: false }, NULL: { NULL: true },
   M: { M: {} }, L: { L: [] }, SS: { SS: [] }, NS: { NS: [] }, BS: { BS: [] },
 };
 
 /**
- * The same content in another type, where there is a way.
+ * Converts a value to another type, keeping its content where possible.
  *
  * @param {Value} value @param {string} type @returns {Value}
  */
@@ -28,7 +28,7 @@ function turned(value, type) {
 }
 
 /**
- * `fixed` attributes stay as they are.
+ * The attributes in `fixed` are read-only.
  *
  * @param {{ item: Item, keys: string[], fixed: string[], onChange: (item: Item) => void }} props
  */
@@ -55,7 +55,7 @@ export function Fields({ item, keys, fixed, onChange }) {
         aria-label=${`Remove ${each}`} onClick=${() => remove(each)}>✕</button>`}
     </div>`)}
     <div class="field new">
-      <input class="name" placeholder="new attribute" aria-label="Name of a new attribute" value=${name}
+      <input class="name" placeholder="Attribute name" aria-label="New attribute name" value=${name}
         onInput=${(/** @type {any} */ event) => setName(event.target.value)}
         onKeyDown=${(/** @type {KeyboardEvent} */ event) => {
           if (event.key === 'Enter') {
@@ -90,7 +90,7 @@ function Content({ name, value, fixed, onChange }) {
 }
 
 /**
- * Plain JSON of a map, list or set. What cannot be read yet stays on the screen, and is said.
+ * Edits a map, list or set as plain JSON. Invalid input stays on the screen, with an error message.
  *
  * @param {{ name: string, value: Value, onChange: (value: Value) => void }} props
  */
@@ -106,7 +106,7 @@ function Nested({ name, value, onChange }) {
       event.target.setCustomValidity('');
     } catch (error) {
       setProblem(/** @type {Error} */ (error).message);
-      event.target.setCustomValidity('This is not JSON yet.');
+      event.target.setCustomValidity('Invalid JSON.');
     }
   };
   return html`<div><textarea class="code" rows=${Math.min(12, text.split('\n').length)} aria-label=${name}

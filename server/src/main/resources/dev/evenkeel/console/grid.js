@@ -1,4 +1,4 @@
-// Items in rows, attributes in columns; keys first.
+// The results grid: one row per item and one column per attribute, with key attributes first.
 
 import { html, useMemo } from './vendor/preact.js';
 import { columnsOf } from './transfer.js';
@@ -6,7 +6,7 @@ import { TYPES, summary, typeOf } from './values.js';
 
 /** @typedef {import('./values.js').Item} Item */
 
-/** Columns that are shown; an item that is opened shows all its attributes. */
+/** The maximum number of columns. Opening an item shows all of its attributes. */
 const COLUMNS_MAX = 24;
 
 /**
@@ -21,7 +21,7 @@ export function Grid({ items, keys, chosen, onChoose, onOpen }) {
   const all = useMemo(() => columnsOf(keys.filter((key) => items.some((item) => item[key])), items), [items]);
   const columns = all.slice(0, COLUMNS_MAX);
   if (items.length === 0) {
-    return html`<p class="empty muted">Nothing found.</p>`;
+    return html`<p class="empty muted">No items found.</p>`;
   }
   const toggle = (/** @type {Item} */ item) => {
     const next = new Set(chosen);
@@ -33,7 +33,7 @@ export function Grid({ items, keys, chosen, onChoose, onOpen }) {
   const everything = chosen?.size === items.length;
   return html`<div class="scroll grid" onKeyDown=${move}><table>
     <thead><tr>
-      ${chosen && html`<th class="tick"><input type="checkbox" aria-label="Choose all" checked=${everything}
+      ${chosen && html`<th class="tick"><input type="checkbox" aria-label="Select all" checked=${everything}
         onChange=${() => onChoose?.(new Set(everything ? [] : items))} /></th>`}
       ${columns.map((name) => html`<th key=${name} scope="col" class=${headClass(name, keys, items)}>${name}</th>`)}
       ${all.length > columns.length && html`<th scope="col" class="muted">${all.length - columns.length} more</th>`}
@@ -43,7 +43,7 @@ export function Grid({ items, keys, chosen, onChoose, onOpen }) {
   </table></div>`;
 }
 
-/** Names stand where their values do. @param {string} name @param {string[]} keys @param {Item[]} items */
+/** Aligns a heading with its values. @param {string} name @param {string[]} keys @param {Item[]} items */
 function headClass(name, keys, items) {
   const first = items.find((item) => item[name])?.[name];
   return `${keys.includes(name) ? 'key' : ''} ${first?.N === undefined ? '' : 'number'}`;
@@ -58,7 +58,7 @@ function Row({ item, columns, at, chosen, onToggle, onOpen }) {
     }
   };
   return html`<tr class=${chosen ? 'chosen' : ''} onClick=${open}>
-    ${chosen !== undefined && html`<td class="tick"><input type="checkbox" aria-label=${`Choose row ${at + 1}`}
+    ${chosen !== undefined && html`<td class="tick"><input type="checkbox" aria-label=${`Select row ${at + 1}`}
       checked=${chosen} onChange=${() => onToggle(item)} /></td>`}
     ${columns.map((/** @type {string} */ name, /** @type {number} */ column) =>
       html`<${Cell} key=${name} value=${item[name]} opens=${onOpen && column === 0} />`)}
@@ -76,7 +76,7 @@ function Cell({ value, opens }) {
     opens ? html`<button type="button" class="open">${text === '' ? '""' : text}</button>` : text}</td>`;
 }
 
-/** Arrows go from row to row. @param {KeyboardEvent} event */
+/** Moves the focus between rows with the arrow keys. @param {KeyboardEvent} event */
 function move(event) {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const grid = /** @type {HTMLElement} */ (event.currentTarget);

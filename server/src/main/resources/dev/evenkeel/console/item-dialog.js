@@ -1,4 +1,4 @@
-// One item, to read and to change: as fields, as JSON, or in DynamoDB's typed JSON.
+// Shows and edits one item as a form, as plain JSON or as DynamoDB JSON.
 
 import { html, useMemo, useState } from './vendor/preact.js';
 import { Fields } from './fields.js';
@@ -11,16 +11,16 @@ import { Changed, create, update } from './writing.js';
 /** @typedef {import('./values.js').Item} Item */
 
 /** @type {Record<string, string>} */
-const FORMS = { fields: 'Fields', plain: 'JSON', typed: 'DynamoDB JSON' };
+const FORMS = { fields: 'Form', plain: 'JSON', typed: 'DynamoDB JSON' };
 
-/** The item in a form in which a person writes it. @param {string} form @param {Item} item */
+/** Formats an item for the JSON editor. @param {string} form @param {Item} item */
 const textOf = (form, item) => (form === 'typed' ? JSON.stringify(item, undefined, 2) : plainItem(item));
 
 /**
  * @param {object} props
  * @param {Schema} props.schema
  * @param {Item} props.item
- * @param {boolean} [props.old] whether it is in the table
+ * @param {boolean} [props.old] whether the item already exists in the table
  * @param {() => void} props.onClose
  * @param {() => void} props.onSaved
  * @param {(item: Item) => void} props.onDuplicate
@@ -34,7 +34,7 @@ export function ItemDialog({ schema, item, old, onClose, onSaved, onDuplicate })
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
   const work = useWork();
 
-  /** What is on the screen as an item. @returns {Item} */
+  /** Parses the editor's content into an item. @returns {Item} */
   const read = () => {
     if (form === 'fields') {
       return draft;
@@ -45,7 +45,7 @@ export function ItemDialog({ schema, item, old, onClose, onSaved, onDuplicate })
     }
     const typed = typedItem({ M: value });
     if (!typed) {
-      throw new Error('Each value names its type, such as { "S": "text" } or { "N": "1" }.');
+      throw new Error('Invalid DynamoDB JSON: each value needs a type descriptor, such as { "S": "text" } or { "N": "1" }.');
     }
     return typed;
   };
@@ -69,9 +69,9 @@ export function ItemDialog({ schema, item, old, onClose, onSaved, onDuplicate })
       onSaved();
     });
   };
-  return html`<${Dialog} wide title=${old ? 'Item' : 'New item'} onClose=${onClose}>
+  return html`<${Dialog} wide title=${old ? 'Edit item' : 'Create item'} onClose=${onClose}>
     <form onSubmit=${save} class="item">
-      <div class="tabs" role="group" aria-label="Form">${Object.entries(FORMS).map(([each, label]) =>
+      <div class="tabs" role="group" aria-label="View">${Object.entries(FORMS).map(([each, label]) =>
         html`<button key=${each} type="button" aria-pressed=${each === form}
           onClick=${() => turnTo(each)}>${label}</button>`)}</div>
       ${form === 'fields'
@@ -80,7 +80,7 @@ export function ItemDialog({ schema, item, old, onClose, onSaved, onDuplicate })
           value=${text} onInput=${(/** @type {any} */ event) => setText(event.target.value)}></textarea>`}
       <${Problem} error=${error ?? work.error} />
       ${work.error instanceof Changed && html`<p>Nothing was saved. <button type="button"
-        onClick=${onSaved}>Show it as it is now</button></p>`}
+        onClick=${onSaved}>Reload items</button></p>`}
       <div class="actions">
         ${old && html`<button type="button" onClick=${() => onDuplicate(draft)}>Duplicate</button>`}
         <span class="space"></span>

@@ -1,4 +1,4 @@
-// The items of a table: a search, the page that it found, and what can be done with its items.
+// The Items tab: the query or scan form, one page of results, and the actions on items.
 
 import { html, useEffect, useMemo, useRef, useState } from './vendor/preact.js';
 import { Code } from './code-dialog.js';
@@ -22,7 +22,7 @@ import { writeAll } from './transfer.js';
 const PAGE_SIZE = 50;
 
 /**
- * The address has the search that was sent, and where its page begins.
+ * The URL holds the submitted search and the start key of the current page.
  *
  * @param {{ schema: Schema, query: { search?: Search, after?: Item, size?: number }, onChanged: () => void }} props
  */
@@ -33,7 +33,7 @@ export function Items({ schema, query, onChanged }) {
   const [sofar, setSofar] = useState(/** @type {Page | undefined} */ (undefined));
   const [chosen, setChosen] = useState(/** @type {Set<Item>} */ (new Set()));
   const [dialog, setDialog] = useState(/** @type {Subject | undefined} */ (undefined));
-  // Where the pages before this one began; a link to a page knows only the first.
+  // Start keys of the previous pages. A page that was opened from a link has none.
   const before = useRef(/** @type {(Item | undefined)[]} */ ([]));
 
   const read = () => {
@@ -93,10 +93,10 @@ export function Items({ schema, query, onChanged }) {
 }
 
 /**
- * What a dialog is about.
+ * Selects a dialog and its content.
  *
  * @typedef {object} Subject
- * @property {Item} [item] to show and change; `old` when it is in the table
+ * @property {Item} [item] the item to edit; `old` is set if it already exists in the table
  * @property {boolean} [old]
  * @property {Item[]} [export]
  * @property {Item[]} [remove]
@@ -111,11 +111,11 @@ function Toolbar({ page, selected, onDialog }) {
     html`<button type="button" class=${danger ? 'danger' : ''} disabled=${disabled}
       onClick=${() => onDialog(dialog)}>${label}</button>`;
   return html`<div class="toolbar" role="toolbar" aria-label="Items">
-    ${button('New item', { item: {} })}
+    ${button('Create item', { item: {} })}
     ${button('Import…', { import: true })}
     ${page && button(some ? `Export ${selected.length}…` : 'Export…',
     { export: some ? selected : page.items }, page.items.length === 0)}
-    ${page && button('Code', { code: true })}
+    ${page && button('Code sample', { code: true })}
     ${some && button(`Delete ${selected.length}…`, { remove: selected }, false, true)}
   </div>`;
 }
@@ -143,13 +143,13 @@ function Opened({ schema, search, dialog, onDialog, onDone }) {
 
 /** @param {{ page: Page, busy: boolean }} props */
 function Reading({ page, busy }) {
-  const read = page.scanned > page.items.length ? ` of ${page.scanned.toLocaleString('en')} read` : '';
+  const read = page.scanned > page.items.length ? ` of ${page.scanned.toLocaleString('en')} scanned` : '';
   return html`<span class="muted" role="status">${busy ? 'Reading… ' : ''}${
-    count(page.items.length, 'item')}${read} · ${count(page.capacity, 'unit')}${
-    page.next || busy ? '' : ' · the end'}</span>`;
+    count(page.items.length, 'item')}${read} · ${count(page.capacity, 'RCU')}${
+    page.next || busy ? '' : ' · end of results'}</span>`;
 }
 
-/** Shown of what is about to be deleted. */
+/** The maximum number of items that the delete confirmation lists. */
 const NAMED_MAX = 8;
 
 /** @param {{ schema: Schema, items: Item[], onClose: () => void, onDone: () => void }} props */

@@ -1,11 +1,11 @@
-// Reads JSON into attribute values: numbers keep every digit, and what is wrong has its line.
+// Parses JSON into attribute values. Numbers keep their full precision, and errors include the line number.
 
 import { isSet } from './values.js';
 
 /** @typedef {import('./values.js').Value} Value */
 /** @typedef {import('./values.js').Item} Item */
 
-/** What is wrong with a text, and where. */
+/** A syntax error, with its position. */
 export class JsonError extends Error {
   /** @param {string} message @param {string} text @param {number} at */
   constructor(message, text, at) {
@@ -22,7 +22,7 @@ const STRING = /"(?:[^"\\]|\\.)*"/ys;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?/y;
 const WORD = /true|false|null/y;
 
-/** One text that is being read, from front to end. */
+/** A recursive descent parser for one input string. */
 class Reader {
   /** @param {string} text */
   constructor(text) {
@@ -38,7 +38,7 @@ class Reader {
     return found;
   }
 
-  /** Whether that character comes next; it is taken then. @param {string} character */
+  /** Consumes the character if it comes next, and returns whether it did. @param {string} character */
   takes(character) {
     this.take(SPACE);
     const next = this.text[this.at] === character;
@@ -69,17 +69,17 @@ class Reader {
     }
     const number = this.take(NUMBER);
     return number ? { N: number } : this.fail(this.text[this.at] === undefined
-      ? 'the text ends too early'
-      : `a value was expected, not ${this.text[this.at]}`);
+      ? 'unexpected end of input'
+      : `expected a value but found ${this.text[this.at]}`);
   }
 
   string() {
     const from = this.at;
-    const literal = this.take(STRING) ?? this.fail('a text in double quotes was expected');
+    const literal = this.take(STRING) ?? this.fail('expected a string in double quotes');
     try {
       return JSON.parse(literal);
     } catch {
-      return this.fail('a text with a line break or an escape that JSON does not know', from);
+      return this.fail('string contains a line break or an invalid escape sequence', from);
     }
   }
 
@@ -94,15 +94,15 @@ class Reader {
       const from = this.at;
       const name = this.string();
       if (members.has(name)) {
-        this.fail(`${JSON.stringify(name)} stands here twice`, from);
+        this.fail(`duplicate name ${JSON.stringify(name)}`, from);
       }
       if (!this.takes(':')) {
-        this.fail('a colon was expected');
+        this.fail('expected a colon');
       }
       members.set(name, this.value());
     } while (this.takes(','));
     if (!this.takes('}')) {
-      this.fail('a comma or } was expected');
+      this.fail('expected a comma or }');
     }
     return Object.fromEntries(members);
   }
@@ -117,7 +117,7 @@ class Reader {
       elements.push(this.value());
     } while (this.takes(','));
     if (!this.takes(']')) {
-      this.fail('a comma or ] was expected');
+      this.fail('expected a comma or ]');
     }
     return elements;
   }
@@ -125,7 +125,7 @@ class Reader {
   end() {
     this.take(SPACE);
     if (this.at < this.text.length) {
-      this.fail('nothing more was expected here');
+      this.fail('unexpected characters after the value');
     }
   }
 }
@@ -140,10 +140,10 @@ export function parseValue(text) {
 
 /** @param {string} text plain JSON of an object @returns {Item} */
 export function parseItem(text) {
-  return parseValue(text).M ?? new Reader(text).fail('an item is an object: { … }');
+  return parseValue(text).M ?? new Reader(text).fail('an item must be a JSON object: { … }');
 }
 
-/** Values that stand one behind the other, with or without commas and lines between. @param {string} text */
+/** Parses a sequence of values, optionally separated by commas or line breaks. @param {string} text */
 export function parseMany(text) {
   const reader = new Reader(text);
   /** @type {Value[]} */
@@ -158,8 +158,8 @@ export function parseMany(text) {
 const TYPED = /^(S|N|B|SS|NS|BS|M|L|BOOL|NULL)$/;
 
 /**
- * Takes DynamoDB's typed JSON, which was read as plain JSON, for what it says; undefined where it
- * is not of that form.
+ * Reinterprets a value that was parsed as plain JSON as DynamoDB JSON. Returns undefined if it is
+ * not valid DynamoDB JSON.
  *
  * @param {Value} value @returns {Value | undefined}
  */
@@ -197,7 +197,7 @@ export function typedItem(value) {
 }
 
 /**
- * What a plain value stands for: what JSON lacks, such as a set, is written in DynamoDB's form.
+ * Interprets plain JSON in which the types that JSON does not have, such as sets, appear as DynamoDB JSON.
  *
  * @param {Value} value @returns {Value}
  */
@@ -214,7 +214,7 @@ export const meantItem = (value) =>
   Object.fromEntries(Object.entries(value.M).map(([name, each]) => [name, meant(each)]));
 
 /**
- * The plain value that [meant] takes for this one.
+ * Converts a value to plain JSON. This is the inverse of [meant].
  *
  * @param {Value} value @returns {Value}
  */

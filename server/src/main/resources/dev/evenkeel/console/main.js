@@ -1,4 +1,4 @@
-// The data browser: who is signed in, the list of tables, and the view that the address names.
+// The console's entry point: the session, the table list, and the view that the URL selects.
 
 import { html, render, useEffect, useState } from './vendor/preact.js';
 import * as api from './api.js';
@@ -13,7 +13,7 @@ import { TableView } from './table-view.js';
 /** @typedef {import('./api.js').Session} Session */
 
 const THEMES = ['light dark', 'light', 'dark'];
-const THEME_NAMES = ['as the system', 'light', 'dark'];
+const THEME_NAMES = ['system', 'light', 'dark'];
 
 function Browser() {
   const session = useWork();
@@ -44,7 +44,7 @@ function Shell({ session, onSignedOut }) {
   useEffect(() => setOpen(false), [route]);
   const names = /** @type {string[] | undefined} */ (tables.result);
   return html`
-    <a class="skip" href="#main" onClick=${skip}>Skip to the content</a>
+    <a class="skip" href="#main" onClick=${skip}>Skip to content</a>
     <header class="top">
       <button type="button" class="quiet menu" aria-expanded=${open} aria-controls="tables"
         onClick=${() => setOpen(!open)}>☰ <span class="sr">Tables</span></button>
@@ -92,7 +92,7 @@ function TableList({ names, chosen }) {
   const shown = (names ?? []).filter((name) => name.toLowerCase().includes(wanted.toLowerCase()));
   return html`
     <div class="nav-actions">
-      <a class="button primary" href="#/new">New table</a>
+      <a class="button primary" href="#/new">Create table</a>
       <a class="button" href="#/sql">PartiQL</a>
     </div>
     ${(names?.length ?? 0) > 7 && html`<input type="search" placeholder="Find a table" aria-label="Find a table"
@@ -101,7 +101,7 @@ function TableList({ names, chosen }) {
       <a href=${linkTo(['table', name])} aria-current=${name === chosen ? 'page' : undefined}>${name}</a>
     </li>`)}</ul>
     ${names && shown.length === 0 && html`<p class="muted">${names.length === 0
-      ? 'No tables yet.' : 'No table has such a name.'}</p>`}`;
+      ? 'No tables yet.' : 'No matching tables.'}</p>`}`;
 }
 
 function Theme() {
@@ -109,8 +109,8 @@ function Theme() {
   useEffect(() => {
     document.documentElement.style.colorScheme = THEMES[at];
   }, [at]);
-  return html`<button type="button" class="quiet" title=${`Colours: ${THEME_NAMES[at]}`}
-    aria-label=${`Colours: ${THEME_NAMES[at]}`} onClick=${() => setAt((at + 1) % THEMES.length)}>◐</button>`;
+  return html`<button type="button" class="quiet" title=${`Theme: ${THEME_NAMES[at]}`}
+    aria-label=${`Theme: ${THEME_NAMES[at]}`} onClick=${() => setAt((at + 1) % THEMES.length)}>◐</button>`;
 }
 
 function Mark() {

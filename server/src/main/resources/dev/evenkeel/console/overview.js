@@ -1,4 +1,4 @@
-// All tables at a glance.
+// The overview of all tables.
 
 import { html, useEffect, useState } from './vendor/preact.js';
 import { call } from './api.js';
@@ -6,10 +6,10 @@ import { count, size } from './parts.js';
 import { linkTo } from './route.js';
 import { schemaOf } from './schema.js';
 
-/** Tables that are described; their names are all in the list. */
+/** The maximum number of tables to describe. The sidebar lists all table names. */
 const DESCRIBED_MAX = 200;
 
-/** Descriptions that are asked for at a time. */
+/** The number of concurrent DescribeTable requests. */
 const AT_ONCE = 6;
 
 /** @typedef {import('./schema.js').Schema} Schema */
@@ -28,7 +28,7 @@ export function Overview({ names }) {
           const answer = await call('DescribeTable', { TableName: name }, end.signal);
           found.push(schemaOf(answer.Table));
         } catch {
-          // One that was deleted meanwhile is not shown.
+          // Skip a table that was deleted after it was listed.
         }
       }
     };
@@ -42,19 +42,19 @@ export function Overview({ names }) {
   if (names?.length === 0) {
     return html`<section class="empty">
       <h1>No tables yet</h1>
-      <p>Make one here, or with any AWS SDK or the AWS CLI at <code>${location.origin}</code>.</p>
-      <p><a class="button primary" href="#/new">New table</a></p>
+      <p>Create a table here, or point an AWS SDK or the AWS CLI at <code>${location.origin}</code>.</p>
+      <p><a class="button primary" href="#/new">Create table</a></p>
     </section>`;
   }
   return html`
     <h1>Tables</h1>
     <div class="scroll"><table class="plain">
-      <thead><tr><th scope="col">Name</th><th scope="col">Key</th><th scope="col" class="number">Items</th>
-        <th scope="col" class="number">Size</th><th scope="col">Indexes</th><th scope="col">State</th></tr></thead>
+      <thead><tr><th scope="col">Name</th><th scope="col">Primary key</th><th scope="col" class="number">Items</th>
+        <th scope="col" class="number">Size</th><th scope="col">Indexes</th><th scope="col">Status</th></tr></thead>
       <tbody>${schemas.map((schema) => html`<${Row} key=${schema.table} schema=${schema} />`)}</tbody>
     </table></div>
-    ${(names?.length ?? 0) > DESCRIBED_MAX && html`<p class="muted">The first ${DESCRIBED_MAX} of ${
-      names?.length} tables. The list beside has them all.</p>`}`;
+    ${(names?.length ?? 0) > DESCRIBED_MAX && html`<p class="muted">Showing the first ${DESCRIBED_MAX} of ${
+      names?.length} tables. The sidebar lists all tables.</p>`}`;
 }
 
 /** @param {{ schema: Schema }} props */

@@ -1,18 +1,18 @@
-// Pieces that several views are made of.
+// Components and hooks that several views share.
 
 import { html, useCallback, useEffect, useRef, useState } from './vendor/preact.js';
 
 /**
- * What takes a while, its outcome, and how to begin it.
+ * The state of an asynchronous task, and the functions that control it.
  *
  * @template T
  * @typedef {object} Work
  * @property {boolean} busy
  * @property {Error | undefined} error
  * @property {T | undefined} result
- * @property {(work: (signal: AbortSignal) => Promise<T>) => Promise<void>} run ends what ran before
+ * @property {(work: (signal: AbortSignal) => Promise<T>) => Promise<void>} run aborts any previous task first
  * @property {() => void} stop
- * @property {(result: T | undefined) => void} show something in the place of a result
+ * @property {(result: T | undefined) => void} show replaces the result
  */
 
 /** @template T @returns {Work<T>} */
@@ -46,8 +46,8 @@ export function useWork() {
 }
 
 /**
- * What somebody edits, until what it began with is another. No effect sets it: that would come after the page is
- * shown, and undo what was typed meanwhile.
+ * Holds an editable draft that resets when its initial value changes. It does not use an effect, because an effect
+ * runs after rendering and would discard anything typed in between.
  *
  * @template T
  * @param {T} start compared by its JSON
@@ -59,7 +59,7 @@ export function useDraft(start) {
   return [draft.key === key ? draft.value : start, (value) => setDraft({ key, value })];
 }
 
-/** What went wrong, in the service's words. @param {{ error: Error | undefined }} props */
+/** Shows an error with the service's own message. @param {{ error: Error | undefined }} props */
 export function Problem({ error }) {
   if (!error) {
     return null;
@@ -70,7 +70,7 @@ export function Problem({ error }) {
 }
 
 /**
- * A dialog of the browser's own: it keeps the focus, and Escape closes it.
+ * A native modal dialog. It traps the focus and closes on Escape.
  *
  * @param {{ title: string, onClose: () => void, wide?: boolean, children?: any, actions?: any }} props
  */
@@ -96,10 +96,10 @@ export function Dialog({ title, onClose, wide, children, actions }) {
 }
 
 /**
- * Asks before something that cannot be undone.
+ * Asks for confirmation of an irreversible action.
  *
  * @param {{ title: string, action: string, confirm?: string, onClose: () => void,
- *   onConfirm: () => Promise<void>, children?: any }} props `confirm` has to be typed
+ *   onConfirm: () => Promise<void>, children?: any }} props `confirm` is the text that the user must type
  */
 export function Question({ title, action, confirm, onClose, onConfirm, children }) {
   const work = useWork();
@@ -114,13 +114,13 @@ export function Question({ title, action, confirm, onClose, onConfirm, children 
   return html`<${Dialog} title=${title} onClose=${onClose}>
     <form id="question" onSubmit=${act}>
       ${children}
-      ${confirm !== undefined && html`<label>Type <strong>${confirm}</strong> to go on
+      ${confirm !== undefined && html`<label>Type <strong>${confirm}</strong> to confirm
         <input value=${typed} autocomplete="off" spellcheck=${false}
           onInput=${(/** @type {any} */ event) => setTyped(event.target.value)} /></label>`}
       <${Problem} error=${work.error} />
       <div class="actions">
         <button type="button" onClick=${onClose}>Cancel</button>
-        <button class="danger" disabled=${!ready || work.busy}>${work.busy ? 'Wait…' : action}</button>
+        <button class="danger" disabled=${!ready || work.busy}>${work.busy ? 'Working…' : action}</button>
       </div>
     </form>
   </${Dialog}>`;

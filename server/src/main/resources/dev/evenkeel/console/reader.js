@@ -1,7 +1,7 @@
-// Reads pages as people think of them: full ones.
+// Reads full pages of results.
 //
-// The service ends a page after 1 MB, before its filter, so that a page of a filtered search may be
-// empty though much is left. Here reading goes on until the page is full, or all is read.
+// The service ends a page after 1 MB, before it applies the filter, so a filtered page can be empty even though
+// more items match. This module keeps reading until the page is full or no items remain.
 
 import { call } from './api.js';
 import { pick, positionKeys, sourceOf } from './schema.js';
@@ -12,22 +12,22 @@ import { pick, positionKeys, sourceOf } from './schema.js';
 /**
  * @typedef {object} Page
  * @property {Item[]} items
- * @property {Item | undefined} next where the next page begins; undefined behind the last
- * @property {number} scanned items that were read for it
- * @property {number} capacity units that it consumed
+ * @property {Item | undefined} next start key of the next page; undefined on the last page
+ * @property {number} scanned number of items read before filtering
+ * @property {number} capacity consumed read capacity units
  */
 
-/** A page ends before it holds more than about so many characters, for items may have 400 KB. */
+/** The approximate size limit of a page, in characters, because a single item can be 400 KB. */
 const CHARS_MAX = 8_000_000;
 
 /**
  * @param {Schema} schema
  * @param {{ operation: string, body: Record<string, any> }} request
  * @param {object} options
- * @param {number} options.size items of a full page
- * @param {Item} [options.after] where it begins
+ * @param {number} options.size number of items in a full page
+ * @param {Item} [options.after] exclusive start key
  * @param {AbortSignal} [options.signal]
- * @param {(page: Page) => void} [options.progress] told after each answer
+ * @param {(page: Page) => void} [options.progress] called after each response
  * @returns {Promise<Page>}
  */
 export async function readPage(schema, request, { size, after, signal, progress }) {
@@ -62,7 +62,7 @@ export async function readPage(schema, request, { size, after, signal, progress 
   return page;
 }
 
-/** About how many characters a value has. @param {any} value @returns {number} */
+/** Estimates the size of a value in characters. @param {any} value @returns {number} */
 function charsOf(value) {
   if (typeof value === 'string') {
     return value.length;

@@ -1,4 +1,4 @@
-// Where a person is, as the address has it: a link reopens the view.
+// Stores the current view in the URL, so that a link reopens it.
 
 import { useEffect, useState } from './vendor/preact.js';
 
@@ -36,7 +36,7 @@ function parsed(value) {
   }
 }
 
-/** @param {string[]} path @param {Record<string, any>} [query] what is undefined is left out */
+/** @param {string[]} path @param {Record<string, any>} [query] undefined values are omitted */
 export function linkTo(path, query = {}) {
   const parameters = new URLSearchParams(Object.entries(query)
     .filter(([, value]) => value !== undefined)

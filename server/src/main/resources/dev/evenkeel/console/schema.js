@@ -1,9 +1,9 @@
-// What a table can be asked for: itself and its indexes, with the keys of each.
+// The key schemas of a table and its indexes.
 
 /** @typedef {import('./values.js').Item} Item */
 
 /**
- * @typedef {object} Source a table or an index of it
+ * @typedef {object} Source a table or one of its indexes
  * @property {string} name of the index; empty for the table itself
  * @property {'table' | 'global' | 'local'} kind
  * @property {string[]} hash attributes of the partition key
@@ -15,13 +15,13 @@
 /**
  * @typedef {object} Schema
  * @property {string} table
- * @property {Source[]} sources the table first
+ * @property {Source[]} sources the table, followed by its indexes
  * @property {Record<string, string>} types of key attributes: S, N or B
- * @property {string[]} keys of the table: what names an item
- * @property {any} description as DescribeTable has it
+ * @property {string[]} keys attributes of the table's primary key
+ * @property {any} description as returned by DescribeTable
  */
 
-/** @param {any} description of DescribeTable @returns {Schema} */
+/** @param {any} description from DescribeTable @returns {Schema} */
 export function schemaOf(description) {
   const types = Object.fromEntries((description.AttributeDefinitions ?? []).map(
     (/** @type {any} */ each) => [each.AttributeName, each.AttributeType]));
@@ -56,7 +56,7 @@ function source(name, kind, described) {
 export const sourceOf = (schema, index) =>
   schema.sources.find((each) => each.name === index) ?? schema.sources[0];
 
-/** The attributes that say where a reading of that source goes on. @param {Schema} schema @param {Source} from */
+/** The attributes of ExclusiveStartKey for a table or index. @param {Schema} schema @param {Source} from */
 export const positionKeys = (schema, from) =>
   [...new Set([...from.hash, ...from.range, ...schema.keys])];
 
@@ -64,5 +64,5 @@ export const positionKeys = (schema, from) =>
 export const pick = (item, names) => Object.fromEntries(
   names.filter((name) => item[name]).map((name) => [name, item[name]]));
 
-/** What names an item of the table. @param {Schema} schema @param {Item} item */
+/** Returns the primary key of an item. @param {Schema} schema @param {Item} item */
 export const keyOf = (schema, item) => pick(item, schema.keys);

@@ -1,5 +1,5 @@
-// The form of a search: keys first, for a query reads only what it returns; a scan is a choice, with
-// its cost beside it.
+// The query and scan form. Query is the default because it reads only the matching keys. A scan must be selected
+// explicitly, and the form shows its cost.
 
 import { html, useState } from './vendor/preact.js';
 import { Choice, Problem, count, useDraft } from './parts.js';
@@ -12,9 +12,9 @@ import { EVERYTHING, KEY_OPERATORS, OPERATORS, needsValue, requestOf } from './s
 
 const SIZES = { 25: '25', 50: '50', 100: '100', 250: '250' };
 
-const FILTER_TYPES = { S: 'text', N: 'number', JSON: 'JSON', B: 'binary' };
+const FILTER_TYPES = { S: 'String', N: 'Number', JSON: 'JSON', B: 'Binary' };
 
-/** Bytes that one unit reads, eventually consistent. */
+/** Bytes per read capacity unit for eventually consistent reads. */
 const UNIT_BYTES = 8192;
 
 /**
@@ -37,26 +37,26 @@ export function SearchForm({ schema, search, size, onSubmit }) {
     }
   };
   const sources = Object.fromEntries(schema.sources.map((each) =>
-    [each.name, each.name === '' ? 'the table' : `${each.name}${each.ready ? '' : ' (being made)'}`]));
+    [each.name, each.name === '' ? 'Table' : `${each.name}${each.ready ? '' : ' (not active)'}`]));
   return html`<form class="search card" onSubmit=${submit} aria-label="Search">
     <div class="line">
-      <fieldset class="switch"><legend class="sr">How to read</legend>
+      <fieldset class="switch"><legend class="sr">Operation</legend>
         ${['Query', 'Scan'].map((label) => html`<label key=${label}>
           <input type="radio" name="how" checked=${draft.scan === (label === 'Scan')}
             onChange=${() => change({ scan: label === 'Scan' })} /><span>${label}</span></label>`)}
       </fieldset>
-      ${schema.sources.length > 1 && html`<${Choice} label="Read" options=${sources} value=${draft.index}
+      ${schema.sources.length > 1 && html`<${Choice} label="Table or index" options=${sources} value=${draft.index}
         onChange=${(/** @type {string} */ index) => change({ index, keys: [] })} />`}
-      <${Choice} label="Items a page" options=${SIZES} value=${pageSize} onChange=${setPageSize} />
+      <${Choice} label="Items per page" options=${SIZES} value=${pageSize} onChange=${setPageSize} />
       ${!draft.scan && source.range.length > 0 && html`<label class="check"><input type="checkbox"
-        checked=${draft.backwards} onChange=${() => change({ backwards: !draft.backwards })} /> Last first</label>`}
+        checked=${draft.backwards} onChange=${() => change({ backwards: !draft.backwards })} /> Sort descending</label>`}
       ${source.kind !== 'global' && html`<label class="check"><input type="checkbox"
-        checked=${draft.consistent} onChange=${() => change({ consistent: !draft.consistent })} /> Consistent</label>`}
+        checked=${draft.consistent} onChange=${() => change({ consistent: !draft.consistent })} /> Strongly consistent</label>`}
     </div>
     ${draft.scan
-      ? html`<p class="muted">A scan reads every item, whatever the filter leaves: all ${
-        count(schema.description.ItemCount, 'item')} cost about ${
-        count(Math.ceil(schema.description.TableSizeBytes / UNIT_BYTES), 'unit')}. It stops when a page is full.</p>`
+      ? html`<p class="muted">A scan reads every item, even with a filter. Scanning ${
+        count(schema.description.ItemCount, 'item')} consumes about ${
+        count(Math.ceil(schema.description.TableSizeBytes / UNIT_BYTES), 'RCU')}. The scan stops when a page is full.</p>`
       : html`<div class="keys">${[...source.hash, ...source.range].map((name) => html`<${KeyTerm} key=${name}
         name=${name} type=${schema.types[name]} term=${draft.keys.find((each) => each.name === name)}
         isHash=${source.hash.includes(name)}
@@ -70,7 +70,7 @@ export function SearchForm({ schema, search, size, onSubmit }) {
     <div class="line">
       <button class="primary">${draft.scan ? 'Scan' : 'Query'}</button>
       <button type="button" onClick=${() => change({ filters: [...draft.filters,
-        { name: '', operator: '=', type: 'S', value: '' }] })}>Add a filter</button>
+        { name: '', operator: '=', type: 'S', value: '' }] })}>Add filter</button>
       ${JSON.stringify(draft) !== JSON.stringify(EVERYTHING) && html`<button type="button" class="quiet"
         onClick=${() => setDraft({ ...EVERYTHING, scan: draft.scan })}>Clear</button>`}
     </div>
@@ -88,26 +88,26 @@ function KeyTerm({ name, type, term, isHash, onChange }) {
     : KEY_OPERATORS;
   return html`<div class="term">
     <span class="name">${name}</span>
-    ${isHash ? html`<span class="muted">is</span>` : html`<${Choice} hidden label=${`Operator of ${name}`}
+    ${isHash ? html`<span class="muted">equal to</span>` : html`<${Choice} hidden label=${`Condition for ${name}`}
       options=${operators} value=${now.operator}
       onChange=${(/** @type {string} */ operator) => onChange({ ...now, operator })} />`}
     <${Value} label=${name} term=${now} type=${type} onChange=${onChange}
-      hint=${isHash ? 'partition key' : 'any'} />
+      hint=${isHash ? 'Partition key value' : 'Any value'} />
   </div>`;
 }
 
 /** @param {{ term: Term, onChange: (term: Term | undefined) => void }} props */
 function Filter({ term, onChange }) {
   return html`<div class="term">
-    <input class="name" value=${term.name} placeholder="attribute or path" aria-label="Attribute of the filter"
+    <input class="name" value=${term.name} placeholder="Attribute name or path" aria-label="Filter attribute"
       spellcheck=${false} onInput=${(/** @type {any} */ event) => onChange({ ...term, name: event.target.value })} />
-    <${Choice} hidden label="Operator of the filter" options=${OPERATORS} value=${term.operator}
+    <${Choice} hidden label="Filter condition" options=${OPERATORS} value=${term.operator}
       onChange=${(/** @type {string} */ operator) => onChange({ ...term, operator })} />
     ${needsValue(term.operator) && html`
-      <${Choice} hidden label="Type of the value" options=${FILTER_TYPES} value=${term.type}
+      <${Choice} hidden label="Value type" options=${FILTER_TYPES} value=${term.type}
         onChange=${(/** @type {string} */ type) => onChange({ ...term, type })} />
-      <${Value} label="Value of the filter" term=${term} type=${term.type} onChange=${onChange} />`}
-    <button type="button" class="quiet" aria-label="Remove the filter" onClick=${() => onChange(undefined)}>✕</button>
+      <${Value} label="Filter value" term=${term} type=${term.type} onChange=${onChange} />`}
+    <button type="button" class="quiet" aria-label="Remove filter" onClick=${() => onChange(undefined)}>✕</button>
   </div>`;
 }
 

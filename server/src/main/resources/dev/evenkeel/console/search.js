@@ -1,4 +1,4 @@
-// A search as its form has it, and the request that comes of it.
+// Builds a Query or Scan request from the state of the search form.
 
 import { sourceOf } from './schema.js';
 import { parseValue } from './json.js';
@@ -10,37 +10,37 @@ import { complaint } from './values.js';
 /**
  * @typedef {object} Term one condition
  * @property {string} name of the attribute, or a path such as `address.city` or `tags[0]`
- * @property {string} operator of `KEY_OPERATORS` or `OPERATORS`
+ * @property {string} operator one of `KEY_OPERATORS` or `OPERATORS`
  * @property {string} type of the value: S, N, B, or JSON
  * @property {string} value
- * @property {string} [upper] of BETWEEN
+ * @property {string} [upper] upper bound of BETWEEN
  */
 
 /**
  * @typedef {object} Search
  * @property {string} index empty for the table
- * @property {boolean} scan read everything; else the keys say what
+ * @property {boolean} scan true for Scan, false for Query
  * @property {Term[]} keys
  * @property {Term[]} filters
  * @property {boolean} backwards
  * @property {boolean} consistent
  */
 
-/** Operators of a sort key. @type {Record<string, string>} */
+/** Operators for sort key conditions. @type {Record<string, string>} */
 export const KEY_OPERATORS = {
-  '=': 'is',
-  '<': 'is below',
-  '<=': 'is at most',
-  '>': 'is above',
-  '>=': 'is at least',
-  between: 'is between',
+  '=': 'equal to',
+  '<': 'less than',
+  '<=': 'less than or equal to',
+  '>': 'greater than',
+  '>=': 'greater than or equal to',
+  between: 'between',
   begins_with: 'begins with',
 };
 
-/** Operators of filters. @type {Record<string, string>} */
+/** Operators for filters. @type {Record<string, string>} */
 export const OPERATORS = {
   ...KEY_OPERATORS,
-  '<>': 'is not',
+  '<>': 'not equal to',
   contains: 'contains',
   'not contains': 'does not contain',
   exists: 'exists',
@@ -50,7 +50,7 @@ export const OPERATORS = {
 /** @param {string} operator */
 export const needsValue = (operator) => !operator.endsWith('exists');
 
-/** What keeps a search from being sent, with words for whoever fills in the form. */
+/** A validation error in the search form. Its message is shown to the user. */
 export class Incomplete extends Error {}
 
 /** @type {Search} */
@@ -63,7 +63,7 @@ export const EVERYTHING = Object.freeze({
   consistent: false,
 });
 
-/** Placeholders of one request. */
+/** The expression attribute names and values of one request. */
 class Placeholders {
   constructor() {
     /** @type {Record<string, string>} */
@@ -72,7 +72,7 @@ class Placeholders {
     this.values = {};
   }
 
-  /** A path, such as `a.b[0]`, with a placeholder for each name. @param {string} path */
+  /** Replaces each name in a path, such as `a.b[0]`, with a placeholder. @param {string} path */
   path(path) {
     return path.split('.').map((step) => {
       const [, name, indexes] = /** @type {string[]} */ (/^(.*?)((?:\[\d+\])*)$/s.exec(step));
@@ -128,7 +128,7 @@ function condition(term, path, placeholders) {
 }
 
 /**
- * The request of a search, without where it begins and how much it reads.
+ * Builds the request for a search, without ExclusiveStartKey and Limit.
  *
  * @param {Schema} schema @param {Search} search
  * @returns {{ operation: 'Query' | 'Scan', body: Record<string, any> }}
@@ -175,10 +175,10 @@ function keyCondition(schema, search, placeholders) {
     const term = search.keys.find((each) => each.name === name);
     const empty = !term || (term.value === '' && term.operator !== 'between');
     if (empty && source.hash.includes(name)) {
-      throw new Incomplete(`A query needs a value of the partition key ${name}.`);
+      throw new Incomplete(`A query requires a value for the partition key ${name}.`);
     }
     if (!empty && gap) {
-      throw new Incomplete(`${name} can only be named when ${gap} is named too.`);
+      throw new Incomplete(`A condition on ${name} also requires a condition on ${gap}.`);
     }
     if (empty) {
       gap ||= name;

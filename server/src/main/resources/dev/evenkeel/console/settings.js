@@ -1,4 +1,4 @@
-// What a table is like, and what of it can be changed.
+// The Settings tab: shows and updates the configuration of a table.
 
 import { html, useEffect, useState } from './vendor/preact.js';
 import { call } from './api.js';
@@ -23,22 +23,22 @@ export function Settings({ schema, onChanged, onTables }) {
     <${CapacityCard} schema=${schema} onChanged=${onChanged} />
     <${Expiry} table=${table} />
     <${Switch} title="Stream" onChanged=${onChanged} on=${description.StreamSpecification?.StreamEnabled ?? false}
-      text="Every change of an item as a record, for 24 hours."
+      text="Captures every item change as a stream record and retains it for 24 hours."
       body=${(/** @type {boolean} */ on) => ({ TableName: table,
         StreamSpecification: { StreamEnabled: on, ...(on && { StreamViewType: 'NEW_AND_OLD_IMAGES' }) } })} />
     <${Switch} title="Deletion protection" onChanged=${onChanged} on=${description.DeletionProtectionEnabled ?? false}
-      text="While it is on, nobody can delete the table."
+      text="Prevents the table from being deleted."
       body=${(/** @type {boolean} */ on) => ({ TableName: table, DeletionProtectionEnabled: on })} />
     <section class="card">
       <h2>Details</h2>
       <dl><dt>ARN</dt><dd><code>${description.TableArn}</code></dd>
-        <dt>Made</dt><dd>${new Date(description.CreationDateTime * 1000).toLocaleString()}</dd>
-        <dt>Key</dt><dd>${schema.keys.map((key) => `${key} (${schema.types[key]})`).join(', ')}</dd></dl>
-      <button type="button" class="danger" onClick=${() => setRemoving(true)}>Delete the table…</button>
+        <dt>Created</dt><dd>${new Date(description.CreationDateTime * 1000).toLocaleString()}</dd>
+        <dt>Primary key</dt><dd>${schema.keys.map((key) => `${key} (${schema.types[key]})`).join(', ')}</dd></dl>
+      <button type="button" class="danger" onClick=${() => setRemoving(true)}>Delete table…</button>
     </section>
-    ${removing && html`<${Question} title="Delete the table?" action="Delete" confirm=${table}
+    ${removing && html`<${Question} title="Delete table?" action="Delete" confirm=${table}
       onClose=${() => setRemoving(false)} onConfirm=${remove}>
-      <p>${count(description.ItemCount, 'item')} and all indexes go with it. This cannot be undone.</p>
+      <p>This deletes the table, its indexes and ${count(description.ItemCount, 'item')}. This cannot be undone.</p>
     </${Question}>`}
   </div>`;
 }
@@ -54,7 +54,7 @@ function Switch({ title, text, on, body, onChanged }) {
     <h2>${title}</h2>
     <p class="muted">${text}</p>
     <label class="check"><input type="checkbox" role="switch" checked=${on} disabled=${work.busy} onChange=${turn} />
-      ${on ? 'on' : 'off'}</label>
+      ${on ? 'On' : 'Off'}</label>
     <${Problem} error=${work.error} />
   </section>`;
 }
@@ -79,7 +79,7 @@ function CapacityCard({ schema, onChanged }) {
   return html`<section class="card"><h2>Capacity</h2><form onSubmit=${submit}>
     <${Capacity} value=${draft} onChange=${setDraft} />
     <${Problem} error=${work.error} />
-    <div class="actions"><button disabled=${work.busy}>Change</button></div>
+    <div class="actions"><button disabled=${work.busy}>Update</button></div>
   </form></section>`;
 }
 
@@ -103,10 +103,10 @@ function Expiry({ table }) {
       await load();
     });
   };
-  return html`<section class="card"><h2>Expiry</h2><form onSubmit=${submit}>
-    <p class="muted">${isOn ? `Items are deleted after the time in ${now.AttributeName}.`
-      : 'Items are deleted after the time in an attribute of theirs: a number, in seconds since 1970.'}</p>
-    ${!isOn && html`<label>Attribute<input value=${name} required spellcheck=${false}
+  return html`<section class="card"><h2>Time to Live (TTL)</h2><form onSubmit=${submit}>
+    <p class="muted">${isOn ? `Items expire at the time in the attribute ${now.AttributeName}.`
+      : 'Deletes items after they expire. The TTL attribute must be a number in Unix epoch seconds.'}</p>
+    ${!isOn && html`<label>TTL attribute<input value=${name} required spellcheck=${false}
       onInput=${(/** @type {any} */ event) => setName(event.target.value)} /></label>`}
     <${Problem} error=${work.error} />
     <div class="actions"><button disabled=${work.busy || !now}>${isOn ? 'Turn off' : 'Turn on'}</button></div>
@@ -125,9 +125,9 @@ function Indexes({ schema, onChanged }) {
     onChanged();
   };
   return html`<section class="card span"><h2>Indexes</h2>
-    ${described.length === 0 ? html`<p class="muted">None yet.</p>` : html`<div class="scroll"><table class="plain">
-      <thead><tr><th scope="col">Name</th><th scope="col">Key</th><th scope="col">Attributes</th>
-        <th scope="col" class="number">Items</th><th scope="col" class="number">Size</th><th scope="col">State</th><th></th></tr></thead>
+    ${described.length === 0 ? html`<p class="muted">No indexes.</p>` : html`<div class="scroll"><table class="plain">
+      <thead><tr><th scope="col">Name</th><th scope="col">Key</th><th scope="col">Projection</th>
+        <th scope="col" class="number">Items</th><th scope="col" class="number">Size</th><th scope="col">Status</th><th></th></tr></thead>
       <tbody>${described.map((index) => html`<tr key=${index.IndexName}>
         <th scope="row">${index.IndexName}</th>
         <td>${index.KeySchema.map((/** @type {any} */ key) => key.AttributeName).join(' + ')}</td>
@@ -139,9 +139,9 @@ function Indexes({ schema, onChanged }) {
           onClick=${() => setRemoving(index.IndexName)}>Delete…</button>`}</td>
       </tr>`)}</tbody></table></div>`}
     <${NewIndex} schema=${schema} onChanged=${onChanged} />
-    ${removing && html`<${Question} title=${`Delete the index ${removing}?`} action="Delete"
+    ${removing && html`<${Question} title=${`Delete index ${removing}?`} action="Delete"
       onClose=${() => setRemoving('')} onConfirm=${remove}>
-      <p>Queries that use it fail from then on. The table's items stay.</p></${Question}>`}
+      <p>Queries that use this index will fail. The items in the table are not affected.</p></${Question}>`}
   </section>`;
 }
 
@@ -167,12 +167,12 @@ function NewIndex({ schema, onChanged }) {
       onChanged();
     });
   };
-  return html`<details><summary>New index</summary><form onSubmit=${submit}>
+  return html`<details><summary>New global secondary index</summary><form onSubmit=${submit}>
     <label>Name<input value=${name} required spellcheck=${false}
       onInput=${(/** @type {any} */ event) => setName(event.target.value)} /></label>
     <${KeyInput} label="Partition key" value=${hash} required onChange=${setHash} />
     <${KeyInput} label="Sort key (optional)" value=${range} onChange=${setRange} />
     <${Problem} error=${work.error} />
-    <div class="actions"><button disabled=${work.busy}>Make the index</button></div>
+    <div class="actions"><button disabled=${work.busy}>Create index</button></div>
   </form></details>`;
 }

@@ -1,4 +1,4 @@
-// Asks for an access key where the server has some.
+// The sign-in form, shown when the server has access keys.
 
 import { html, useState } from './vendor/preact.js';
 import { signIn } from './api.js';
@@ -21,13 +21,13 @@ export function SignIn({ session, onSignedIn }) {
   return html`<main class="lonely">
     <form class="card" onSubmit=${submit}>
       <h1>Evenkeel</h1>
-      <p class="muted">Region ${session.region}. Sign in with an access key of this server.</p>
-      ${isOpen && html`<p class="problem">This page came over an unencrypted connection: whoever listens on the
-        network can read the secret. Open it through a proxy with TLS, or through a tunnel:
+      <p class="muted">Region ${session.region}. Sign in with one of this server's access keys.</p>
+      ${isOpen && html`<p class="problem">This connection is not encrypted, so anyone on the
+        network can read your secret access key. Use a TLS proxy or an SSH tunnel:
         <code>ssh -L ${location.port || 80}:127.0.0.1:${location.port || 80} ${location.hostname}</code></p>`}
-      <label>Access key id<input value=${id} required autocomplete="off" spellcheck=${false} autofocus
+      <label>Access key ID<input value=${id} required autocomplete="off" spellcheck=${false} autofocus
         onInput=${(/** @type {any} */ event) => setId(event.target.value)} /></label>
-      <label>Secret<input type="password" value=${secret} required autocomplete="off"
+      <label>Secret access key<input type="password" value=${secret} required autocomplete="off"
         onInput=${(/** @type {any} */ event) => setSecret(event.target.value)} /></label>
       <${Problem} error=${work.error} />
       <div class="actions"><button class="primary" disabled=${work.busy}>Sign in</button></div>

@@ -1,4 +1,4 @@
-// PartiQL: a statement, its answer, and what it cost.
+// The PartiQL editor: a statement, its result and its consumed capacity.
 
 import { html, useEffect } from './vendor/preact.js';
 import { call } from './api.js';
@@ -6,7 +6,7 @@ import { Grid } from './grid.js';
 import { Problem, count, useDraft, useWork } from './parts.js';
 import { go } from './route.js';
 
-/** Items of a page. */
+/** The number of items per page. */
 const PAGE_SIZE = 100;
 
 /** @typedef {{ items: import('./values.js').Item[], next: string | undefined, capacity: number }} Answer */
@@ -26,7 +26,7 @@ export function Statement({ query }) {
       return { items: answer.Items ?? [], next: answer.NextToken,
         capacity: answer.ConsumedCapacity?.CapacityUnits ?? 0 };
     });
-  // A link that somebody was given runs at once only if it can do no harm.
+  // Run a statement from a link automatically only if it is read-only.
   useEffect(() => {
     if (/^\s*select/i.test(query.statement ?? '')) {
       run(query.statement ?? '', undefined);
@@ -53,7 +53,7 @@ export function Statement({ query }) {
         placeholder=${"SELECT * FROM \"places\" WHERE country = 'PT'"}
         onInput=${(/** @type {any} */ event) => setText(event.target.value)}></textarea></label>
       <div class="line"><button class="primary" disabled=${work.busy}>Run</button>
-        <span class="muted">Ctrl + Enter. A SELECT without the partition key in WHERE reads the whole table.</span></div>
+        <span class="muted">Press Ctrl+Enter to run. A SELECT without a partition key condition scans the whole table.</span></div>
     </form>
     <${Problem} error=${work.error} />
     ${answer && html`
@@ -61,6 +61,6 @@ export function Statement({ query }) {
       <div class="pager">
         ${answer.next && html`<button type="button" disabled=${work.busy}
           onClick=${() => run(text, answer.next)}>Next →</button>`}
-        <span class="muted" role="status">${count(answer.items.length, 'item')} · ${count(answer.capacity, 'unit')}</span>
+        <span class="muted" role="status">${count(answer.items.length, 'item')} · ${count(answer.capacity, 'capacity unit')}</span>
       </div>`}`;
 }

@@ -1,4 +1,4 @@
-// A table's stream as it comes.
+// The Stream tab: shows a table's stream records as they arrive.
 
 import { html, useEffect, useState } from './vendor/preact.js';
 import { call } from './api.js';
@@ -9,16 +9,16 @@ import { isSame, summary } from './values.js';
 /** @typedef {import('./schema.js').Schema} Schema */
 /** @typedef {import('./values.js').Item} Item */
 
-/** Records that are kept on the screen. */
+/** The maximum number of records on the screen. */
 const SHOWN_MAX = 300;
 
-/** How often a shard is asked that had nothing. */
+/** The polling interval for a shard that returned no records. */
 const AGAIN_MILLIS = 1000;
 
-const BEGINNINGS = { LATEST: 'now', TRIM_HORIZON: 'the oldest record' };
+const BEGINNINGS = { LATEST: 'Latest', TRIM_HORIZON: 'Oldest (trim horizon)' };
 
 /** @type {Record<string, string>} */
-const EVENTS = { INSERT: 'new', MODIFY: 'changed', REMOVE: 'deleted' };
+const EVENTS = { INSERT: 'Insert', MODIFY: 'Modify', REMOVE: 'Remove' };
 
 /** @param {{ schema: Schema }} props */
 export function Stream({ schema }) {
@@ -43,7 +43,7 @@ export function Stream({ schema }) {
     return () => end.abort();
   }, [stream, isOn, from, paused]);
   if (!isOn) {
-    return html`<p class="empty">This table has no stream. Turn it on in its
+    return html`<p class="empty">This table has no stream. Turn it on in the table's
       <a href=${linkTo(['table', schema.table, 'settings'])}>settings</a>.</p>`;
   }
   const begin = (/** @type {string} */ value) => {
@@ -52,9 +52,9 @@ export function Stream({ schema }) {
   };
   return html`
     <div class="toolbar">
-      <${Choice} label="From" options=${BEGINNINGS} value=${from} onChange=${begin} />
-      <button type="button" aria-pressed=${paused} onClick=${() => setPaused(!paused)}>${paused ? 'Go on' : 'Pause'}</button>
-      <span class="muted" role="status">${records.length === 0 && !paused ? 'Waiting for a change…'
+      <${Choice} label="Starting position" options=${BEGINNINGS} value=${from} onChange=${begin} />
+      <button type="button" aria-pressed=${paused} onClick=${() => setPaused(!paused)}>${paused ? 'Resume' : 'Pause'}</button>
+      <span class="muted" role="status">${records.length === 0 && !paused ? 'Waiting for changes…'
         : count(records.length, 'record')}</span>
     </div>
     <${Problem} error=${error} />
@@ -62,7 +62,7 @@ export function Stream({ schema }) {
 }
 
 /**
- * Reads all shards until it is told to end.
+ * Reads all shards until the signal is aborted.
  *
  * @param {string} stream @param {string} from @param {(records: any[]) => void} take @param {AbortSignal} signal
  */

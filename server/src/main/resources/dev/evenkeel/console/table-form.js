@@ -1,4 +1,4 @@
-// Makes a table.
+// The form that creates a table.
 
 import { html, useState } from './vendor/preact.js';
 import { call } from './api.js';
@@ -6,11 +6,11 @@ import { Capacity, capacityOf, STARTING_CAPACITY } from './capacity.js';
 import { Choice, Problem, useWork } from './parts.js';
 import { go } from './route.js';
 
-export const KEY_TYPES = { S: 'text', N: 'number', B: 'binary' };
+export const KEY_TYPES = { S: 'String', N: 'Number', B: 'Binary' };
 
 /** @typedef {{ name: string, type: string }} Key */
 
-/** The key members of a request for a table or an index. @param {Key} hash @param {Key} range */
+/** Builds the key schema and attribute definitions of a table or index. @param {Key} hash @param {Key} range */
 export function keyMembers(hash, range) {
   const keys = [hash, range].filter((key) => key.name !== '');
   return {
@@ -51,7 +51,7 @@ export function TableForm({ onTables }) {
     });
   };
   return html`
-    <h1>New table</h1>
+    <h1>Create table</h1>
     <form class="card narrow" onSubmit=${submit}>
       <label>Name<input value=${name} required spellcheck=${false} autocomplete="off"
         onInput=${(/** @type {any} */ event) => setName(event.target.value)} /></label>
@@ -59,9 +59,9 @@ export function TableForm({ onTables }) {
       <${KeyInput} label="Sort key (optional)" value=${range} onChange=${setRange} />
       <${Capacity} value=${capacity} onChange=${setCapacity} />
       <label class="check"><input type="checkbox" checked=${stream} onChange=${() => setStream(!stream)} />
-        A stream of its changes</label>
-      <p class="muted">Indexes, expiry and protection are in the table's settings.</p>
+        Turn on DynamoDB Streams</label>
+      <p class="muted">You can add indexes, Time to Live (TTL) and deletion protection later in the table's settings.</p>
       <${Problem} error=${work.error} />
-      <div class="actions"><button class="primary" disabled=${work.busy}>Make the table</button></div>
+      <div class="actions"><button class="primary" disabled=${work.busy}>Create table</button></div>
     </form>`;
 }

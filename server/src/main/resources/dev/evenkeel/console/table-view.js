@@ -1,4 +1,4 @@
-// One table: its items, its stream, and what it is like.
+// The page for one table, with tabs for its items, stream and settings.
 
 import { html, useCallback, useEffect } from './vendor/preact.js';
 import { call } from './api.js';
@@ -9,7 +9,7 @@ import { schemaOf } from './schema.js';
 import { Settings } from './settings.js';
 import { Stream } from './stream.js';
 
-/** How often a table is looked at that is being made or changed. */
+/** The polling interval while a table is being created or updated. */
 const AGAIN_MILLIS = 1000;
 
 const TABS = { items: 'Items', stream: 'Stream', settings: 'Settings' };
@@ -44,7 +44,7 @@ export function TableView({ name, tab, query, onTables }) {
       <p class="muted">${count(description.ItemCount, 'item')} · ${size(description.TableSizeBytes)}${
         isSettled(description) ? '' : ` · ${description.TableStatus.toLowerCase()}`}</p>
     </div>
-    <nav class="tabs" aria-label="Views of the table">${Object.entries(TABS).map(([each, label]) =>
+    <nav class="tabs" aria-label="Table views">${Object.entries(TABS).map(([each, label]) =>
       html`<a key=${each} href=${linkTo(['table', name, each])}
         aria-current=${each === tab ? 'page' : undefined}>${label}</a>`)}</nav>
     ${tab === 'stream' ? html`<${Stream} schema=${schema} />`

@@ -1,4 +1,4 @@
-// Items to a file, and from one.
+// The export and import dialogs.
 
 import { html, useState } from './vendor/preact.js';
 import { Choice, Dialog, Problem, count, useWork } from './parts.js';
@@ -20,19 +20,19 @@ export function Export({ schema, items, onClose }) {
   return html`<${Dialog} title=${`Export ${count(items.length, 'item')}`} onClose=${onClose}>
     <form onSubmit=${submit}>
       <${Choice} label="Format" options=${labels} value=${format} onChange=${setFormat} />
-      ${format === 'csv' && html`<p class="muted">Maps, lists and sets are written as JSON. Text that a spreadsheet
-        would take for a formula gets an apostrophe in front, which an import takes away again.</p>`}
+      ${format === 'csv' && html`<p class="muted">Maps, lists and sets are written as JSON. Strings that a spreadsheet
+        would treat as formulas are prefixed with an apostrophe. Importing the file removes the apostrophe.</p>`}
       <div class="actions">
         <button type="button" onClick=${onClose}>Cancel</button>
-        <button class="primary">Save the file</button>
+        <button class="primary">Download</button>
       </div>
     </form>
   </${Dialog}>`;
 }
 
-const COLUMN_TYPES = { S: 'text', N: 'number', BOOL: 'yes or no', JSON: 'JSON', B: 'binary', '': 'leave out' };
+const COLUMN_TYPES = { S: 'String', N: 'Number', BOOL: 'Boolean', JSON: 'JSON', B: 'Binary', '': 'Skip column' };
 
-/** Problems and columns that are listed. */
+/** The maximum number of errors to list. */
 const PROBLEMS_MAX = 10;
 
 /** @param {{ schema: Schema, onClose: () => void, onDone: () => void }} props */
@@ -66,20 +66,20 @@ export function Import({ schema, onClose, onDone }) {
   };
   return html`<${Dialog} wide title=${`Import into ${schema.table}`} onClose=${onClose}>
     <form onSubmit=${submit}>
-      <label>A file: JSON, JSON lines, DynamoDB JSON or CSV
+      <label>File (JSON, JSON Lines, DynamoDB JSON or CSV)
         <input type="file" accept=".json,.jsonl,.ndjson,.csv,.tsv,.txt" onChange=${choose} /></label>
       <${Problem} error=${reading.error} />
       ${draft && found && html`
-        <p>${draft.note}: <strong>${count(found.items.length, 'item')}</strong>. Items with the same key are replaced.</p>
+        <p>${draft.note}: <strong>${count(found.items.length, 'item')}</strong>. Existing items with the same key are overwritten.</p>
         ${columns.length > 0 && html`<div class="columns">${columns.map((column, at) =>
-          html`<${Choice} key=${at} label=${column.name || `column ${at + 1}`} options=${COLUMN_TYPES} value=${column.type}
+          html`<${Choice} key=${at} label=${column.name || `Column ${at + 1}`} options=${COLUMN_TYPES} value=${column.type}
             onChange=${(/** @type {string} */ type) =>
               setColumns(columns.map((each, other) => (other === at ? { ...each, type } : each)))} />`)}</div>`}
         ${found.problems.length > 0 && html`<div class="problem" role="alert">
-          <p>${count(found.problems.length, 'item')} cannot be taken:</p>
+          <p>${count(found.problems.length, 'item')} cannot be imported:</p>
           <ul>${found.problems.slice(0, PROBLEMS_MAX).map((text) => html`<li>${text}</li>`)}</ul></div>`}`}
       <${Problem} error=${writing.error} />
-      ${writing.busy && html`<progress max=${found?.items.length} value=${done} aria-label="Written"></progress>`}
+      ${writing.busy && html`<progress max=${found?.items.length} value=${done} aria-label="Import progress"></progress>`}
       <div class="actions">
         <button type="button" onClick=${onClose}>Cancel</button>
         <button class="primary" disabled=${!found?.items.length || writing.busy}>Import</button>

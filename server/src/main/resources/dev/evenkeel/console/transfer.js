@@ -1,4 +1,4 @@
-// Items to files and back: JSON as it is written by people or by DynamoDB's tools, and CSV.
+// Exports and imports items as plain JSON, DynamoDB JSON or CSV.
 
 import * as csv from './csv.js';
 import { call } from './api.js';
@@ -9,7 +9,7 @@ import { complaint, isNumber, lineText, typeOf } from './values.js';
 /** @typedef {import('./values.js').Item} Item */
 /** @typedef {import('./values.js').Value} Value */
 
-/** Items of one request that writes. */
+/** The number of items per BatchWriteItem request. */
 const BATCH = 25;
 
 /** @type {Record<string, { label: string, ending: string, write: (schema: Schema, items: Item[]) => string }>} */
@@ -20,14 +20,14 @@ export const FORMATS = {
     write: (_, items) => `[\n${items.map((item) => lineText({ M: plainMembers(item) })).join(',\n')}\n]\n`,
   },
   typed: {
-    label: 'DynamoDB JSON, a line an item',
+    label: 'DynamoDB JSON (one item per line)',
     ending: 'jsonl',
     write: (_, items) => items.map((item) => `${JSON.stringify({ Item: item })}\n`).join(''),
   },
   csv: { label: 'CSV', ending: 'csv', write: (schema, items) => csv.format(rowsOf(schema, items)) },
 };
 
-/** The names of all attributes: keys first, then as they come. @param {string[]} keys @param {Item[]} items */
+/** All attribute names: keys first, then in order of appearance. @param {string[]} keys @param {Item[]} items */
 export const columnsOf = (keys, items) =>
   [...new Set([...keys, ...items.flatMap((item) => Object.keys(item))])];
 
@@ -47,7 +47,7 @@ function cellOf(value) {
   return value.S ?? value.N ?? (value.NULL ? JSON.stringify(value) : lineText(plainValue(value)));
 }
 
-/** The value of a cell that names its own type. @param {string} cell @returns {Value | undefined} */
+/** Parses a cell that contains DynamoDB JSON. @param {string} cell @returns {Value | undefined} */
 function typedCell(cell) {
   try {
     return cell.startsWith('{"') ? typed(parseValue(cell)) : undefined;
@@ -57,14 +57,14 @@ function typedCell(cell) {
 }
 
 /**
- * @typedef {object} Column of a file that is to be read
+ * @typedef {object} Column a column of the file to import
  * @property {string} name
- * @property {string} type S, N, B, BOOL or JSON; empty leaves it out
+ * @property {string} type S, N, B, BOOL or JSON; empty to skip the column
  */
 
 /**
- * @typedef {object} Draft what a file holds
- * @property {string} note how it was read, for the person who chose it
+ * @typedef {object} Draft the parsed content of a file
+ * @property {string} note describes the detected format to the user
  * @property {Column[]} columns of CSV; none for JSON
  * @property {(columns: Column[]) => { items: Item[], problems: string[] }} items
  */
@@ -101,7 +101,7 @@ function openCsv(schema, text, encoding) {
   });
   if (head < 0) {
     const first = rows[0] ? ` Line ${rows[0].line} is: ${rows[0].cells.join(delimiter).slice(0, 80)}` : '';
-    throw new Error(`No row names the columns ${schema.keys.join(' and ')}, which are the table's key.${first}`);
+    throw new Error(`No header row contains the primary key (${schema.keys.join(' and ')}).${first}`);
   }
   const names = rows[head].cells.map((cell) => csv.contentOf(cell).trim());
   const body = rows.slice(head + 1);
@@ -109,8 +109,8 @@ function openCsv(schema, text, encoding) {
     name,
     type: name === '' ? '' : schema.types[name] ?? guess(body.map((row) => row.cells[at] ?? '')),
   }));
-  const skipped = head > 0 ? `, ${head} row${head > 1 ? 's' : ''} above the names left out` : '';
-  const between = { '\t': 'tabs', ',': 'commas', ';': 'semicolons', '|': 'bars' }[delimiter];
+  const skipped = head > 0 ? `, ${head} row${head > 1 ? 's' : ''} above the header skipped` : '';
+  const between = { '\t': 'tabs', ',': 'commas', ';': 'semicolons', '|': 'pipes' }[delimiter];
   return {
     note: `CSV in ${encoding.toUpperCase()} with ${between}${skipped}`,
     columns,
@@ -118,7 +118,7 @@ function openCsv(schema, text, encoding) {
   };
 }
 
-/** What all cells of a column can be. @param {string[]} cells */
+/** Infers a type that fits every cell of a column. @param {string[]} cells */
 function guess(cells) {
   const filled = cells.map((cell) => cell.trim()).filter((cell) => cell !== '' && !typedCell(cell));
   const all = (/** @type {(cell: string) => boolean} */ test) => filled.length > 0 && filled.every(test);
@@ -144,7 +144,7 @@ function itemOf(row, columns) {
           : type === 'BOOL' ? { BOOL: /^true$/i.test(cell.trim()) }
             : { [type]: type === 'S' ? cell : cell.trim() });
       } catch {
-        problem = `${name} is no JSON: ${cell.slice(0, 40)}`;
+        problem = `invalid JSON in ${name}: ${cell.slice(0, 40)}`;
       }
     }
   });
@@ -171,14 +171,14 @@ function judged(schema, found) {
 /** @param {Schema} schema @param {Item | undefined} item */
 function problemOf(schema, item) {
   if (!item) {
-    return 'this is no object';
+    return 'not a JSON object';
   }
   for (const key of schema.keys) {
     if (!item[key]) {
-      return `the key ${key} is missing`;
+      return `missing key attribute ${key}`;
     }
     if (typeOf(item[key]) !== schema.types[key]) {
-      return `the key ${key} has another type than the table's`;
+      return `key attribute ${key} must have type ${schema.types[key]}`;
     }
   }
   return Object.entries(item)
@@ -187,7 +187,7 @@ function problemOf(schema, item) {
 }
 
 /**
- * Writes many items, or deletes them; what the service gives back is sent again.
+ * Puts or deletes items in batches, and retries unprocessed items.
  *
  * @param {string} table
  * @param {{ PutRequest?: any, DeleteRequest?: any }[]} requests
@@ -212,7 +212,7 @@ export async function writeAll(table, requests, progress, signal) {
   }
 }
 
-/** Has the browser save a text as a file. @param {string} name @param {string} text */
+/** Downloads a string as a file. @param {string} name @param {string} text */
 export function save(name, text) {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));

@@ -1,24 +1,24 @@
-// Attribute values: DynamoDB's typed form, plain JSON, and the short text of a cell.
+// Converts attribute values between DynamoDB JSON, plain JSON and the short summary in a grid cell.
 //
-// Numbers are text everywhere: they have up to 38 digits, more than JavaScript's own.
+// Numbers are always kept as strings: they have up to 38 digits, more than a JavaScript number can hold.
 
 /**
  * @typedef {{ [type: string]: any }} Value one member: S, N, B, SS, NS, BS, M, L, BOOL or NULL
  * @typedef {Record<string, Value>} Item
  */
 
-/** What people call the types. @type {Record<string, string>} */
+/** The display names of the types. @type {Record<string, string>} */
 export const TYPES = {
-  S: 'Text',
+  S: 'String',
   N: 'Number',
   B: 'Binary',
-  BOOL: 'Yes or no',
+  BOOL: 'Boolean',
   NULL: 'Null',
   M: 'Map',
   L: 'List',
-  SS: 'Set of texts',
-  NS: 'Set of numbers',
-  BS: 'Set of binaries',
+  SS: 'String set',
+  NS: 'Number set',
+  BS: 'Binary set',
 };
 
 const NUMBER = /^[-+]?(\d+(\.\d*)?|\.\d+)([eE][-+]?\d+)?$/;
@@ -54,7 +54,7 @@ function sorted(value) {
 }
 
 /**
- * The text of a value in one line, cut where it is long. Costs no more for a value of 400 KB.
+ * Summarises a value in one line, truncated if necessary. It stops early, so a 400 KB value costs no more.
  *
  * @param {Value} value @param {number} [charsMax] @returns {string}
  */
@@ -79,14 +79,14 @@ export function summary(value, charsMax = 160) {
 /** @param {string} text @param {number} charsMax */
 const cut = (text, charsMax) => (text.length > charsMax ? `${text.slice(0, charsMax)}…` : text);
 
-/** How many bytes that Base64 stands for. @param {string} base64 */
+/** Returns the decoded length of a Base64 string. @param {string} base64 */
 export function bytesOf(base64) {
   const padding = base64.endsWith('==') ? 2 : base64.endsWith('=') ? 1 : 0;
   return (base64.length / 4) * 3 - padding;
 }
 
 /**
- * The members of a map, list or set, with their names where they have some.
+ * The members of a map, list or set, each with its name prefix (empty except in a map).
  *
  * @param {Value} value @returns {[string, Value][]}
  */
@@ -106,7 +106,7 @@ function scalarText(value) {
   return value.N !== undefined ? content : value.NULL ? 'null' : JSON.stringify(content);
 }
 
-/** Plain JSON in one line, piece by piece. @param {Value} value @returns {Generator<string>} */
+/** Generates one line of plain JSON incrementally. @param {Value} value @returns {Generator<string>} */
 function* pieces(value) {
   if (!isNested(value)) {
     yield scalarText(value);
@@ -125,10 +125,10 @@ function* pieces(value) {
 export const lineText = (value) => [...pieces(value)].join('');
 
 /**
- * Plain JSON, a member a line: numbers as they are, to the last digit; sets as lists, binaries as
- * Base64.
+ * Formats plain JSON with one member per line. Numbers keep their full precision, sets become lists, and binary
+ * values become Base64.
  *
- * @param {Value} value @param {string} [margin] before each line behind the first @returns {string}
+ * @param {Value} value @param {string} [margin] indents every line after the first @returns {string}
  */
 export function plainText(value, margin = '') {
   if (!isNested(value)) {
@@ -144,8 +144,8 @@ export function plainText(value, margin = '') {
 export const plainItem = (item) => plainText({ M: item });
 
 /**
- * Gives a value that was read from plain JSON the type that it had: a list that was a set is one
- * again, a text that was binary too, wherever the new content allows.
+ * Restores the original types of a value that was edited as plain JSON. Where the new content allows, a list
+ * becomes a set again and a string becomes binary again.
  *
  * @param {Value} value @param {Value | undefined} before @returns {Value}
  */
@@ -176,19 +176,19 @@ export function withTypesOf(value, before) {
 export const isBase64 = (text) =>
   text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text);
 
-/** Why a value cannot be, or an empty text. @param {Value} value @returns {string} */
+/** Returns the reason why a value is invalid, or an empty string. @param {Value} value @returns {string} */
 export function complaint(value) {
   const type = typeOf(value);
   const content = value[type];
   if (type === 'N' && !isNumber(content)) {
-    return `${JSON.stringify(content)} is no number`;
+    return `${JSON.stringify(content)} is not a number`;
   }
   if (type === 'B' && !isBase64(content)) {
-    return 'Binary is written in Base64, such as SGVsbG8=';
+    return 'binary values must be Base64-encoded, such as SGVsbG8=';
   }
   if (isSet(value)) {
     if (content.length === 0) {
-      return 'A set has at least one member';
+      return 'a set must have at least one element';
     }
     return content.map((/** @type {string} */ each) => complaint({ [type[0]]: each }))
       .find((/** @type {string} */ text) => text) ?? '';

@@ -1,4 +1,4 @@
-// Saves an item so that nobody's change is lost.
+// Saves items with conditional writes, so that concurrent updates are not lost.
 
 import { ServiceError, call } from './api.js';
 import { keyOf } from './schema.js';
@@ -7,7 +7,7 @@ import { complaint, isSame } from './values.js';
 /** @typedef {import('./schema.js').Schema} Schema */
 /** @typedef {import('./values.js').Item} Item */
 
-/** The item in the table is not the one that was shown. */
+/** The stored item differs from the item that was displayed. */
 export class Changed extends Error {}
 
 /** @param {Item} item */
@@ -20,7 +20,7 @@ function check(item) {
   }
 }
 
-/** Makes an item that is not there yet. @param {Schema} schema @param {Item} item */
+/** Creates an item, unless its key already exists. @param {Schema} schema @param {Item} item */
 export async function create(schema, item) {
   check(item);
   const request = {
@@ -29,20 +29,20 @@ export async function create(schema, item) {
     ConditionExpression: 'attribute_not_exists(#k)',
     ExpressionAttributeNames: { '#k': schema.keys[0] },
   };
-  await onCondition('PutItem', request, 'There is an item with this key already.');
+  await onCondition('PutItem', request, 'An item with this key already exists.');
 }
 
 /**
- * Writes only what was changed, and only where that is still as it was shown: what others have done
- * to other attributes meanwhile stays.
+ * Writes only the edited attributes, and only if they still have the displayed values. Concurrent updates to
+ * other attributes are preserved.
  *
- * @param {Schema} schema @param {Item} before as it was shown @param {Item} after
+ * @param {Schema} schema @param {Item} before the item as it was displayed @param {Item} after
  */
 export async function update(schema, before, after) {
   check(after);
   const key = keyOf(schema, before);
   if (schema.keys.some((name) => !isSame(before[name], after[name]))) {
-    throw new Error('The key names the item and cannot change. Duplicate the item instead.');
+    throw new Error('The primary key cannot be changed. Duplicate the item instead.');
   }
   const changed = [...new Set([...Object.keys(before), ...Object.keys(after)])]
     .filter((name) => !isSame(before[name], after[name]));
@@ -82,7 +82,7 @@ export async function update(schema, before, after) {
     ExpressionAttributeNames: names,
     ...(Object.keys(values).length > 0 && { ExpressionAttributeValues: values }),
   };
-  await onCondition('UpdateItem', request, 'Somebody has changed or deleted this item meanwhile.');
+  await onCondition('UpdateItem', request, 'This item was modified or deleted after you loaded it.');
 }
 
 /** @param {string} operation @param {object} request @param {string} otherwise */
