@@ -11,14 +11,14 @@
 
   <artifactId>evenkeel-bench</artifactId>
   <name>Evenkeel benchmark</name>
-  <description>The server next to a bare one: what the figures in docs/reference/performance.md come from</description>
+  <description>Benchmarks that compare Evenkeel with a bare server, for docs/reference/performance.md</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.evenkeel</groupId>
       <artifactId>evenkeel-server</artifactId>
     </dependency>
-    <!-- Draws pictures. -->
+    <!-- Draws the charts. -->
     <dependency>
       <groupId>dev.evenkeel</groupId>
       <artifactId>evenkeel-server</artifactId>

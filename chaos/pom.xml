@@ -11,7 +11,7 @@
 
   <artifactId>evenkeel-chaos</artifactId>
   <name>Evenkeel chaos</name>
-  <description>Real processes, killed, starved and damaged: tests only</description>
+  <description>Tests that kill real processes, exhaust their resources and corrupt their data</description>
 
   <properties>
     <!-- These tests measure real time, so they run one at a time. -->
@@ -24,7 +24,7 @@
       <artifactId>evenkeel-server</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The checker of histories. -->
+    <!-- The history checker. -->
     <dependency>
       <groupId>dev.evenkeel</groupId>
       <artifactId>evenkeel-server</artifactId>

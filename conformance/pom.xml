@@ -11,7 +11,7 @@
 
   <artifactId>evenkeel-conformance</artifactId>
   <name>Evenkeel conformance</name>
-  <description>AWS's own clients against any endpoint that speaks DynamoDB's API</description>
+  <description>Tests that run the AWS clients against any DynamoDB-compatible endpoint</description>
 
   <dependencies>
     <dependency>
@@ -19,7 +19,7 @@
       <artifactId>evenkeel-server</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The server of buckets. -->
+    <!-- The S3 test server. -->
     <dependency>
       <groupId>dev.evenkeel</groupId>
       <artifactId>evenkeel-server</artifactId>
@@ -33,7 +33,7 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Runs tests that use it in parallel. -->
+    <!-- Launches parallel tests of the JUnit extension. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
@@ -68,7 +68,7 @@
       <version>${encryptionsdk.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Unpack the data of released versions. -->
+    <!-- For extracting the test data of released versions. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
@@ -85,7 +85,7 @@
 
   <build>
     <plugins>
-      <!-- The program that tests of evenkeel-testing start: src/test/applications/bin/evenkeel. -->
+      <!-- The class path for the launcher that the tests of evenkeel-testing use: src/test/applications/bin/evenkeel. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -11,7 +11,7 @@
 
   <artifactId>evenkeel-fuzz</artifactId>
   <name>Evenkeel fuzzing</name>
-  <description>Requests that a fuzzer finds, by the code that they reach: tests only</description>
+  <description>Coverage-guided fuzz tests of API requests</description>
 
   <dependencies>
     <dependency>
@@ -19,7 +19,7 @@
       <artifactId>evenkeel-server</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The requests, and what their answers must be. -->
+    <!-- The request generator and the response checks. -->
     <dependency>
       <groupId>dev.evenkeel</groupId>
       <artifactId>evenkeel-server</artifactId>

@@ -11,10 +11,10 @@
 
   <artifactId>evenkeel-server</artifactId>
   <name>Evenkeel server</name>
-  <description>The database: its packages are its architecture</description>
+  <description>The database server and its command-line interface</description>
 
   <properties>
-    <!-- The launcher builds beside the last program. -->
+    <!-- The launcher overrides this, so that a failed build does not replace the previous one. -->
     <app.directory>${project.build.directory}/app</app.directory>
   </properties>
 
@@ -74,7 +74,7 @@
       <artifactId>HdrHistogram</artifactId>
       <version>${hdrhistogram.version}</version>
     </dependency>
-    <!-- The archive in a bucket. Nothing of it is loaded by a server without one. -->
+    <!-- For archives in S3. A server without an S3 archive loads none of these classes. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
@@ -89,14 +89,14 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>apache5-client</artifactId>
     </dependency>
-    <!-- Through which that library logs: into ours. -->
+    <!-- Routes the AWS SDK's log messages to the server's log. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
       <version>${slf4j.version}</version>
       <scope>runtime</scope>
     </dependency>
-    <!-- Shows that our messages are protobuf's; the server does not need it. -->
+    <!-- Verifies that node messages use the protobuf wire format. The server does not need it. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
@@ -113,7 +113,7 @@
 
   <build>
     <plugins>
-      <!-- The runnable program: target/app/evenkeel.jar, its libraries in target/app/lib. -->
+      <!-- The executable is target/app/evenkeel.jar, with its libraries in target/app/lib. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -129,7 +129,7 @@
           </archive>
         </configuration>
         <executions>
-          <!-- The checker of histories, for the tests with real processes. -->
+          <!-- Provides the history checker to the tests with real processes. -->
           <execution>
             <id>tests</id>
             <goals>
@@ -156,7 +156,7 @@
               <silent>true</silent>
             </configuration>
           </execution>
-          <!-- Runs beside tests, as what they take for S3. -->
+          <!-- S3Proxy stands in for S3 in tests. -->
           <execution>
             <id>server-of-buckets</id>
             <phase>process-test-resources</phase>

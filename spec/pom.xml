@@ -11,7 +11,7 @@
 
   <artifactId>evenkeel-spec</artifactId>
   <name>Evenkeel specification</name>
-  <description>Checks the specification of the replication protocol, and that it can fail</description>
+  <description>Model-checks the specification of the replication protocol and its mutants</description>
 
   <build>
     <plugins>

@@ -14,7 +14,7 @@
   <description>A JUnit extension that runs Evenkeel for the tests of other projects</description>
 
   <properties>
-    <!-- Projects whose tests use it need no newer ones. Module conformance uses it with JUnit 6. -->
+    <!-- Older versions, so that users do not have to upgrade. The conformance module tests the extension with JUnit 6. -->
     <maven.compiler.release>17</maven.compiler.release>
     <junit.version>5.14.4</junit.version>
   </properties>

@@ -1,18 +1,18 @@
-// How a program in JavaScript tells what its client can do with the server: a line for each feature.
+// Helpers for JavaScript applications to report which client features work, one line per feature.
 import { inspect } from "node:util";
 
 function say(...words) {
   console.log(words.map((word) => String(word).replace(/\s+/g, " ")).join("\t"));
 }
 
-/** The error, and what it was caused by. */
+/** Describes an error and its cause. */
 function reason(error) {
   const text = `${error.name}: ${error.message}`;
   const cause = error.cause ?? error.context?.err;
   return cause ? `${text} < ${reason(cause)}` : text;
 }
 
-/** Does the work, and says that the feature is there, or why it is not. */
+/** Runs a check, and reports either that the feature works or why it failed. */
 export async function feature(name, work) {
   try {
     await work();
@@ -22,12 +22,12 @@ export async function feature(name, work) {
   }
 }
 
-/** Says that the client does not offer the features. */
+/** Reports that the client does not support these features. */
 export function none(why, ...names) {
   names.forEach((name) => say("none", name, why));
 }
 
-/** All items of all pages that an asynchronous iterator brings. */
+/** Collects the items from all pages of an asynchronous iterator. */
 export async function all(pages, items = (page) => page.Items) {
   const found = [];
   for await (const page of pages) {
@@ -39,7 +39,7 @@ export async function all(pages, items = (page) => page.Items) {
 const PATIENCE_MS = 120_000;
 const PAUSE_MS = 20;
 
-/** Asks until the answer is as wanted: what is derived from the items follows them in a moment. */
+/** Polls until the result matches, because data derived from items is eventually consistent. */
 export async function eventually(ask, wanted) {
   const end = Date.now() + PATIENCE_MS;
   for (;;) {

@@ -1,4 +1,4 @@
-"""How a program in Python tells what its client can do with the server: a line for each feature."""
+"""Helpers for Python applications to report which client features work, one line per feature."""
 import time
 from contextlib import contextmanager
 
@@ -12,17 +12,17 @@ def _say(*words):
 
 @contextmanager
 def feature(name):
-    """Says that the feature is there when the block ends well, or why it is not."""
+    """Reports that the feature works if the block succeeds, or else why it failed."""
     try:
         yield
-    except Exception as error:  # told, and judged by who reads it
+    except Exception as error:  # reported here and evaluated by the calling test
         _say("error", name, f"{type(error).__name__}: {error}")
     else:
         _say("ok", name)
 
 
 def eventually(ask, wanted):
-    """Asks until the answer is as wanted: what is derived from items follows them in a moment."""
+    """Polls until the result matches, because data derived from items is eventually consistent."""
     end = time.monotonic() + PATIENCE_S
     while not wanted(answer := ask()):
         if time.monotonic() > end:

@@ -1,4 +1,4 @@
-# How a script tells what its client can do with the server: a line for each feature. Sourced.
+# Helpers for scripts to report which client features work, one line per feature. Source this file.
 
 readonly patience_s=120
 
@@ -7,8 +7,8 @@ say() {
   printf '%s\n' "$*"
 }
 
-# feature NAME FUNCTION: says that the feature is there when the function ends well, or why it is not.
-# The function runs by itself, so that its first failure ends it.
+# feature NAME FUNCTION: reports that the feature works if the function succeeds, or else why it failed.
+# The function runs in a subshell, so that it stops at its first failure.
 feature() {
   local name=$1 errors status
   shift
@@ -34,7 +34,7 @@ same() {
   }
 }
 
-# eventually WANTED COMMAND…: asks until the command prints what is wanted.
+# eventually WANTED COMMAND…: retries until the command prints WANTED.
 eventually() {
   local wanted=$1 found end=$((SECONDS + patience_s))
   shift

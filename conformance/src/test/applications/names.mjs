@@ -1,4 +1,4 @@
-// The small application, with AWS's SDK for JavaScript: node names.mjs ENDPOINT TABLE RECORDS
+// Small sample application using the AWS SDK for JavaScript: node names.mjs ENDPOINT TABLE RECORDS
 import { readFileSync } from "node:fs";
 import {
   CreateTableCommand,

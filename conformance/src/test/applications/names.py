@@ -1,4 +1,4 @@
-"""The small application, with AWS's SDK for Python: names.py ENDPOINT TABLE RECORDS"""
+"""Small sample application using the AWS SDK for Python: names.py ENDPOINT TABLE RECORDS"""
 import json
 import sys
 
@@ -15,7 +15,7 @@ def key(block, code):
 
 
 def pages(operation, **parameters):
-    """The items of all pages."""
+    """Collects the items from all pages."""
     while True:
         page = operation(**parameters)
         yield from page["Items"]

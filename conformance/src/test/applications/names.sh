@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The small application, with the AWS CLI: names.sh ENDPOINT TABLE REQUESTS
-# REQUESTS is a folder of requests for batch-write-item, 25 records each.
+# Small sample application using the AWS CLI: names.sh ENDPOINT TABLE REQUESTS
+# REQUESTS is a directory of batch-write-item requests with 25 records each.
 set -euo pipefail
 
 readonly endpoint=$1 table=$2 requests=$3
@@ -9,12 +9,12 @@ ddb() {
   aws --endpoint-url "$endpoint" --output text dynamodb "$@"
 }
 
-# Columns of a text answer, as one line.
+# Joins the columns of text output into one line.
 listed() {
   tr '\t' '\n' | awk 'NF { line = line (line == "" ? "" : "; ") $0 } END { print line }'
 }
 
-# The name of the error that a command ends with.
+# Prints the name of the error that a command fails with.
 error_of() {
   { "$@" >/dev/null; } 2>&1 | sed -n 's/.*An error occurred (\([A-Za-z]*\)).*/\1/p'
 }

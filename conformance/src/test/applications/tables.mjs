@@ -1,12 +1,12 @@
-// Tables as an operator makes them, for clients that leave that to AWS's SDK.
+// Creates tables with the AWS SDK, for clients that cannot create tables themselves.
 import assert from "node:assert/strict";
 
 const PATIENCE_S = 120;
 
 /**
- * Orders of customers: key `pk` and `sk`, both strings unless `sk` is said to be of another type.
+ * Tables of customer orders. The keys `pk` and `sk` are strings, unless another type is given for `sk`.
  *
- * @param sdk the module of AWS's SDK for JavaScript, as the program has it
+ * @param sdk the application's own AWS SDK for JavaScript module
  */
 export function tables(sdk, client) {
   async function create(TableName, { sk = "S", local = {}, global = {}, attributes = {} }) {

@@ -1,4 +1,4 @@
-// A shop's orders in the web pages of dynamodb-admin: node program.mjs ENDPOINT PREFIX
+// Sample order application that drives the dynamodb-admin web UI: node program.mjs ENDPOINT PREFIX
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -30,7 +30,7 @@ const admin = spawn(
 );
 process.on("exit", () => admin.kill());
 
-/** Asks for a page as a browser, or a page's script, does. */
+/** Requests a page as a browser or a page's script would. */
 async function ask(method, path, body) {
   const answer = await fetch(`http://127.0.0.1:${port}${path}`, {
     method,
@@ -145,14 +145,14 @@ await feature("delete", async () => {
   await assert.rejects(ask("GET", `/tables/${table}/items/${keyOf(12)}`), /404 Not found/);
 });
 
-// The list of tables and the page of a table.
+// The table list and the table page.
 await feature("its own", async () => {
   assert.ok((await ask("GET", "/")).includes(table));
   assert.ok((await ask("GET", `/tables/${table}`)).includes("customer"));
   assert.ok((await ask("GET", `/tables/${table}/meta`)).includes("KeySchema"));
 });
 
-// The page's button that deletes all items.
+// The button that deletes all items.
 await feature("batch write", async () => {
   await ask("DELETE", `/tables/${table}/all`);
   assert.deepEqual((await items({})).Items, []);

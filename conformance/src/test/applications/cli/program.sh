@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A shop's orders, with the AWS CLI: program.sh ENDPOINT PREFIX
+# Sample order application using the AWS CLI: program.sh ENDPOINT PREFIX
 set -euo pipefail
 # shellcheck source=../features.sh
 source "$(dirname "$0")/../features.sh"
@@ -25,7 +25,7 @@ index() {
     "$1" "$2" "${3:+,{\"AttributeName\":\"$3\",\"KeyType\":\"RANGE\"\}}"
 }
 
-# The name of the error that a command ends with.
+# Prints the name of the error that a command fails with.
 refusal() {
   { "$@" >/dev/null; } 2>&1 | sed -n 's/.*An error occurred (\([A-Za-z]*\)).*/\1/p'
 }
@@ -144,7 +144,7 @@ time_to_live() {
   eventually None of get-item --key "$(key dan 1)" --query Item.id.N
 }
 
-# events ITERATOR…: what happened, of each shard.
+# events ITERATOR…: prints the events of each shard.
 events() {
   local iterator
   for iterator in "$@"; do
@@ -180,7 +180,7 @@ delete() {
   same "$(of delete-item --key "$(key ann 25)" --return-values ALL_OLD --query Attributes.placed.S)" 2026-01-35
 }
 
-# Shorthand syntax, JSON from a file, and answers as a table.
+# Shorthand syntax, JSON from a file, and table output.
 own() {
   file=$(mktemp)
   trap 'rm -f "$file"' EXIT
@@ -188,7 +188,7 @@ own() {
   of put-item --item "file://$file"
   local shown
   shown=$(ddb get-item --table-name "$orders" --key 'customer={S=fay},id={N=1}' --output table)
-  # Version 1 of the CLI takes what stands there for the bytes themselves, and encodes them.
+  # Version 1 of the CLI treats the argument as raw bytes and encodes it.
   [[ $shown == *AP8=* || $shown == *QVA4PQ==* ]] || same "$shown" "a table with AP8="
   same "$(ddb list-tables --query "length(TableNames[?@=='$orders'])")" 1
 }

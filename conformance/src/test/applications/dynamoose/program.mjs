@@ -1,4 +1,4 @@
-// A shop's orders, with Dynamoose: node program.mjs ENDPOINT PREFIX
+// Sample order application using Dynamoose: node program.mjs ENDPOINT PREFIX
 import assert from "node:assert/strict";
 import { DynamoDB } from "@aws-sdk/client-dynamodb";
 import dynamoose from "dynamoose";
@@ -28,7 +28,7 @@ const Order = dynamoose.model(
 );
 const orders = new dynamoose.Table(`${prefix}-orders`, [Order], once);
 
-/** A model of a table of its own. */
+/** Creates a model with its own table. */
 async function made(name, model, options = {}) {
   const table = new dynamoose.Table(`${prefix}-${name}`, [model], { ...once, ...options });
   await table.initialize();
@@ -156,7 +156,7 @@ await feature("time to live", async () => {
   await eventually(() => Session.get("ann"), (found) => found === undefined);
 });
 
-// Dynamoose switches streams on; AWS's SDK reads them.
+// Dynamoose enables streams, and the AWS SDK reads them.
 await feature("stream", async () => {
   const Event = dynamoose.model(`${prefix}-events`, { customer: { type: String, hashKey: true } });
   const table = await made("events", Event, { streamOptions: { enabled: true, type: "NEW_IMAGE" } });
@@ -169,7 +169,7 @@ await feature("delete", async () => {
   assert.equal(await Order.get({ customer: "ann", id: 24 }), undefined);
 });
 
-// Documents that are changed and saved, and are checked against their schema.
+// Modifies and saves documents, and validates them against their schema.
 await feature("its own", async () => {
   const order = await Order.get({ customer: "ann", id: 3 });
   order.state = "sent";

@@ -1,4 +1,4 @@
-// A shop's customers and orders in one table, with ElectroDB: node program.mjs ENDPOINT PREFIX
+// Sample single-table application (customers and orders) using ElectroDB: node program.mjs ENDPOINT PREFIX
 import assert from "node:assert/strict";
 import * as sdk from "@aws-sdk/client-dynamodb";
 import { Entity, Service } from "electrodb";
@@ -198,7 +198,7 @@ await feature("transact get", async () => {
   assert.deepEqual([data[0].item.orders, data[1].item.id], [1, 50]);
 });
 
-// A collection: entities of several kinds that one query brings.
+// A collection: one query returns entities of several types.
 await feature("its own", async () => {
   const { data } = await shop.collections.account({ customer: "ann" }).go({ pages: "all" });
   assert.deepEqual([data.Customer.length, data.Customer[0].email], [1, "ann@example.org"]);

@@ -1,4 +1,4 @@
-// A shop's orders, with AWS's SDK for Go: program ENDPOINT PREFIX
+// Sample order application using the AWS SDK for Go: program ENDPOINT PREFIX
 package main
 
 import (
@@ -52,7 +52,7 @@ type order struct {
 
 type item = map[string]types.AttributeValue
 
-// feature says that the feature is there, or why it is not.
+// feature reports either that the feature works or why it failed.
 func feature(name string, work func()) {
 	defer func() {
 		if fault := recover(); fault != nil {
@@ -327,7 +327,7 @@ func transactWrite() {
 			}},
 		}}
 	}
-	// The SDK gives every call a token of its own, so the second is another transaction.
+	// The SDK generates a new token for every call, so the second call is a separate transaction.
 	must(ddb.TransactWriteItems(ctx, build()))
 	_, err := ddb.TransactWriteItems(ctx, build())
 	var canceled *types.TransactionCanceledException
@@ -422,7 +422,7 @@ func remove() {
 	same(ids([]item{answer.Attributes}), []int{25})
 }
 
-// Go's own types, by the marshaller.
+// Native Go types, converted by the marshaller.
 func own() {
 	one := 1
 	wanted := anOrder("fay", 1)

@@ -1,4 +1,4 @@
-// A shop's orders, with AWS's SDK for JavaScript: node program.mjs ENDPOINT PREFIX
+// Sample order application using the AWS SDK for JavaScript: node program.mjs ENDPOINT PREFIX
 import assert from "node:assert/strict";
 import {
   DeleteTableCommand,
@@ -340,7 +340,7 @@ await feature("delete", async () => {
   assert.equal(Attributes.placed, "2026-01-35");
 });
 
-// Types that the document client turns into JavaScript's own.
+// Types that the document client converts to native JavaScript types.
 await feature("its own", async () => {
   const Item = {
     customer: "fay",

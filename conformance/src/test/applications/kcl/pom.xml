@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What the programs here need, apart from the house's own build: Netty and the SDK in other versions. -->
+<!-- Separate from the main build, because these applications need different versions of Netty and the SDK. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -9,7 +9,7 @@
   <version>0.1.0</version>
 
   <dependencies>
-    <!-- Brings the Kinesis Client Library in the version that it was made for. -->
+    <!-- Pulls in the matching version of the Kinesis Client Library. -->
     <dependency>
       <groupId>com.amazonaws</groupId>
       <artifactId>dynamodb-streams-kinesis-adapter</artifactId>

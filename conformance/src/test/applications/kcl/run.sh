@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# run.sh CLASS ARGUMENT…: runs a program of this folder; without a class only fetches what they need.
-# BUILT is the folder where the class path is kept, else the one of this script.
+# run.sh CLASS ARGUMENT…: runs an application in this directory. Without a class, only downloads the dependencies.
+# BUILT is the directory that stores the class path. It defaults to this script's directory.
 set -euo pipefail
 
 readonly folder=$(cd "$(dirname "$0")" && pwd)

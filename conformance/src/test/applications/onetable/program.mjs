@@ -1,4 +1,4 @@
-// A shop's accounts and orders in one table, with OneTable: node program.mjs ENDPOINT PREFIX
+// Sample single-table application (accounts and orders) using OneTable: node program.mjs ENDPOINT PREFIX
 import assert from "node:assert/strict";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { Dynamo } from "dynamodb-onetable/Dynamo";
@@ -201,7 +201,7 @@ await feature("transact get", async () => {
   assert.deepEqual([found[0].orders, found[1].id], [1, id(50)]);
 });
 
-// A unique attribute, which OneTable keeps with a transaction.
+// A unique attribute, which OneTable enforces with a transaction.
 await feature("its own", async () => {
   const Member = shop.getModel("Member");
   await Member.create({ name: "ann", email: "ann@example.org" });

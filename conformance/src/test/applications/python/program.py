@@ -1,4 +1,4 @@
-"""A shop's orders, with AWS's SDK for Python: program.py ENDPOINT PREFIX"""
+"""Sample order application using the AWS SDK for Python: program.py ENDPOINT PREFIX"""
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -243,7 +243,7 @@ with feature("delete"):
     deleted = table.delete_item(Key=key("ann", 25), ReturnValues="ALL_OLD")
     assert deleted["Attributes"]["placed"] == "2026-01-35"
 
-# Types that the resource turns into Python's own; exact numbers above all.
+# Types that the resource converts to native Python types, especially exact numbers.
 with feature("its own"):
     item = {
         **key("fay", 1),

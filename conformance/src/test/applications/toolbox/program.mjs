@@ -1,4 +1,4 @@
-// A shop's orders, with dynamodb-toolbox: node program.mjs ENDPOINT PREFIX
+// Sample order application using dynamodb-toolbox: node program.mjs ENDPOINT PREFIX
 import assert from "node:assert/strict";
 import * as sdk from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";

@@ -1,28 +1,29 @@
-/* A disk that can forget. Loaded into a process by LD_PRELOAD, this stands between it and the files
- * below one folder, and writes down how to undo all that the process has not synced. The process is
- * then killed, and VolatileDisk undoes as much of that as a power cut may.
+/* Simulates a disk that loses unsynced writes. Loaded with LD_PRELOAD, this library intercepts access
+ * to the files under one directory and journals how to undo every unsynced change. After the process
+ * is killed, VolatileDisk undoes as many of those changes as a power failure could.
  *
- *   VOLATILE_DISK           the folder
- *   VOLATILE_DISK_JOURNAL   where to write things down: a folder of the same file system, elsewhere
- *   VOLATILE_DISK_SYNC      microseconds that a sync takes at the least: more cuts come during one
- *   VOLATILE_DISK_LIES      patterns with commas between them, of the files and folders, by their
- *                           paths below the folder, whose syncs do nothing and say that they did
+ *   VOLATILE_DISK           the directory
+ *   VOLATILE_DISK_JOURNAL   the journal: a separate directory on the same file system
+ *   VOLATILE_DISK_SYNC      minimum duration of a sync in microseconds, so that more power
+ *                           failures occur during a sync
+ *   VOLATILE_DISK_LIES      comma-separated patterns of relative paths; syncs of matching files
+ *                           and directories do nothing but report success
  *
- * The journal survives the process, and another process may go on with it:
+ * The journal survives the process, and another process can continue it:
  *
- *   <inode>.file    the file itself, by another name: no unlink loses it, no inode comes twice
- *   <inode>.undo    changes of its content since its last sync: struct change, then former bytes
- *   names           changes of names since the power was cut last, one a line:
+ *   <inode>.file    a hard link, so that unlink cannot lose the file and its inode is not reused
+ *   <inode>.undo    content changes since the last sync: struct change, then the old bytes
+ *   names           directory changes since the last power failure, one per line:
  *                     create PATH | mkdir PATH | rmdir PATH | delete INODE PATH
  *                     rename INODE PATH TAB PATH     INODE: of the file that was replaced, or 0
- *                     sync END PATH                  of a folder: its changes before byte END stay
- *                     void                           the line before failed
+ *                     sync END PATH                  directory sync: its changes before byte END are durable
+ *                     void                           the operation on the previous line failed
  *
- * What undoes a change is in the journal before the change is made, and one lock is held over both:
- * a kill at any moment leaves at most the last change of each list undone, or a piece of a record.
- * A sync covers the changes that were complete when it began. What cannot be followed ends the
- * process, loudly: writing through shared mappings, between file descriptors, renaming folders.
- * Not followed, and so never lost: what stdio writes.
+ * The undo record is journaled before the change is made, and one lock covers both steps. A kill
+ * therefore leaves at most the last change of each list unapplied, or one partial record.
+ * A sync covers the changes that were complete when it began. Operations that cannot be tracked abort
+ * the process with an error: writes through shared mappings, copies between file descriptors, and
+ * directory renames. Writes through stdio are not tracked and are therefore never lost.
  */
 #define _GNU_SOURCE
 #include <errno.h>
@@ -46,21 +47,21 @@
 #define FILES_MAX 8192
 #define EXIT_CODE 99
 
-/* As VolatileFile reads it; numbers in the machine's byte order. */
+/* The record format that VolatileFile reads. Numbers are in native byte order. */
 struct change {
   uint32_t magic;
   uint32_t kind;
-  uint64_t offset;  /* where bytes change; of a sync: the end of the changes that it covers */
-  uint64_t former;  /* size of the file before */
-  uint64_t bytes;   /* how many former bytes follow: those at the offset, as far as they existed */
-  uint64_t length;  /* how many bytes change */
+  uint64_t offset;  /* start of the change; for a sync, the end of the changes that it covers */
+  uint64_t former;  /* file size before the change */
+  uint64_t bytes;   /* number of old bytes that follow: those that existed at the offset */
+  uint64_t length;  /* number of bytes changed */
 };
 
 enum { MAGIC = 0x6b657631, CHANGE = 1, SYNC = 2 };
 
 struct file {
-  uint64_t inode; /* 0: nothing is here */
-  int content;    /* for reading what a change is about to replace */
+  uint64_t inode; /* 0 marks an empty slot */
+  int content;    /* descriptor for reading the bytes that a change will overwrite */
   int undo;
   uint64_t undone; /* bytes in the undo file */
 };
@@ -104,13 +105,13 @@ static int open_journal(const char *name, int flags) {
   char path[PATH_MAX];
   snprintf(path, sizeof path, "%s/%s", journal, name);
   int fd = syscall(SYS_openat, AT_FDCWD, path, flags | O_CLOEXEC, 0644);
-  if (fd < 0) die("cannot open in the journal", path);
+  if (fd < 0) die("cannot open journal file", path);
   return fd;
 }
 
 static uint64_t size_of(int fd) {
   struct stat status;
-  if (fstat(fd, &status) != 0) die("cannot tell the size", "journal");
+  if (fstat(fd, &status) != 0) die("cannot get the size", "journal");
   return status.st_size;
 }
 
@@ -118,25 +119,25 @@ __attribute__((constructor)) static void start(void) {
   const char *given = getenv("VOLATILE_DISK");
   journal = getenv("VOLATILE_DISK_JOURNAL");
   if (given == NULL || journal == NULL) return;
-  if (realpath(given, root) == NULL) die("no such folder", given);
+  if (realpath(given, root) == NULL) die("no such directory", given);
   const char *micros = getenv("VOLATILE_DISK_SYNC");
   sync_micros = micros == NULL ? 0 : atoi(micros);
   lies = getenv("VOLATILE_DISK_LIES");
   struct stat status;
-  if (stat(root, &status) != 0) die("no such folder", root);
+  if (stat(root, &status) != 0) die("no such directory", root);
   device = status.st_dev;
   names = open_journal("names", O_RDWR | O_CREAT);
   names_end = size_of(names);
   char last = '\n';
   while (names_end > 0 && pread_all(names, &last, 1, names_end - 1) == 1 && last != '\n') {
-    names_end--; /* a line that was cut short */
+    names_end--; /* a truncated line */
   }
   root_length = strlen(root);
 }
 
 /* ── Names ─────────────────────────────────────────────────────────────────────────────────── */
 
-/* The path below the root, "." for the root itself; NULL when it is elsewhere. */
+/* Returns the path relative to the root, "." for the root itself, or NULL if it is outside. */
 static const char *below(const char *path) {
   if (root_length == 0 || strncmp(path, root, root_length) != 0) return NULL;
   if (path[root_length] == 0) return ".";
@@ -152,7 +153,7 @@ static const char *path_of_fd(int fd, char into[PATH_MAX]) {
   return below(into);
 }
 
-/* Makes `given` absolute, without a doubled or a last slash. */
+/* Makes `given` absolute, without duplicate or trailing slashes. */
 static const char *path_of(int folder, const char *given, char into[PATH_MAX]) {
   int saved = errno;
   char whole[2 * PATH_MAX];
@@ -172,7 +173,7 @@ static const char *path_of(int folder, const char *given, char into[PATH_MAX]) {
   into[end] = 0;
   errno = saved;
   const char *path = below(into);
-  if (path != NULL && strstr(path, "..") != NULL) die("a path that goes back", into);
+  if (path != NULL && strstr(path, "..") != NULL) die("unsupported path with '..'", into);
   return path;
 }
 
@@ -186,7 +187,7 @@ static void write_line(const char *format, ...) {
   names_end += length;
 }
 
-/* Ends the change that the last line announced. */
+/* Completes the change that the last journal line recorded. */
 static long changed(long result) {
   if (result < 0) {
     int saved = errno;
@@ -203,12 +204,12 @@ static int exists(const char *path, struct stat *status) {
   return found;
 }
 
-/* Keeps a file that is about to lose a name; answers its inode. */
+/* Hard-links a file that is about to be unlinked into the journal. Returns its inode. */
 static uint64_t keep(const char *path, const struct stat *status) {
   char kept[PATH_MAX];
   snprintf(kept, sizeof kept, "%s/%ju.file", journal, (uintmax_t)status->st_ino);
   if (syscall(SYS_linkat, AT_FDCWD, path, AT_FDCWD, kept, 0) != 0 && errno != EEXIST) {
-    die("cannot keep", path);
+    die("cannot link into the journal", path);
   }
   return status->st_ino;
 }
@@ -221,7 +222,7 @@ static struct file *place_of(uint64_t inode) {
   return &files[at];
 }
 
-/* The file, with the lock taken, if it is followed; else NULL, and no lock. */
+/* Returns a tracked file with the lock held. For any other file, returns NULL without the lock. */
 static struct file *lock_file(int fd, struct stat *status) {
   int saved = errno;
   if (root_length == 0) return NULL;
@@ -234,11 +235,11 @@ static struct file *lock_file(int fd, struct stat *status) {
     pthread_mutex_unlock(&lock);
     return NULL;
   }
-  if (fstat(fd, status) != 0) die("cannot tell the size", "of a file of the disk");
+  if (fstat(fd, status) != 0) die("cannot get the size", "tracked file");
   return file;
 }
 
-/* Ends what lock_file began, where it found a file. */
+/* Releases the lock if lock_file returned a file. */
 static long unlock(struct file *file, long result) {
   if (file != NULL) {
     int saved = errno;
@@ -248,7 +249,7 @@ static long unlock(struct file *file, long result) {
   return result;
 }
 
-/* Where the whole records of a former process end. */
+/* Returns the end of the last complete record that a previous process wrote. */
 static uint64_t whole_records(int undo) {
   uint64_t size = size_of(undo);
   uint64_t end = 0;
@@ -261,11 +262,11 @@ static uint64_t whole_records(int undo) {
   return end;
 }
 
-/* Answers the file, which is followed from now on; NULL when it is no file. With the lock held. */
+/* Starts tracking a file and returns it, or NULL if it is not a regular file. Requires the lock. */
 static struct file *follow(int fd, const char *path, struct stat *status) {
   static size_t count;
   if (fstat(fd, status) != 0 || !S_ISREG(status->st_mode)) return NULL;
-  if (status->st_dev != device) die("another file system", path);
+  if (status->st_dev != device) die("file is on a different file system", path);
   struct file *file = place_of(status->st_ino);
   if (file->inode != 0) return file;
   if (++count > FILES_MAX / 2) die("too many files", path);
@@ -280,7 +281,7 @@ static struct file *follow(int fd, const char *path, struct stat *status) {
   return file;
 }
 
-/* Writes down what a change is about to replace. With the lock held. */
+/* Journals the bytes that a change will overwrite. Requires the lock. */
 static void before(struct file *file, const struct stat *now, uint64_t offset, uint64_t length) {
   static char *former;
   static size_t room;
@@ -293,7 +294,7 @@ static void before(struct file *file, const struct stat *now, uint64_t offset, u
     free(former);
     room = record;
     former = malloc(room);
-    if (former == NULL) die("no memory", "journal");
+    if (former == NULL) die("out of memory", "journal");
   }
   struct change change = {MAGIC, CHANGE, offset, size, bytes, length};
   memcpy(former, &change, sizeof change);
@@ -309,7 +310,7 @@ static void before_resize(struct file *file, const struct stat *now, uint64_t si
   if (from < to) before(file, now, from, to - from);
 }
 
-/* Where a write without a place of its own goes. */
+/* Returns the position of a write that has no explicit offset. */
 static uint64_t position(int fd, const struct stat *status) {
   long flags = syscall(SYS_fcntl, fd, F_GETFL);
   return flags & O_APPEND ? (uint64_t)status->st_size : (uint64_t)syscall(SYS_lseek, fd, 0, SEEK_CUR);
@@ -364,7 +365,7 @@ EXPORT int fallocate64(int fd, int mode, off64_t offset, off64_t length) {
   } else if (file != NULL && mode == (FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE)) {
     before(file, &now, offset, length);
   } else if (file != NULL && mode != FALLOC_FL_KEEP_SIZE) {
-    die("a kind of fallocate that is not followed", "");
+    die("unsupported fallocate mode", "");
   }
   return unlock(file, syscall(SYS_fallocate, fd, mode, offset, length));
 }
@@ -441,7 +442,7 @@ static int sync_file(int fd, long call) {
   if (result == 0) {
     pthread_mutex_lock(&lock);
     if (file->undone == end) {
-      if (syscall(SYS_ftruncate, file->undo, 0) != 0) die("cannot shorten", "journal");
+      if (syscall(SYS_ftruncate, file->undo, 0) != 0) die("cannot truncate", "journal");
       file->undone = 0;
     } else {
       struct change sync = {MAGIC, SYNC, end, 0, 0, 0};
@@ -457,14 +458,14 @@ EXPORT int fsync(int fd) { return sync_file(fd, SYS_fsync); }
 
 EXPORT int fdatasync(int fd) { return sync_file(fd, SYS_fdatasync); }
 
-/* ── Changes of names ──────────────────────────────────────────────────────────────────────── */
+/* ── Directory changes ─────────────────────────────────────────────────────────────────────── */
 
 static int open_below(int folder, const char *given, int flags, mode_t mode) {
   char path[PATH_MAX];
   int writes = (flags & O_ACCMODE) != O_RDONLY;
   const char *name = writes || flags & O_CREAT ? path_of(folder, given, path) : NULL;
   if (name == NULL) return syscall(SYS_openat, folder, given, flags, mode);
-  if ((flags & O_TMPFILE) == O_TMPFILE) die("a file without a name", path);
+  if ((flags & O_TMPFILE) == O_TMPFILE) die("unsupported O_TMPFILE", path);
   pthread_mutex_lock(&lock);
   struct stat status;
   int creates = flags & O_CREAT && !exists(path, &status);
@@ -476,7 +477,7 @@ static int open_below(int folder, const char *given, int flags, mode_t mode) {
     struct file *file = follow(fd, path, &status);
     if (file != NULL && flags & O_TRUNC) {
       before_resize(file, &status, 0);
-      if (syscall(SYS_ftruncate, fd, 0) != 0) die("cannot shorten", path);
+      if (syscall(SYS_ftruncate, fd, 0) != 0) die("cannot truncate", path);
     }
   }
   pthread_mutex_unlock(&lock);
@@ -561,7 +562,7 @@ EXPORT int renameat2(int from_at, const char *from, int to_at, const char *to, u
   size_t folder = folder_length(paths[0]);
   if (flags != 0 || name == NULL || other == NULL || S_ISDIR(status.st_mode) ||
       folder != folder_length(paths[1]) || strncmp(paths[0], paths[1], folder) != 0) {
-    die("a rename that is not followed", paths[0]);
+    die("unsupported rename", paths[0]);
   }
   pthread_mutex_lock(&lock);
   uint64_t replaced = exists(paths[1], &status) ? keep(paths[1], &status) : 0;
@@ -608,22 +609,22 @@ EXPORT int link(const char *from, const char *to) {
   return linkat(AT_FDCWD, from, AT_FDCWD, to, 0);
 }
 
-/* ── What is not followed ──────────────────────────────────────────────────────────────────── */
+/* ── Unsupported operations ────────────────────────────────────────────────────────────────── */
 
 static void refuse(int fd, const char *what) {
   struct stat now;
-  if (lock_file(fd, &now) != NULL) die(what, "a file of the disk");
+  if (lock_file(fd, &now) != NULL) die(what, "tracked file");
 }
 
 EXPORT int symlink(const char *from, const char *to) {
   char path[PATH_MAX];
-  if (path_of(AT_FDCWD, to, path) != NULL) die("a symbolic link", path);
+  if (path_of(AT_FDCWD, to, path) != NULL) die("unsupported symbolic link", path);
   return syscall(SYS_symlinkat, from, AT_FDCWD, to);
 }
 
 EXPORT int truncate64(const char *given, off64_t size) {
   char path[PATH_MAX];
-  if (path_of(AT_FDCWD, given, path) != NULL) die("truncation by name", path);
+  if (path_of(AT_FDCWD, given, path) != NULL) die("unsupported truncation by path", path);
   return syscall(SYS_truncate, given, size);
 }
 
@@ -631,7 +632,7 @@ EXPORT int truncate(const char *path, off_t size) { return truncate64(path, size
 
 EXPORT void *mmap64(void *at, size_t length, int protection, int flags, int fd, off64_t offset) {
   if (fd >= 0 && protection & PROT_WRITE && (flags & MAP_TYPE) != MAP_PRIVATE) {
-    refuse(fd, "a shared mapping for writing");
+    refuse(fd, "unsupported writable shared mapping");
   }
   return (void *)syscall(SYS_mmap, at, length, protection, flags, fd, offset);
 }
