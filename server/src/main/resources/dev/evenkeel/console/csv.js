@@ -51,7 +51,7 @@ export function delimiterOf(text) {
   return counted[0].delimiter;
 }
 
-/** Parses CSV, skipping blank rows. @param {string} text @param {string} delimiter @returns {Row[]} */
+/** Parses CSV and skips blank rows. @param {string} text @param {string} delimiter @returns {Row[]} */
 export function parse(text, delimiter) {
   /** @type {Row[]} */
   const rows = [];
@@ -102,7 +102,7 @@ const FORMULA = /^[=+\-@\t\r]/;
 /** A number may start with a sign, but is not a formula. */
 const NUMBER = /^[-+]?\d+(\.\d+)?([eE][-+]?\d+)?$/;
 
-/** @param {string} text @returns {string} one cell; a string that looks like a formula is prefixed with an apostrophe */
+/** @param {string} text @returns {string} one cell; formula-like strings get a leading apostrophe */
 function cellOf(text) {
   const safe = FORMULA.test(text) && !NUMBER.test(text) ? `'${text}` : text;
   return /[",;\t\r\n]|^\s|\s$/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
@@ -114,6 +114,6 @@ const MARKED = /^'+([=+\-@\t\r]|(\d+(\.\d+)?|true|false|\[.*\]|\{.*\})$)/is;
 /** Removes the apostrophe that [cellOf] added. @param {string} cell */
 export const contentOf = (cell) => (MARKED.test(cell) ? cell.slice(1) : cell);
 
-/** Formats CSV with a byte order mark, so that spreadsheets detect UTF-8. @param {string[][]} rows */
+/** Adds a byte order mark, so that spreadsheets detect UTF-8. @param {string[][]} rows */
 export const format = (rows) =>
   `\uFEFF${rows.map((row) => `${row.map(cellOf).join(',')}\r\n`).join('')}`;
