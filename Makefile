@@ -110,7 +110,7 @@ bench: ## run the benchmarks; see bench/README.md
 scale: ## simulate a million partitions on a thousand nodes and measure the partition map; writes charts to docs/images
 	@./evenkeel --version
 	@$(MAVEN) --quiet test-compile -pl server
-	@for program in autoadmin.RegionAtScale memds.MapSize; do \
+	@for program in control.autoadmin.balance.RegionAtScale cluster.memds.MapSize; do \
 	  $$(./scripts/find-java)/bin/java -Xmx8g -XX:+UseCompactObjectHeaders -cp "server/target/classes:server/target/test-classes:server/target/app/lib/*" \
 	    dev.evenkeel.$$program docs/images || exit; \
 	done
