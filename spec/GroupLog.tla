@@ -1,40 +1,40 @@
 ------------------------------ MODULE GroupLog ------------------------------
-(* One replication group: Multi-Paxos with pipelined slots, storage replicas    *)
-(* and log replicas, leases by support epochs, reconfiguration through the log, *)
-(* archive, truncation, crash, loss of a disk, transfer of leadership.          *)
-(*                                                                              *)
-(* A message, once sent, may be received late, often or never; so the spec      *)
-(* keeps what was sent (promised, prop, votes) and lets a receiver use any      *)
-(* part of it. What a node does in one action, it does with one durable write   *)
-(* before the message leaves. README.md says what is left out.                  *)
+(* One replication group: pipelined Multi-Paxos with storage and log          *)
+(* replicas, leases based on support epochs, reconfiguration through the log, *)
+(* archiving, truncation, crashes, disk loss and leadership transfer.         *)
+(*                                                                            *)
+(* Messages may be delayed, duplicated or lost. The model records which       *)
+(* messages were sent (promised, prop, votes), and a receiver may use any     *)
+(* subset. Each action makes one durable write before it sends a message.     *)
+(* README.md lists what the model omits.                                      *)
 EXTENDS Naturals, Integers, FiniteSets, Sequences, TLC
 
 CONSTANTS
   Storage,    \* nodes with a storage replica: they apply entries and may lead
-  LogOnly,    \* nodes with a log replica: they vote and keep the log, no more
-  Leaders,    \* the node of each ballot: ballot b = (round, node) is numbered
-              \* in ballot order, and Leaders[b] is its node
-  Cfgs,       \* the configurations that there may be; the first is in force at slot 1
-  MaxSlot, Window,               \* slots; how many a leader has in flight
-  MaxArch,                       \* slots that are archived; with 0 no log is freed
-  MaxEpoch,                      \* support epochs per pair of nodes
-  MaxCrash, MaxLoss,             \* crashes; disks lost for good
-  Handover,                      \* whether leadership is transferred
-  Begun,                         \* who has promised each ballot when a behaviour begins
-  Mut                            \* planted bugs, each named where it bites
+  LogOnly,    \* nodes with a log replica: they only vote and keep the log
+  Leaders,    \* the owner of each ballot; ballots (round, node) are numbered
+              \* in ascending order, and Leaders[b] owns ballot b
+  Cfgs,       \* the possible configurations; the first is in force at slot 1
+  MaxSlot, Window,               \* number of slots; maximum slots in flight per leader
+  MaxArch,                       \* maximum archived slots; 0 also disables truncation
+  MaxEpoch,                      \* maximum support epochs per pair of nodes
+  MaxCrash, MaxLoss,             \* maximum crashes; maximum lost disks
+  Handover,                      \* whether leadership transfer is enabled
+  Begun,                         \* the nodes that have promised each ballot in the initial state
+  Mut                            \* the names of the injected bugs; see the uses of Bug
 
 VARIABLES
-  prom, acc, tr,         \* durable, acceptor: promised ballot, votes, truncated up to
-  app,                   \* learner: the chosen prefix that a node knows
-  lb,                    \* proposer: the ballot it leads or campaigns with, 0 = none
-  promised, prop, votes, \* sent: Promise per ballot and node, Accept and Accepted per ballot and slot
-  sup, stamp,            \* support: e > 0 stands in epoch e, -e lapsed; epoch under which a ballot was taken
-  lease,                 \* the supporters that a leader's lease counts, {} = no lease
-  released,              \* ballots that their leader gave up in a transfer
+  prom, acc, tr,         \* durable acceptor state: promised ballot, votes, last truncated slot
+  app,                   \* learner state: the chosen prefix that each node knows
+  lb,                    \* proposer state: the ballot in which a node leads or campaigns, or 0
+  promised, prop, votes, \* messages sent: Promise by ballot and node; Accept and Accepted by ballot and slot
+  sup, stamp,            \* support (e: active in epoch e, -e: expired); the epoch in which a ballot was adopted
+  lease,                 \* the nodes that support each leader's lease, or {} for no lease
+  released,              \* ballots released by a leadership transfer
   arch,                  \* the archive: a sequence of entries
-  down, lost, retired,   \* nodes that are crashed, without their disk, removed and emptied
+  down, lost, retired,   \* nodes that have crashed, lost their disk, or been removed and wiped
   crashes,               \* crashes so far
-  chosen, counted, stale \* what was acknowledged; the lowest ballot that counted a slot's quorum; a stale value was read
+  chosen, counted, stale \* ghosts: acknowledged entries; lowest ballot that chose each slot; whether a read was stale
 
 acceptor == <<prom, acc, tr>>
 sent     == <<promised, prop, votes>>
@@ -49,11 +49,11 @@ Ballots == 1..Len(Leaders)
 None    == [b |-> 0, v |-> 0]                 \* no vote
 Bug(m)  == m \in Mut
 
-(* Entries. A client's entry (or a no-op) that ballot b invents is b itself, so  *)
-(* entries of two ballots differ; 100 + j is the entry that installs Cfgs[j].    *)
+(* Entries. A new client entry or no-op in ballot b is the number b, so       *)
+(* entries from different ballots differ. The entry 100 + j installs Cfgs[j]. *)
 IsCfg(v)  == v > 100
 CfgOf(v)  == Cfgs[v - 100]
-(* The configuration in force after a log: that of its newest configuration entry. *)
+(* The configuration set by the latest configuration entry in a log. *)
 CfgAt(log) == LET at == {i \in DOMAIN log : IsCfg(log[i])}
               IN IF at = {} THEN Cfgs[1] ELSE CfgOf(log[CHOOSE i \in at : \A k \in at : k <= i])
 Maj(S, C)  == 2 * Cardinality(S \cap C) > Cardinality(C)
@@ -64,15 +64,15 @@ Gone(n) == n \in lost \cup retired
 Up(n)   == n \notin down /\ ~Gone(n)
 Max(a, b) == IF a > b THEN a ELSE b
 ChosenAt(s) == {p[2] : p \in {q \in chosen : q[1] = s}}
-(* The configuration in force after everything that was chosen. *)
+(* The configuration in force after all chosen entries. *)
 CfgSlots == {p[1] : p \in {q \in chosen : IsCfg(q[2])}}
 CfgNow   == IF CfgSlots = {} THEN Cfgs[1]
             ELSE LET s == CHOOSE t \in CfgSlots : \A u \in CfgSlots : u <= t
                  IN CfgOf(CHOOSE v \in ChosenAt(s) : IsCfg(v))
 
-(* A behaviour begins where nothing has happened but promises, each under the first   *)
-(* epoch of support: to look deeper for the same price. One ballot after the other has    *)
-(* been promised, by those in Begun.                                                        *)
+(* In the initial state, the nodes in Begun have promised each ballot in      *)
+(* turn, in their first support epoch. Skipping these steps lets the search   *)
+(* go deeper at the same cost.                                                *)
 Begin(n) == LET B == {b \in Ballots : n \in Begun[b]}
             IN IF B = {} THEN 0 ELSE CHOOSE b \in B : \A c \in B : c <= b
 Init ==
@@ -91,11 +91,13 @@ Init ==
   /\ chosen = {} /\ counted = [s \in Slots |-> 0] /\ stale = FALSE
 
 -----------------------------------------------------------------------------
-(* Support and leases.                                                          *)
-(* n's support for another node stands in numbered epochs, for all groups at    *)
-(* once. n names the epoch when it takes that node's ballot (`stamp`). As long   *)
-(* as that very epoch stands, n takes no ballot of a third node in this group;    *)
-(* nor does a leader take another's ballot while its own lease stands.            *)
+(* Support and leases.                                                        *)
+(*                                                                            *)
+(* A node grants support to another node in numbered epochs, for all groups   *)
+(* at once. It reports its current epoch when it adopts that node's ballot    *)
+(* (stamp). While that epoch is active, it adopts no ballot from a third node *)
+(* in this group. A leader adopts no other node's ballot while its own lease  *)
+(* is valid.                                                                  *)
 Given(p) == \E r \in released : Leaders[r] = Leaders[p] /\ p <= r
 Bound(n) == LET e == stamp[prom[n]][n]
             IN e > 0 /\ sup[n][Leaders[prom[n]]] = e /\ ~Given(prom[n])
@@ -103,54 +105,56 @@ Blocked(n, b) ==
   /\ prom[n] # 0 /\ Leaders[prom[n]] # Leaders[b]
   /\ Bound(n) \/ (lease[n] # {} /\ ~Bug("leaderPromisesInLease"))
 
-(* n grants (after a lapse: anew, under the next epoch) its support to a. Grants to *)
-(* nodes that do not campaign here change nothing in this group and are left out.     *)
+(* Node n grants support to node a, in a new epoch if earlier support has     *)
+(* expired. Grants to nodes that neither lead nor campaign have no effect on  *)
+(* this group and are omitted.                                                *)
 GrantSupport(n, a) ==
   /\ Up(n) /\ n # a /\ lb[a] # 0 /\ sup[n][a] <= 0
   /\ LET e == IF Bug("revivedEpoch") THEN Max(1, -sup[n][a]) ELSE 1 - sup[n][a]
      IN e <= MaxEpoch /\ sup' = [sup EXCEPT ![n][a] = e]
   /\ UNCHANGED <<acceptor, app, lb, sent, stamp, lease, released, arch, faults, ghosts>>
 
-(* Support lapses for good. It outlasts every lease that counts it: the leader   *)
-(* reckons from when it sent the renewal, the grantor from when it received it,  *)
-(* and the bound on drift lies between. Time passes for crashed nodes too.       *)
+(* A support epoch expires permanently, but only after every lease that       *)
+(* depends on it. The leader measures from when it sent the renewal, allowing *)
+(* for clock drift, and the supporter measures from when it received the      *)
+(* renewal. Support also expires on crashed nodes.                            *)
 SupportLapses(n, a) ==
   /\ sup[n][a] > 0 /\ ~Gone(n)
   /\ n \notin lease[a] \/ Bug("clockDrift")
   /\ sup' = [sup EXCEPT ![n][a] = -sup[n][a]]
   /\ UNCHANGED <<acceptor, app, lb, sent, stamp, lease, released, arch, faults, ghosts>>
 
-(* The epoch that goes with a Promise or an Accepted: that of support which stands. *)
+(* Records the active support epoch that a Promise or Accepted carries. *)
 Stamped(n, b) == [stamp EXCEPT ![b][n] = IF sup[n][Leaders[b]] > 0 THEN sup[n][Leaders[b]] ELSE @]
 
-(* An acceptor tells the owner of the ballot once more that it holds to it, under   *)
-(* the support that stands now: an answer without a vote, or the same one again.      *)
+(* An acceptor confirms its ballot to the ballot's owner in the current       *)
+(* support epoch, without casting a new vote.                                 *)
 Affirm(n) ==
   /\ Up(n) /\ prom[n] # 0 /\ Leaders[prom[n]] # n
   /\ Stamped(n, prom[n]) # stamp /\ stamp' = Stamped(n, prom[n])
   /\ UNCHANGED <<acceptor, app, lb, sent, sup, lease, released, arch, faults, ghosts>>
 
-(* A phase-1 quorum of configuration C that reported nothing beyond `upto`. *)
+(* Whether a phase 1 quorum of C reported no votes after slot upto. *)
 Recovered(l, C, upto) ==
   \E Q \in Quorums(C) :
     /\ Q \subseteq DOMAIN promised[lb[l]]
     /\ \A n \in Q : LET m == promised[lb[l]][n]
                     IN m.tr <= upto /\ \A s \in Slots : s > upto => m.a[s].b = 0
 
-(* Law R2: every slot that phase 1 may have reported is decided and applied, and  *)
-(* the quorum was one of the configuration in force by then. What comes behind is   *)
-(* of this ballot, changes of the configuration too, so nothing else hides there.    *)
+(* Rule R2: the leader has applied every slot that phase 1 may have reported, *)
+(* using a quorum of the configuration in force at that point. All later      *)
+(* entries, including configuration changes, belong to the leader's ballot.   *)
 Settled(l) == \E k \in 0..Len(app[l]) :
   Recovered(l, IF Bug("readyOldConfig") THEN Cfgs[1] ELSE CfgAt(SubSeq(app[l], 1, k)), k)
 
 Ready(l) ==
   \/ Bug("readBeforeRecovery")
   \/ Settled(l)
-  \/ /\ Bug("barrierBelowReported")       \* Raft's rule: an entry of my own ballot is chosen
+  \/ /\ Bug("barrierBelowReported")       \* Raft's rule: any entry of the leader's ballot is chosen
      /\ \E s \in 1..Len(app[l]) : prop[lb[l]][s] # 0
 
-(* The members whose support counts: they took this ballot under an epoch that    *)
-(* stands. The leader counts itself.                                              *)
+(* The nodes that count towards a lease: the leader, and the members that     *)
+(* adopted its ballot in an epoch that is still active.                       *)
 Counted(l) == {n \in N : \/ n = l
                          \/ /\ sup[n][l] > 0
                             /\ stamp[lb[l]][n] = sup[n][l] \/ Bug("unstampedEpoch")}
@@ -161,21 +165,22 @@ HoldLease(l) ==
                                        /\ lease' = [lease EXCEPT ![l] = Q]
   /\ UNCHANGED <<acceptor, app, lb, sent, sup, stamp, released, arch, faults, ghosts>>
 
-(* The lease runs out in the leader's own reckoning, or is given up. *)
+(* The lease expires on the leader's clock, or the leader releases it. *)
 ReleaseLease(l) ==
   /\ lease[l] # {} /\ lease' = [lease EXCEPT ![l] = {}]
   /\ UNCHANGED <<acceptor, app, lb, sent, sup, stamp, released, arch, faults, ghosts>>
 
-(* A read of what is applied, under the lease. One that sees all that was           *)
-(* acknowledged changes nothing, so only the other kind is a step.                    *)
+(* A read of the applied state under a lease. A correct read changes no       *)
+(* state, so only stale reads are modelled as steps.                          *)
 ConsistentRead(l) ==
   /\ Up(l) /\ lease[l] # {}
   /\ \E p \in chosen : p[1] > Len(app[l])
   /\ stale' = TRUE
   /\ UNCHANGED <<acceptor, app, lb, sent, leases, arch, faults, chosen, counted>>
 
-(* A leader or candidate gives up ballot and lease at once, and says so; whoever   *)
-(* hears it need not wait for its support to lapse. The target then campaigns.      *)
+(* A leader or candidate releases its ballot and lease and notifies the       *)
+(* members, which need not wait for their support to expire. The successor    *)
+(* then campaigns.                                                            *)
 Transfer(l) ==
   /\ Handover /\ Up(l) /\ lb[l] # 0
   /\ released' = released \cup {lb[l]}
@@ -184,11 +189,11 @@ Transfer(l) ==
   /\ UNCHANGED <<acceptor, app, sent, sup, stamp, arch, faults, ghosts>>
 
 -----------------------------------------------------------------------------
-(* Phase 1.                                                                     *)
+(* Phase 1. *)
 Report(n) == [tr |-> tr[n], a |-> acc[n]]
 
-(* The candidate is its own first acceptor: its promise is durable before Prepare *)
-(* leaves, so no ballot is used twice.                                            *)
+(* The candidate makes its own promise durable before it sends Prepare, so no *)
+(* ballot is used twice.                                                      *)
 Prepare(l, b) ==
   /\ Up(l) /\ (l \in Storage \/ Bug("logReplicaLeads"))
   /\ Leaders[b] = l /\ prom[l] < b /\ l \in CfgAt(app[l]) /\ ~Blocked(l, b)
@@ -197,7 +202,7 @@ Prepare(l, b) ==
   /\ lease' = [lease EXCEPT ![l] = {}]
   /\ UNCHANGED <<acc, tr, app, prop, votes, sup, stamp, released, arch, faults, ghosts>>
 
-(* Whoever takes another's ballot leads no more. *)
+(* A node that adopts another node's ballot stops leading. *)
 StepDown(n, b) == lb' = [lb EXCEPT ![n] = IF Leaders[b] = n THEN @ ELSE 0]
 
 Promise(n, b) ==
@@ -208,16 +213,17 @@ Promise(n, b) ==
   /\ stamp' = Stamped(n, b) /\ StepDown(n, b)
   /\ UNCHANGED <<acc, tr, app, prop, votes, sup, lease, released, arch, faults, ghosts>>
 
-(* Who has heard of a higher ballot may stop leading before its own promise of that *)
-(* is durable.                                                                        *)
+(* A leader that sees a higher ballot may step down before it has durably     *)
+(* promised that ballot.                                                      *)
 StandDown(l) ==
   /\ Up(l) /\ lb[l] # 0 /\ \E b \in Ballots : b > lb[l] /\ promised[b] # <<>>
   /\ lb' = [lb EXCEPT ![l] = 0] /\ lease' = [lease EXCEPT ![l] = {}]
   /\ UNCHANGED <<acceptor, app, sent, sup, stamp, released, arch, faults, ghosts>>
 
 -----------------------------------------------------------------------------
-(* Phase 2.                                                                     *)
-(* The next slot for which the leader has proposed nothing: no holes. *)
+(* Phase 2.                                                                   *)
+(*                                                                            *)
+(* A leader always proposes in its first free slot, so it leaves no holes.    *)
 InFlight(l) == {s \in Slots : s > Len(app[l]) /\ prop[lb[l]][s] # 0}
 Free(l)     == CHOOSE s \in 1..(MaxSlot + 1) :
                  /\ s > Len(app[l]) /\ s \notin InFlight(l)
@@ -225,13 +231,12 @@ Free(l)     == CHOOSE s \in 1..(MaxSlot + 1) :
 CanPropose(l) ==
   /\ Up(l) /\ lb[l] # 0 /\ l \in CfgAt(app[l])
   /\ Free(l) <= MaxSlot /\ Free(l) <= Len(app[l]) + Window
-  (* Law R6: nothing beyond an entry that changes the configuration and is unchosen. *)
+  (* Rule R6: propose nothing after a pending configuration entry. *)
   /\ \/ \A t \in InFlight(l) : ~IsCfg(prop[lb[l]][t])
      \/ Bug("proposePastConfig")
 
-(* A quorum of the configuration in force at the slot, and what it says of the slot.   *)
-(* Law R4: "truncated" is not "empty"; such a slot is learned, not proposed. Once      *)
-(* phase 1 is settled, nothing is hidden in any slot.                                    *)
+(* Whether the promises of quorum Q can be used for slot s. Rule R4: a        *)
+(* truncated slot is not empty, so it must be learned instead of proposed.    *)
 Phase1(l, Q, s) ==
   LET b == lb[l] IN
   /\ Q \subseteq DOMAIN promised[b]
@@ -243,8 +248,8 @@ Highest(R) == IF Bug("lowestBallot") THEN CHOOSE a \in R : \A c \in R : a.b <= c
 
 Put(l, s, v) == prop' = [prop EXCEPT ![lb[l]][s] = v]
 
-(* What phase 1 allows in a slot: the value of the highest ballot reported, or one's *)
-(* own where none was.                                                                  *)
+(* The values that phase 1 allows in a slot: the reported value with the      *)
+(* highest ballot, or a new value if none was reported.                       *)
 Allowed(l, s) ==
   (IF Settled(l) THEN {lb[l]} ELSE {}) \cup
   {LET R == Votes(Reported(l, Q, s))
@@ -256,10 +261,10 @@ Propose(l) ==
   /\ \E v \in Allowed(l, Free(l)) : Put(l, Free(l), v)
   /\ UNCHANGED <<acceptor, app, lb, promised, votes, leases, arch, faults, ghosts>>
 
-(* Add, remove or replace one member. Law R7: only when every slot below is chosen, *)
-(* so that whoever re-proposes the entry puts it on the configuration it was made for. *)
-(* Law R8: who joins has promised this ballot, so that no quorum of the new              *)
-(* configuration is left to a lower one.                                                   *)
+(* Adds, removes or replaces one member. Rule R7: all earlier slots must be   *)
+(* chosen, so that a re-proposed change follows the same configuration. Rule  *)
+(* R8: a joining member must have promised this ballot, so that no lower      *)
+(* ballot can obtain a quorum of the new configuration.                       *)
 Reconfigure(l) ==
   LET s == Free(l)  C == CfgAt(app[l]) IN
   /\ \/ CanPropose(l) /\ (s = Len(app[l]) + 1 \/ Bug("pipelinedChange"))
@@ -271,7 +276,7 @@ Reconfigure(l) ==
        /\ Put(l, s, 100 + j)
   /\ UNCHANGED <<acceptor, app, lb, promised, votes, leases, arch, faults, ghosts>>
 
-(* What a node knows as chosen stays as it is. *)
+(* A node never votes against an entry that it knows to be chosen. *)
 Accept(n, b, s) ==
   /\ Up(n) /\ prop[b][s] # 0 /\ tr[n] < s /\ n \notin votes[b][s]
   /\ IF s > Len(app[n]) THEN TRUE ELSE prop[b][s] = app[n][s]
@@ -283,7 +288,7 @@ Accept(n, b, s) ==
   /\ stamp' = Stamped(n, b) /\ StepDown(n, b)
   /\ UNCHANGED <<tr, app, promised, prop, sup, lease, released, arch, faults, ghosts>>
 
-(* Counted by the configuration in force at the slot: members only. *)
+(* Only votes from members of the slot's configuration count. *)
 IsChosen(l, b, s) ==
   LET C == CfgAt(app[l])  V == votes[b][s] IN
   CASE Bug("oneAck")          -> V \cap C # {}
@@ -291,8 +296,8 @@ IsChosen(l, b, s) ==
     [] Bug("quorumOfOldConfig") -> Maj(V, Cfgs[1])
     [] OTHER                  -> Maj(V, C)
 
-(* The leader counts a quorum: it applies, and may answer the client. Law R3: a    *)
-(* lease is judged anew when a configuration entry is chosen.                       *)
+(* The leader has a quorum of votes, applies the entry and may respond to the *)
+(* client. Rule R3: choosing a configuration entry ends the current lease.    *)
 Choose(l) ==
   LET b == lb[l]  s == Len(app[l]) + 1 IN
   /\ Up(l) /\ b # 0 /\ s <= MaxSlot /\ prop[b][s] # 0 /\ IsChosen(l, b, s)
@@ -303,16 +308,17 @@ Choose(l) ==
   /\ UNCHANGED <<acceptor, lb, sent, sup, stamp, released, arch, faults, stale>>
 
 -----------------------------------------------------------------------------
-(* Learning, archive, truncation.                                               *)
-(* A storage replica has in its store what it has freed of its log. *)
+(* Learning, archiving and truncation.                                        *)
+(*                                                                            *)
+(* A storage replica's store contains the entries that it has truncated.      *)
 Holds(n, p)  == ~Gone(n) /\ IF tr[n] < p[1] THEN acc[n][p[1]].v = p[2] ELSE n \in Storage
 Archived(p)  == Len(arch) >= p[1] /\ arch[p[1]] = p[2]
 
-(* A chosen entry comes from the archive or from a node that has it. Only its value *)
-(* is kept: that is no vote. A log replica fetches what it misses; a storage replica *)
-(* applies in slot order. Law R8: what a higher ballot has counted is told under that  *)
-(* ballot, so that who leads in a lower one leads no more, and who has but a log takes  *)
-(* no lower one any more.                                                                *)
+(* A node learns a chosen entry from the archive or from another node.        *)
+(* Learning is not a vote. A log replica fetches any missing entry, while a   *)
+(* storage replica applies entries in slot order. Rule R8: an entry is        *)
+(* announced in the ballot that chose it. A leader with a lower ballot must   *)
+(* therefore step down first, and a log replica adopts the higher ballot.     *)
 Learn(n, p) ==
   /\ Up(n) /\ p \in chosen /\ (Archived(p) \/ \E k \in N : Up(k) /\ Holds(k, p))
   /\ IF lb[n] = 0 \/ Bug("leaderLearns") THEN TRUE ELSE lb[n] >= counted[p[1]]
@@ -331,8 +337,8 @@ Archive(n) ==
      \/ Bug("archiveUnchosen") /\ acc[n][s].b > 0 /\ arch' = Append(arch, acc[n][s].v)
   /\ UNCHANGED <<acceptor, app, lb, sent, leases, faults, ghosts>>
 
-(* A storage replica frees what its own store has for good; a log replica, what the *)
-(* archive has.                                                                       *)
+(* A storage replica truncates entries that are durable in its store. A log   *)
+(* replica truncates entries that are archived.                               *)
 Truncate(n) ==
   LET s == tr[n] + 1 IN
   /\ Up(n) /\ s <= MaxSlot /\ MaxArch > 0
@@ -342,8 +348,8 @@ Truncate(n) ==
   /\ tr' = [tr EXCEPT ![n] = s] /\ acc' = [acc EXCEPT ![n][s] = None]
   /\ UNCHANGED <<prom, app, lb, sent, leases, arch, faults, ghosts>>
 
-(* A removed member empties its disk: not before a quorum that replaced it (or the *)
-(* archive) has all that was decided while it was a member.                          *)
+(* A removed member wipes its disk only after the archive or a quorum of the  *)
+(* new configuration has every entry up to its removal.                       *)
 Retire(n) ==
   /\ Up(n) /\ n \notin CfgNow /\ \E j \in DOMAIN Cfgs : n \in Cfgs[j] /\ CfgSlots # {}
   /\ \/ Bug("retireEarly")
@@ -354,9 +360,10 @@ Retire(n) ==
   /\ UNCHANGED <<acceptor, app, sent, sup, stamp, released, arch, down, lost, crashes, ghosts>>
 
 -----------------------------------------------------------------------------
-(* Faults.                                                                      *)
-(* What is not durable is gone: leadership, lease, and what was applied but not    *)
-(* flushed (the log that was truncated was flushed before).                         *)
+(* Faults.                                                                    *)
+(*                                                                            *)
+(* A crash loses leadership, the lease and any applied state that was not     *)
+(* flushed. Truncated entries have always been flushed.                       *)
 Crash(n) ==
   /\ Up(n) /\ crashes < MaxCrash
   /\ crashes' = crashes + 1 /\ down' = down \cup {n}
@@ -366,8 +373,8 @@ Crash(n) ==
   /\ acc' = IF Bug("acceptNotDurable") THEN [acc EXCEPT ![n] = [s \in Slots |-> None]] ELSE acc
   /\ UNCHANGED <<tr, sent, sup, stamp, released, arch, lost, retired, ghosts>>
 
-(* Law R1: before its first vote a restarted node waits out the support that it may *)
-(* have given. Its next epochs are new ones.                                          *)
+(* Rule R1: a restarted node waits for its earlier support to expire before   *)
+(* it votes. It never reuses an epoch.                                        *)
 Restart(n) ==
   /\ n \in down /\ down' = down \ {n}
   /\ \/ \A a \in Storage : sup[n][a] <= 0
@@ -377,8 +384,8 @@ Restart(n) ==
               [] OTHER                   -> sup
   /\ UNCHANGED <<acceptor, app, lb, sent, stamp, lease, released, arch, lost, retired, crashes, ghosts>>
 
-(* Law R5: a disk that lost its data never votes under its old identity. A new one *)
-(* joins as another member of N.                                                     *)
+(* Rule R5: a node that loses its disk never votes again under its old        *)
+(* identity. Its replacement is a different member of N.                      *)
 DiskLoss(n) ==
   /\ Up(n) /\ Cardinality(lost) < MaxLoss
   /\ IF Bug("wipedDiskRejoins")
@@ -400,26 +407,27 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* What must hold in every state.                                               *)
+(* Invariants. *)
 Agreement    == \A p, q \in chosen : p[1] = q[1] => p[2] = q[2]
-(* Applied state is the chosen prefix, and so is the archive. *)
+(* The applied state and the archive are prefixes of the chosen log. *)
 AppliedIsChosen == /\ \A n \in N : \A i \in DOMAIN app[n] : <<i, app[n][i]>> \in chosen
                    /\ \A i \in DOMAIN arch : <<i, arch[i]>> \in chosen
 OneHolder    == \A l, k \in N : lease[l] # {} /\ lease[k] # {} => l = k
 NoStaleRead  == ~stale
-(* Behind what a leader has applied once its phase 1 is settled nothing of a lower *)
-(* ballot is chosen.                                                                  *)
+(* Once a leader has recovered, it has applied every entry that a lower       *)
+(* ballot has chosen.                                                         *)
 NothingHides == \A l \in N : \A p \in chosen :
                   p[1] > Len(app[l]) /\ counted[p[1]] < lb[l] => ~Settled(l)
 OnlyStorageLeads == \A n \in N : lb[n] # 0 => n \in Storage
-(* An acknowledged entry is archived, or on two disks, of which one may be lost. *)
+(* An acknowledged entry is archived or on two disks, one of which may be     *)
+(* lost.                                                                      *)
 Durable      == \A p \in chosen : \/ Archived(p)
                                   \/ Cardinality({n \in N : Holds(n, p)} \cup lost) >= 2
-(* A node keeps what it voted for until the archive, or its own store, has it. *)
+(* A node keeps each vote until the entry is archived or in its own store. *)
 LogIsKept    == \A b \in Ballots, s \in Slots : \A n \in votes[b][s] :
                   Gone(n) \/ acc[n][s].b >= b
                     \/ (s <= tr[n] /\ (s <= Len(arch) \/ n \in Storage))
-(* Each configuration differs from the one before it by one member. *)
+(* Consecutive configurations differ by one member. *)
 ConfigChain  == \A s \in CfgSlots : \A v \in ChosenAt(s) :
                   LET before == {t \in CfgSlots : t < s} IN
                   LET C == IF before = {} THEN {Cfgs[1]}

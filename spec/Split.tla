@@ -1,40 +1,39 @@
 ------------------------------- MODULE Split -------------------------------
-(* A replication group is split by an entry of its log.                       *)
+(* Splitting a replication group with a log entry.                            *)
 (*                                                                            *)
-(* The parent ends with that entry. Its two children go on in the next slot,  *)
-(* with the same members and the same stored items. They never meet again, so *)
-(* one of them stands for both here: what can go wrong for a key goes wrong   *)
-(* between the parent and the child that takes it over.                       *)
+(* The split is the parent's last entry. Two children continue from the next  *)
+(* slot, with the same members and stored items. The children never interact  *)
+(* and each key moves to only one of them, so the model has one child.        *)
 (*                                                                            *)
-(* Within a group the protocol is that of GroupLog.tla with one entry in      *)
-(* flight, and messages are kept as there: what was sent may be received      *)
-(* late, often or never. README.md says what is left out.                     *)
+(* Each group follows the protocol of GroupLog.tla with one entry in flight.  *)
+(* Messages may be delayed, duplicated or lost. README.md lists what the      *)
+(* model omits.                                                               *)
 EXTENDS Naturals, FiniteSets, Sequences, TLC
 
 CONSTANTS
-  Leaders,    \* the node of each ballot, in ballot order
-  Log,        \* what every node has applied of the parent when a behaviour begins
-  Begun,      \* who has promised each ballot in the parent by then, one after the other
-  Tried,      \* whether each quorum of those has also voted for the split, in the next slot
-  Elections,  \* the groups in which somebody may stand for election after that
+  Leaders,    \* the owner of each ballot, in ballot order
+  Log,        \* the parent's entries that every node has applied in the initial state
+  Begun,      \* the nodes that have promised each of the parent's ballots in the initial state
+  Tried,      \* whether each quorum in Begun has also voted for the split in the next slot
+  Elections,  \* the groups in which further elections may occur
   MaxSlot, MaxCrash,
-  Swaps,      \* whether node 4 may take the place of node 3
-  Freed,      \* whether logs of the parent are freed, so that a late node has to come by snapshot
-  Mut         \* planted bugs, each named where it bites
+  Swaps,      \* whether node 4 may replace node 3
+  Freed,      \* whether the parent's log may be truncated, so that a lagging node needs a snapshot
+  Mut         \* the names of the injected bugs; see the uses of Bug
 
 VARIABLES
   prom, acc,             \* durable, per group and node: promised ballot; ballot of the vote in each slot
-  app,                   \* per group and node: what the replica has applied. The child's begins with the
-                         \* parent's, up to the split; it is empty where there is no replica of the child
-  item,                  \* per node: the slot up to which the stored items are written, by either group
-  stored,                \* nodes whose store has the split for good
-  gone,                  \* nodes that gave their replica of the parent up
-  lb,                    \* per group and node: the ballot that it leads or campaigns with, 0 = none
-  claim,                 \* per node: the ballot in which it counted the split that it has not applied yet
-  bound,                 \* per group: nodes that told the owner of their ballot an epoch of support that stands
-  promised, prop, votes, \* sent, per group and ballot: Promise, Accept, Accepted
-  chosen, crashes,       \* what was counted, and may be acknowledged; crashes so far
-  lent                   \* planted bugs only: nodes that the child's first leader counts, bound or not
+  app,                   \* per group and node: the applied entries. The child's sequence starts with the
+                         \* parent's entries, and is empty if the node has no replica of the child
+  item,                  \* per node: the last slot of either group that is reflected in the stored items
+  stored,                \* nodes that have durably applied the split
+  gone,                  \* nodes that have deleted their parent replica
+  lb,                    \* per group and node: the ballot in which the node leads or campaigns, or 0
+  claim,                 \* per node: the ballot in which it got the split chosen, until it applies the split
+  bound,                 \* per group: nodes that have reported an active support epoch to their ballot's owner
+  promised, prop, votes, \* messages sent, per group and ballot: Promise, Accept, Accepted
+  chosen, crashes,       \* chosen entries, which may have been acknowledged; crashes so far
+  lent                   \* injected bugs only: nodes that the child's first leader counts even if they are not bound
 
 acceptor == <<prom, acc>>
 replicas == <<app, item, stored, gone>>
@@ -49,11 +48,11 @@ Ballots == 1..Len(Leaders)
 Bug(m)  == m \in Mut
 Max(S)  == CHOOSE x \in S : \A y \in S : y <= x
 
-(* Entries. Ballot b invents the entry b in the parent and 10 + b in the      *)
-(* child. 100 + b is the split that ballot b was the first to propose:        *)
-(* whoever proposes it again keeps that number. 50 is the lock of a           *)
-(* transaction, 60 + b the Finish that ends it. 200 + b and 210 + b put node  *)
-(* 4 in the place of node 3.                                                  *)
+(* Entries. A new entry in ballot b is b in the parent and 10 + b in the      *)
+(* child. The entry 100 + b is a split first proposed in ballot b, and keeps  *)
+(* that number when it is re-proposed. The entry 50 is a transaction's lock,  *)
+(* and 60 + b is the Finish that releases it. The entries 200 + b and 210 + b *)
+(* replace node 3 with node 4.                                                *)
 IsLock(v)   == v = 50
 IsFinish(v) == v \in 61..69
 IsSplit(v)  == v \in 101..109
@@ -66,7 +65,7 @@ N          == IF Swaps \/ Has(Log, IsSwap) THEN 1..4 ELSE 1..3
 Ended(n)   == Has(app[P][n], IsSplit)         \* n's replica of the parent has applied the split
 Born(n)    == app[C][n] # <<>>                \* n has a replica of the child
 SplitAt(n) == CHOOSE i \in DOMAIN app[C][n] : IsSplit(app[C][n][i])
-(* The child's first ballot: the first that proposed the split.               *)
+(* The child's first ballot is the ballot that first proposed the split. *)
 First      == Max({0} \cup {p[2] - 100 : p \in {q \in chosen : IsSplit(q[2])}})
 
 CfgAt(log) == IF Has(log, IsSwap) THEN {1, 2, 4} ELSE {1, 2, 3}
@@ -74,8 +73,8 @@ CfgNow(g)  == IF \E p \in chosen : IsSwap(p[2]) /\ (g = P => ~OfChild(p[2])) THE
 Maj(S, M)  == 2 * Cardinality(S \cap M) > Cardinality(M)
 NoVote     == [s \in Slots |-> 0]
 
-(* To look deeper for the same price, a behaviour begins where ballots have   *)
-(* been promised already, and the split may have been proposed.               *)
+(* In the initial state, ballots are already promised and the split may       *)
+(* already be proposed. This lets the search go deeper at the same cost.      *)
 Begin(n) == Max({0} \cup {b \in Ballots : n \in Begun[b]})
 Leads(n) == Begin(n) # 0 /\ Leaders[Begin(n)] = n
 Init ==
@@ -97,12 +96,14 @@ Init ==
 
 -----------------------------------------------------------------------------
 (* Support and leases.                                                        *)
-(* Only a node that has a replica of the child takes part in it. Whoever has  *)
-(* applied the split goes on voting in the parent, for those who are late.    *)
+(*                                                                            *)
+(* A node participates in the child only if it has a replica. After applying  *)
+(* the split, a node keeps voting in the parent so that lagging nodes can     *)
+(* catch up.                                                                  *)
 Works(g, n) == IF g = P THEN n \notin gone /\ ~(Ended(n) /\ Bug("leavesParent")) ELSE Born(n)
 
-(* Law R2, judged in a configuration of this group: the child's first one is  *)
-(* the one in force at the split.                                             *)
+(* Rule R2, using only this group's configurations. The child's first         *)
+(* configuration is the one in force at the split.                            *)
 Settled(g, l) ==
   LET told == promised[g][lb[g][l]]  log == app[g][l] IN
   \E k \in (IF g = P \/ Bug("oldMembers") THEN 0 ELSE SplitAt(l))..Len(log) :
@@ -111,9 +112,9 @@ Settled(g, l) ==
 Counted(g, l) == {l} \cup {n \in bound[g] : prom[g][n] = lb[g][l]}
                      \cup (IF g = C /\ lent # {} /\ lb[C][l] = First THEN lent ELSE {})
 
-(* l may answer consistent reads as leader of g. A lease is held whenever it  *)
-(* can be. In the parent it ends in the step in which l counts the split:     *)
-(* before anybody else hears of it.                                           *)
+(* Whether l may serve consistent reads as the leader of g. A leader holds a  *)
+(* lease whenever it can. The parent's lease ends in the step in which the    *)
+(* split is chosen, before any other node learns of the split.                *)
 Holds(g, l) ==
   /\ lb[g][l] # 0 /\ Works(g, l) /\ l \in CfgAt(app[g][l])
   /\ g = P => \/ ~Ended(l) /\ (claim[l] = 0 \/ Bug("followersFirst"))
@@ -125,21 +126,23 @@ Blocked(g, n, b) ==
   /\ n \in bound[g] \/ Holds(g, n)
   /\ ~(g = C /\ Bug("ignoresSupport"))
 
-(* Support is between two nodes, for all groups. It outlasts the leases that  *)
-(* count it, so they are gone in the step in which it lapses.                 *)
+(* Support between two nodes covers all groups. It outlasts the leases that   *)
+(* depend on it, so those leases have ended by the time it expires.           *)
 SupportLapses(n, a) ==
   LET On(g) == n \in bound[g] /\ Leaders[prom[g][n]] = a IN
   /\ \E g \in G : On(g)
   /\ bound' = [g \in G |-> IF On(g) THEN bound[g] \ {n} ELSE bound[g]] /\ lent' = lent \ {n}
   /\ UNCHANGED <<acceptor, replicas, office, sent, chosen, crashes>>
 
-(* Whether a, who owns the child's first ballot, leads there, or may at once. *)
+(* Whether node a, which owns the child's first ballot, leads the child or    *)
+(* may still inherit it.                                                      *)
 MayLead(a) == \/ lb[C][a] = First
               \/ claim[a] = First
               \/ lb[P][a] = First /\ ~Ended(a)
 
-(* A member tells the owner of its ballot the epoch that stands now. In the   *)
-(* child nothing binds it before, and the owner may not have a replica yet.   *)
+(* A member reports its current support epoch to its ballot's owner. In the   *)
+(* child, the member is not bound until it does so. The owner may not have a  *)
+(* replica of the child yet.                                                  *)
 Affirm(g, n) ==
   LET b == prom[g][n] IN
   /\ b # 0 /\ Works(g, n) /\ n \notin bound[g] /\ Leaders[b] # n
@@ -147,9 +150,9 @@ Affirm(g, n) ==
   /\ bound' = [bound EXCEPT ![g] = @ \cup {n}]
   /\ UNCHANGED <<acceptor, replicas, office, sent, ghosts>>
 
-(* n asked the owner of the child's first ballot whether it still holds to    *)
-(* that (Hears), and is told that it does not (Resign). What the owner said   *)
-(* when it had no replica of either group may be heard late.                  *)
+(* Node n has sent a LeaderProbe to the owner of the child's first ballot and *)
+(* receives Resign. A response that the owner sent while it had no replica of *)
+(* either group may arrive late.                                              *)
 Resign(n) ==
   LET a == Leaders[First] IN
   /\ First # 0 /\ n \in bound[C] /\ prom[C][n] = First
@@ -157,7 +160,7 @@ Resign(n) ==
   /\ bound' = [bound EXCEPT ![C] = @ \ {n}] /\ lent' = IF MayLead(a) THEN lent \cup {n} ELSE lent
   /\ UNCHANGED <<acceptor, replicas, office, sent, chosen, crashes>>
 
-(* n leads no more in the groups S: its ballots there bind nobody.            *)
+(* Node n stops leading the groups in S, so its ballots there bind no node. *)
 Leave(S, n) ==
   LET On(g) == g \in S /\ lb[g][n] # 0 IN
   /\ lb' = [g \in G |-> IF On(g) THEN [lb[g] EXCEPT ![n] = 0] ELSE lb[g]]
@@ -165,7 +168,7 @@ Leave(S, n) ==
   /\ votes' = [g \in G |-> IF On(g) THEN [votes[g] EXCEPT ![lb[g][n]] = [s \in Slots |-> {}]] ELSE votes[g]]
   /\ bound' = [g \in G |-> IF On(g) THEN {m \in bound[g] : prom[g][m] # lb[g][n]} ELSE bound[g]]
 
-(* Who leads hears of a higher ballot.                                        *)
+(* A leader sees a higher ballot and steps down. *)
 StandDown(g, l) ==
   /\ lb[g][l] # 0 /\ \E b \in Ballots : b > lb[g][l] /\ promised[g][b] # <<>>
   /\ Leave({g}, l)
@@ -173,7 +176,9 @@ StandDown(g, l) ==
 
 -----------------------------------------------------------------------------
 (* Phase 1.                                                                   *)
-(* Planted: who takes another ballot against its support is still counted on. *)
+(*                                                                            *)
+(* Injected bug: a node that adopts another ballot despite its support still  *)
+(* counts towards the lease.                                                  *)
 Unheeded(g, n) == IF Bug("ignoresSupport") /\ g = C /\ n \in bound[C] THEN lent \cup {n} ELSE lent
 
 Prepare(g, l, b) ==
@@ -184,7 +189,7 @@ Prepare(g, l, b) ==
   /\ bound' = [bound EXCEPT ![g] = @ \ {l}] /\ lent' = Unheeded(g, l)
   /\ UNCHANGED <<acc, replicas, claim, prop, votes, chosen, crashes>>
 
-(* n takes ballot b; a leader stands down first.                              *)
+(* Node n adopts ballot b. A leader must step down first. *)
 Takes(g, n, b) ==
   /\ Works(g, n) \/ (g = C /\ Bug("answersEmpty"))
   /\ lb[g][n] = 0 /\ prom[g][n] <= b /\ ~Blocked(g, n, b)
@@ -199,14 +204,17 @@ Promise(g, n, b) ==
 
 -----------------------------------------------------------------------------
 (* Phase 2.                                                                   *)
-(* What a leader may propose of its own. A split waits until no lock is held. *)
+(*                                                                            *)
+(* The new entries that a leader may propose. A split must wait until no lock *)
+(* is held.                                                                   *)
 Own(g, l) ==
   LET b == lb[g][l] IN
   CASE g = C                -> {10 + b}
     [] ~IsLocked(app[P][l]) -> {b, 100 + b}
     [] OTHER                -> {60 + b} \cup (IF Bug("splitsLocked") THEN {100 + b} ELSE {})
 
-(* What phase 1 allows in a slot: one's own, or that of the highest vote.     *)
+(* The values that phase 1 allows in a slot: the reported value with the      *)
+(* highest ballot, or a new value if none was reported.                       *)
 Allowed(g, l, s) ==
   LET b == lb[g][l]  told == promised[g][b]  log == app[g][l]
       swap == IF Swaps /\ ~Has(log, IsSwap) /\ 4 \in DOMAIN told THEN {IF g = P THEN 200 + b ELSE 210 + b} ELSE {}
@@ -214,8 +222,9 @@ Allowed(g, l, s) ==
      UNION {LET h == Max({told[n][s] : n \in Q}) IN IF h = 0 THEN Own(g, l) ELSE {prop[g][h][s]} :
             Q \in {R \in SUBSET DOMAIN told : Maj(R, CfgAt(log))}}
 
-(* One entry at a time: so a split, like a configuration, is proposed when    *)
-(* all below it is chosen, and nothing beyond it.                             *)
+(* Only one entry is in flight. A split or configuration change is therefore  *)
+(* proposed only after all earlier slots are chosen, and nothing follows it   *)
+(* while it is pending.                                                       *)
 Propose(g, l) ==
   LET b == lb[g][l]  next == Len(app[g][l]) + 1
       s == IF Bug("pastSplit") /\ g = P /\ next < MaxSlot /\ IsSplit(prop[P][b][next]) THEN next + 1 ELSE next IN
@@ -232,10 +241,11 @@ Accept(g, n, b, s) ==
 
 -----------------------------------------------------------------------------
 (* The split.                                                                 *)
-(* n's replica of g applies an entry. If that is the split, the child begins  *)
-(* in the same step of the store. It has promised the ballot in which the     *)
-(* split was first proposed: the same on every node, whatever that has        *)
-(* promised in the parent.                                                    *)
+(*                                                                            *)
+(* Node n applies an entry in group g. Applying the split creates the child   *)
+(* in the same store write. On every node, the child starts with a promise to *)
+(* the ballot that first proposed the split, regardless of the node's promise *)
+(* in the parent.                                                             *)
 Apply(g, n, v) ==
   LET log == Append(app[g][n], v) IN
   /\ app' = IF IsSplit(v) THEN [app EXCEPT ![P][n] = log, ![C][n] = log] ELSE [app EXCEPT ![g][n] = log]
@@ -245,7 +255,8 @@ Apply(g, n, v) ==
                                            [] Bug("anyLeaderInherits")            -> prom[P][n]
                                            [] OTHER                               -> v - 100]
 
-(* The leader counts a quorum. A split it applies later than others, perhaps. *)
+(* The leader has a quorum of votes. It applies a split in a separate step,   *)
+(* possibly after other nodes do.                                             *)
 Choose(g, l) ==
   LET b == lb[g][l]  s == Len(app[g][l]) + 1  v == prop[g][b][s] IN
   /\ b # 0 /\ s <= MaxSlot /\ v # 0 /\ Works(g, l) /\ (g = P => claim[l] = 0)
@@ -255,9 +266,10 @@ Choose(g, l) ==
                    ELSE Apply(g, l, v) /\ UNCHANGED claim
   /\ UNCHANGED <<acc, stored, gone, lb, bound, sent, crashes, lent>>
 
-(* Who counted the split applies it. If its own ballot was the first to       *)
-(* propose it, it leads the child at once: there is no lower ballot in the    *)
-(* child, and so nothing to ask for. Anybody else has to be elected there.    *)
+(* The leader that got the split chosen applies it. If its ballot first       *)
+(* proposed the split, it leads the child immediately. It can skip phase 1    *)
+(* because the child has no lower ballot. Any other node must win an election *)
+(* in the child.                                                              *)
 Open(l) ==
   LET b == claim[l]  v == prop[P][b][Len(app[P][l]) + 1] IN
   /\ b # 0 /\ Apply(P, l, v) /\ claim' = [claim EXCEPT ![l] = 0]
@@ -268,9 +280,9 @@ Open(l) ==
      ELSE UNCHANGED <<lb, promised, lent>>
   /\ UNCHANGED <<acc, stored, gone, bound, prop, votes, chosen, crashes>>
 
-(* Who does not lead hears what is chosen. Planted: whoever supports the      *)
-(* parent's leader is bound in the child from the beginning, and counts       *)
-(* there; but the leader gives the two ballots up one by one.                 *)
+(* A follower learns a chosen entry. Injected bug: supporters of the parent's *)
+(* leader start out bound and counted in the child, but the leader releases   *)
+(* its ballot in each group separately.                                       *)
 Learn(g, n) ==
   /\ Works(g, n) /\ lb[g][n] = 0 /\ (g = P => claim[n] = 0 /\ ~Ended(n))
   /\ \E p \in chosen :
@@ -280,15 +292,16 @@ Learn(g, n) ==
   /\ UNCHANGED <<acc, stored, gone, office, sent, ghosts>>
 
 -----------------------------------------------------------------------------
-(* A late node.                                                               *)
-(* n's store has the split for good.                                          *)
+(* Lagging nodes.                                                             *)
+(*                                                                            *)
+(* Node n makes the split durable in its store.                               *)
 Flush(n) ==
   /\ Freed /\ Ended(n) /\ n \notin stored /\ stored' = stored \cup {n}
   /\ UNCHANGED <<acceptor, app, item, gone, office, bound, sent, ghosts>>
 
-(* The parent's log may be freed once a quorum has the split in its stores    *)
-(* for good. Then a node that lacks the split may find no log to learn it     *)
-(* from: it deletes its replica of the parent, items and all.                 *)
+(* The parent's log may be truncated once a quorum has durably applied the    *)
+(* split. A node that missed the split may then be unable to learn it, so it  *)
+(* deletes its parent replica and its items.                                  *)
 Retire(n) ==
   /\ Freed /\ n \notin gone /\ ~Ended(n) /\ claim[n] = 0 /\ lb[P][n] = 0
   /\ \/ Maj(stored, CfgNow(P))
@@ -299,14 +312,14 @@ Retire(n) ==
   /\ acc' = [acc EXCEPT ![P][n] = NoVote]
   /\ UNCHANGED <<prom, stored, office, sent, ghosts>>
 
-(* Whether nodes S, which have the child, may open a replica of it where      *)
-(* there is none. They need not lead: one of three that is left with the      *)
-(* child alone is never elected.                                              *)
+(* Whether the nodes in S, which have the child, may create a replica on      *)
+(* another node. They need not lead, because a sole surviving replica could   *)
+(* never win an election.                                                     *)
 MayOpen(S) == IF Bug("leaderOpens") THEN Maj(S, CfgNow(C)) ELSE S # {}
 
-(* m opens a replica of the child on n: it begins with a promise of m's       *)
-(* ballot and a snapshot. Not beside a replica of the parent that has not     *)
-(* ended, for both write the same items.                                      *)
+(* Node m creates a replica of the child on node n, from a snapshot and with  *)
+(* m's promised ballot. Node n must not have an active parent replica,        *)
+(* because both replicas would write the same items.                          *)
 Join(n, m) ==
   /\ Freed /\ ~Born(n) /\ (n \in gone \/ Bug("joinsBeside"))
   /\ Born(m) /\ MayOpen({k \in N : Born(k)})
@@ -316,9 +329,11 @@ Join(n, m) ==
 
 -----------------------------------------------------------------------------
 (* Crashes.                                                                   *)
-(* n crashes and restarts. Office and claim are lost, and what was applied    *)
-(* but is not durable: the split too, unless the child has spoken, for its    *)
-(* log begins before that.                                                    *)
+(*                                                                            *)
+(* Node n crashes and restarts. It loses its leadership, its claim to the     *)
+(* child and any applied state that is not durable. It may also lose the      *)
+(* split, unless it has responded in the child, which requires a durable log  *)
+(* record.                                                                    *)
 Spoke(n) == prom[C][n] # First \/ acc[C][n] # NoVote \/ n \in bound[C]
 Crash(n) ==
   /\ crashes < MaxCrash /\ crashes' = crashes + 1
@@ -343,28 +358,29 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* What must hold in every state.                                             *)
-(* One entry per slot, over both groups: no acknowledged write is replaced.   *)
+(* Invariants.                                                                *)
+(*                                                                            *)
+(* Each slot has at most one chosen entry across both groups.                 *)
 Agreement   == \A p, q \in chosen : p[1] = q[1] => p[2] = q[2]
-(* The parent has nothing behind the split, and the child nothing before.     *)
+(* The parent has no entries after the split, and the child has none before. *)
 ParentEnds  == \A p, q \in chosen : IsSplit(p[2]) => (OfChild(q[2]) <=> q[1] > p[1])
-(* One replica at most, of whichever group, may answer for a key at any time. *)
+(* At most one replica across both groups holds a lease. *)
 Holders     == {x \in G \X N : Holds(x[1], x[2])}
 OneHolder   == \A x, y \in Holders : x = y
-(* Whoever may answer has applied all that was acknowledged.                  *)
+(* The lease holder has applied every acknowledged write. *)
 NoStaleRead == \A x \in Holders : \A p \in chosen : IsSplit(p[2]) \/ p[1] <= item[x[2]]
-(* A node's items belong to one replica at a time, and are as new as that is. *)
+(* A node's items belong to one replica and match its applied slot. *)
 Keepers(n)  == {g \in G : IF g = C THEN Born(n) ELSE n \notin gone /\ ~Ended(n)}
 OneKeeper   == \A n \in N : IF Keepers(n) = {} THEN item[n] = 0
                             ELSE \A g \in Keepers(n) : item[n] = Len(app[g][n])
-(* What was acknowledged is on two disks, in a log or for good in a store.    *)
+(* Every acknowledged write is on two disks, in a log or a durable store. *)
 Copy(n, p)  == \/ \E g \in G : acc[g][n][p[1]] # 0 /\ prop[g][acc[g][n][p[1]]][p[1]] = p[2]
                \/ n \in stored /\ p[1] <= SplitAt(n)
 Durable     == \A p \in chosen : Cardinality({n \in N : Copy(n, p)}) >= 2
-(* A Finish that finds the parent ended has nothing to do: no lock is there.  *)
+(* The parent ends without locks, so a later Finish has nothing to do. *)
 NoLostLock  == \A n \in N : Ended(n) => ~IsLocked(app[P][n])
-(* Whichever disk is lost, a majority has the child or can come by it:        *)
-(* through a leader of the parent, or from a node that has it.                *)
+(* After any one disk is lost, a majority has the child or can obtain it,     *)
+(* either through the parent's leader or from a node that has the child.      *)
 NoDeadEnd   == \A d \in CfgNow(C) :
   LET elects == Maj({n \in N \ {d} : Works(P, n)}, CfgNow(P))
       opens  == MayOpen({n \in N \ {d} : Born(n)})

@@ -1,37 +1,37 @@
 ---------------------------- MODULE Transactions ----------------------------
-(* Transactions over replication groups: coordinators that may die, the ledger, *)
-(* locks, marks, epochs, recovery by anybody, client tokens, and a reader.       *)
-(* docs/transactions.md is the same in prose.                                     *)
-(*                                                                              *)
-(* A group, and the ledger, is one state here, which each action changes at one  *)
-(* moment: that an entry of a group is chosen once and stays is GroupLog's. Each  *)
-(* group has one item, whose value is the sequence of the transactions that have  *)
-(* changed it, so that all that matter meet. A request that was sent may arrive   *)
-(* late or never; whoever is told of an age in the code acts at any time here.     *)
+(* Transactions across replication groups: coordinators that may crash, the   *)
+(* ledger, locks, commit markers, epochs, recovery, client tokens and a       *)
+(* reader. See docs/internals/transactions.md for the safety argument.        *)
+(*                                                                            *)
+(* Each group and the ledger are atomic state machines, an abstraction that   *)
+(* GroupLog.tla justifies. Each group has one item, so transactions in the    *)
+(* same group always conflict. The item's value is the sequence of            *)
+(* transactions that changed it. Requests may be delayed or lost. Steps that  *)
+(* wait for a timeout in the implementation may occur at any time here.       *)
 EXTENDS Naturals, FiniteSets, Sequences, TLC
 
 CONSTANTS
-  Txs,       \* transactions, each with a coordinator of its own
-  Of,        \* the groups of each
-  Token,     \* the key of each in the ledger
-  Alone,     \* those that are one entry of their only group
-  Reads,     \* the groups that a reader looks at, {} for no reader
-  MaxCrash,  \* coordinators that die
-  MaxForget, \* entries of the ledger that are forgotten
-  Mut        \* planted bugs, each named where it bites
+  Txs,       \* transactions, each with its own coordinator
+  Of,        \* the groups of each transaction
+  Token,     \* the ledger key of each transaction
+  Alone,     \* the single-group transactions, which take one log entry
+  Reads,     \* the groups that the reader reads, or {} for no reader
+  MaxCrash,  \* maximum coordinator crashes
+  MaxForget, \* maximum expired ledger entries
+  Mut        \* the names of the injected bugs; see the uses of Bug
 
 VARIABLES
-  ledger,                  \* of each key: which transaction, its state, its commit time
-  lock, item, clock,       \* of each group: who holds the lock (NoTx: nobody), value, time
-  mark, epoch,             \* of each group: transactions that left a mark; epoch
-  requests,                \* Prepare and Transact on their way: transaction, group, its epoch as known at Begin
-  prepared,                \* answers to Prepare: transaction, group, time
-  finishes, finished,      \* Finish that were sent: transaction, group, whether it commits; answers
-  co,                      \* coordinators
-  asked,                   \* groups that said that there is no mark, and will be none
-  look, still,             \* the reader: what it saw at its first look; groups of its second
+  ledger,                  \* per key: transaction, state and commit timestamp
+  lock, item, clock,       \* per group: lock holder or NoTx, item value, clock
+  mark, epoch,             \* per group: transactions with a commit marker, epoch
+  requests,                \* Prepare and Transact in flight: transaction, group, the group's epoch at Begin
+  prepared,                \* responses to Prepare: transaction, group, timestamp
+  finishes, finished,      \* Finish requests (transaction, group, whether to commit) and their responses
+  co,                      \* the state of each coordinator
+  asked,                   \* transactions whose group has reported no marker and advanced its epoch
+  look, still,             \* the reader's first-round results; the groups that it has validated
   crashes, forgotten,
-  decided, ctime           \* ghosts: transactions that were ever committed, and when
+  decided, ctime           \* ghosts: all committed transactions and their commit timestamps
 
 group  == <<lock, item, clock, mark, epoch>>
 sent   == <<requests, prepared, finishes, finished, asked>>
@@ -61,8 +61,10 @@ Init ==
   /\ crashes = 0 /\ forgotten = 0 /\ decided = {} /\ ctime = [t \in Txs |-> 0]
 
 -----------------------------------------------------------------------------
-(* Coordinator.                                                                 *)
-(* A key is free, or of a transaction that was canceled. *)
+(* Coordinator.                                                               *)
+(*                                                                            *)
+(* A transaction can begin if its key is unused or belongs to a canceled      *)
+(* transaction.                                                               *)
 Begin(t) ==
   /\ co[t] = "idle"
   /\ \/ Entry(t).st \in {"free", "canceled"}
@@ -73,7 +75,7 @@ Begin(t) ==
   /\ requests' = requests \cup {<<t, g, epoch[g]>> : g \in Of[t]}
   /\ UNCHANGED <<group, prepared, finishes, finished, asked, reader, crashes, forgotten, ghosts>>
 
-(* The moment at which a transaction of several groups happens. *)
+(* The commit point of a multi-group transaction. *)
 Commit(t) ==
   /\ co[t] = "begun" /\ t \notin Alone
   /\ LET P == {p \in prepared : p[1] = t} IN
@@ -87,7 +89,7 @@ Commit(t) ==
   /\ co' = [co EXCEPT ![t] = "committed"]
   /\ UNCHANGED <<group, sent, reader, crashes, forgotten>>
 
-(* The caller is answered when every group has finished. *)
+(* The coordinator responds after every group has finished. *)
 Answer(t) ==
   /\ \/ co[t] = "committed" /\ \A g \in Of[t] : <<t, g>> \in finished
      \/ co[t] = "begun" /\ t \in Alone /\ In(t, Group(t))
@@ -100,8 +102,9 @@ Crash(t) ==
   /\ UNCHANGED <<ledger, group, sent, reader, forgotten, ghosts>>
 
 -----------------------------------------------------------------------------
-(* Groups.                                                                      *)
-(* Nobody waits for a lock: where there is one, the request has no effect. *)
+(* Groups.                                                                    *)
+(*                                                                            *)
+(* Requests never wait for a lock. Preparing a locked item has no effect.     *)
 Prepare(t, g, e) ==
   /\ <<t, g, e>> \in requests /\ t \notin Alone
   /\ requests' = requests \ {<<t, g, e>>}
@@ -111,7 +114,8 @@ Prepare(t, g, e) ==
      ELSE UNCHANGED <<lock, clock, prepared>>
   /\ UNCHANGED <<ledger, item, mark, epoch, finishes, finished, asked, co, reader, crashes, forgotten, ghosts>>
 
-(* A whole transaction and its mark are one entry, in the epoch that the ledger was told. *)
+(* A single-group transaction and its commit marker are one entry. The group  *)
+(* must still be in the epoch that the ledger recorded.                       *)
 Transact(t, g, e) ==
   /\ <<t, g, e>> \in requests /\ t \in Alone
   /\ requests' = requests \ {<<t, g, e>>}
@@ -122,7 +126,7 @@ Transact(t, g, e) ==
      ELSE UNCHANGED <<item, mark, clock, ghosts>>
   /\ UNCHANGED <<ledger, lock, epoch, prepared, finishes, finished, asked, co, reader, crashes, forgotten>>
 
-(* A Finish that arrives. One that comes again changes nothing. *)
+(* A group receives Finish. Duplicates have no effect. *)
 Finish(t, g, commits) ==
   /\ <<t, g, commits>> \in finishes
   /\ lock[g] = t \/ (commits /\ <<t, g>> \notin finished)
@@ -136,14 +140,15 @@ Finish(t, g, commits) ==
   /\ UNCHANGED <<ledger, mark, epoch, requests, prepared, finishes, asked, co, reader, crashes, forgotten, ghosts>>
 
 -----------------------------------------------------------------------------
-(* Settlement: of the coordinator, of whoever meets its token, of recovery.    *)
+(* Resolution, performed by the coordinator, by a request that reuses the     *)
+(* token or by recovery.                                                      *)
 Cancel(t) ==
   /\ t \notin Alone \/ t \in asked \/ Bug("cancelUnasked")
   /\ Is(t, "begun") \/ (Bug("cancelCommitted") /\ Is(t, "committed"))
   /\ Step(t, "canceled")
   /\ UNCHANGED <<group, sent, co, reader, crashes, forgotten, ghosts>>
 
-(* What a lock's transaction has come to, once the ledger says so. *)
+(* Sends Finish once the ledger has determined the transaction's outcome. *)
 SendFinish(t, g) ==
   /\ g \in Of[t] /\ t \notin Alone
   /\ \E commits \in BOOLEAN :
@@ -155,7 +160,8 @@ SendFinish(t, g) ==
        /\ finishes' = finishes \cup {<<t, g, commits>>}
   /\ UNCHANGED <<ledger, group, requests, prepared, finished, asked, co, reader, crashes, forgotten, ghosts>>
 
-(* Whether a transaction of one group has happened; if not, it will not. *)
+(* Checks whether a single-group transaction has committed. If it has not,    *)
+(* advancing the epoch ensures that it never will.                            *)
 AskMark(t) ==
   /\ t \in Alone /\ Is(t, "begun")
   /\ IF t \in mark[Group(t)]
@@ -171,14 +177,15 @@ Unmark(t) ==
   /\ mark' = [mark EXCEPT ![Group(t)] = @ \ {t}]
   /\ UNCHANGED <<ledger, lock, item, clock, epoch, sent, co, reader, crashes, forgotten, ghosts>>
 
-(* Bookkeeping: it has happened everywhere. *)
+(* Marks the transaction done after every group has finished. *)
 Done(t) ==
   /\ t \notin Alone /\ Is(t, "committed")
   /\ \A g \in Of[t] : <<t, g>> \in finished \/ (Bug("doneEarly") /\ \E h \in Of[t] : <<t, h>> \in finished)
   /\ Step(t, "done")
   /\ UNCHANGED <<group, sent, co, reader, crashes, forgotten, ghosts>>
 
-(* Ten minutes later. Who repeats a token after that begins another transaction. *)
+(* The ledger entry expires after ten minutes. Reusing its token then starts  *)
+(* a new transaction.                                                         *)
 Forget(t) ==
   /\ forgotten < MaxForget /\ \A u \in Txs : Token[u] = Token[t] => co[u] # "idle"
   /\ Is(t, "done") \/ Is(t, "canceled")
@@ -186,7 +193,7 @@ Forget(t) ==
   /\ UNCHANGED <<group, sent, co, reader, crashes, ghosts>>
 
 -----------------------------------------------------------------------------
-(* A reader looks at each group, and then asks each whether that still is so.  *)
+(* The reader reads each group, then validates that nothing has changed. *)
 Look(g) ==
   /\ g \in Reads \ DOMAIN look /\ lock[g] = NoTx
   /\ look' = look @@ (g :> Len(item[g]))
@@ -211,20 +218,23 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-(* What must hold in every state.                                               *)
-(* What has changed one item has changed all its items, or still locks them. *)
+(* Invariants.                                                                *)
+(*                                                                            *)
+(* Once a transaction has changed one item, its other items are changed or    *)
+(* locked.                                                                    *)
 Atomicity == \A t \in Txs : \A g, h \in Of[t] : In(t, g) => In(t, h) \/ lock[h] = t
-(* What changes an item was committed; what was committed is there, or locks. *)
+(* Only committed transactions change items. A committed transaction has      *)
+(* changed or still locks each of its items.                                  *)
 NoLostLock == \A t \in Txs : /\ \A g \in Of[t] : In(t, g) => t \in decided
                              /\ t \in decided => \A g \in Of[t] : In(t, g) \/ lock[g] = t
-(* Every item was changed in the order of commit times: that is the serial order. *)
+(* Each item is changed in commit timestamp order, which is the serial order. *)
 Serializable == \A g \in Groups : \A i, j \in DOMAIN item[g] :
                   i < j => ctime[item[g][i]] < ctime[item[g][j]]
 OneEffect == \A t, u \in decided : Token[t] = Token[u] => t = u
-(* What is canceled does not happen; an entry that is done or gone leaves no lock that commits. *)
+(* A canceled transaction never commits. *)
 CanceledNeverHappens == \A t \in Txs : Is(t, "canceled") => t \notin decided
 AnsweredIsVisible == \A t \in Txs : co[t] = "answered" => \A g \in Of[t] : In(t, g)
-(* A read that has ended saw all of a transaction or nothing. *)
+(* A completed read sees all of a transaction or none of it. *)
 Saw(t, g) == \E i \in 1..look[g] : item[g][i] = t
 ReadIsWhole == (Reads # {} /\ still = Reads) =>
                  \A t \in Txs : \A g, h \in Of[t] \cap Reads : Saw(t, g) => Saw(t, h)
