@@ -2,6 +2,7 @@ package dev.evenkeel.conformance;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
@@ -51,7 +52,7 @@ public final class Endpoint {
   private static URI startNode(String region) {
     try {
       Path directory = Files.createTempDirectory("evenkeel-conformance");
-      Settings settings = new Settings("127.0.0.1", 0, directory, false, region, 3);
+      Settings settings = SettingsFixture.of(directory, "region=" + region);
       Launcher.Running node = new NodeLauncher().start(settings, _ -> {});
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, directory)));
       return URI.create("http://127.0.0.1:" + node.address().getPort());

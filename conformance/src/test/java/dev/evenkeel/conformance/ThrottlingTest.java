@@ -4,10 +4,7 @@ import static dev.evenkeel.conformance.Values.item;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.config.ArchiveLimits;
-import dev.evenkeel.config.ArchiveLocation;
-import dev.evenkeel.config.Settings;
-import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
@@ -49,22 +46,7 @@ class ThrottlingTest {
     node =
         new NodeLauncher()
             .start(
-                new Settings(
-                    "127.0.0.1",
-                    0,
-                    directory,
-                    true,
-                    "local",
-                    1,
-                    Settings.INDEX_WAIT,
-                    1,
-                    0,
-                    Settings.COPIED_PER_SECOND,
-                    CapacityMode.ENFORCE,
-                    new ArchiveLocation.Memory(),
-                    ArchiveLimits.DEFAULT,
-                    null,
-                    null),
+                SettingsFixture.of(directory, "in-memory=true", "capacity=enforce", "partitions=1"),
                 _ -> {});
     try (DynamoDbClient ddb = client().build()) {
       ddb.createTable(r ->

@@ -5,7 +5,6 @@ import java.net.URISyntaxException;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// Parses the archive location settings.
 final class ArchiveSetting {
@@ -19,10 +18,8 @@ final class ArchiveSetting {
 
   private ArchiveSetting() {}
 
-  /// @param location the archive location; must not be empty
-  /// @param endpoint the S3 endpoint; empty for a directory or for AWS S3
-  static ArchiveLocation read(SettingValue location, SettingValue endpoint)
-      throws CommandException {
+  /// Parses the archive location. A bucket is returned without its endpoint.
+  static ArchiveLocation location(SettingValue location) throws CommandException {
     if (location.value().startsWith(S3)) {
       Matcher bucket = BUCKET.matcher(location.value());
       if (!bucket.matches()) {
@@ -34,9 +31,8 @@ final class ArchiveSetting {
       }
       String prefix = bucket.group(2);
       return new ArchiveLocation.Bucket(
-          bucket.group(1), prefix.isEmpty() ? "" : prefix.substring(1), uri(endpoint));
+          bucket.group(1), prefix.isEmpty() ? "" : prefix.substring(1), null);
     }
-    requireNoEndpoint(endpoint);
     if (!location.value().startsWith(FILE)) {
       throw CommandException.usage(
           location.source()
@@ -49,19 +45,8 @@ final class ArchiveSetting {
     return new ArchiveLocation.Directory(directory.path().toAbsolutePath());
   }
 
-  static void requireNoEndpoint(SettingValue endpoint) throws CommandException {
-    if (!endpoint.value().isEmpty()) {
-      throw CommandException.usage(
-          endpoint.source()
-              + " applies only to an archive in a bucket; pass --archive s3://bucket");
-    }
-  }
-
   /// Parses the S3 endpoint. The error omits the value, because the URL may contain a password.
-  private static @Nullable URI uri(SettingValue endpoint) throws CommandException {
-    if (endpoint.value().isEmpty()) {
-      return null;
-    }
+  static URI endpoint(SettingValue endpoint) throws CommandException {
     try {
       URI uri = new URI(endpoint.value());
       String scheme = Objects.requireNonNullElse(uri.getScheme(), "");

@@ -32,18 +32,19 @@ public record MemberSettings(
     Roles roles,
     @Nullable InetSocketAddress listen) {
   /// Node numbers are limited because they are embedded in IDs.
-  private static final int NUMBER_MAX = 65_535;
+  static final int NUMBER_MAX = 65_535;
 
-  private static final int PORT_MAX = 65_535;
+  static final int PORT_MAX = 65_535;
 
   /// Routers without a configured number get a random number starting at this value.
   private static final int RANDOM_NUMBER_MIN = 32_768;
 
-  private static final Pattern ZONE = Pattern.compile("[a-z0-9][a-z0-9-]{0,30}");
+  static final String ZONE = "[a-z0-9][a-z0-9-]{0,30}";
+
   private static final String FORM = "1=a@host:port,2=b@host:port,…";
   private static final Pattern PEER =
       Pattern.compile(
-          "([1-9][0-9]{0,4})=([a-z0-9][a-z0-9-]{0,30})@(\\[[0-9a-fA-F:.]+]|[^:@\\s]+):([0-9]{1,5})");
+          "([1-9][0-9]{0,4})=(" + ZONE + ")@(\\[[0-9a-fA-F:.]+]|[^:@\\s]+):([0-9]{1,5})");
 
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:@\\s]+):([0-9]{1,5})");
@@ -75,9 +76,9 @@ public record MemberSettings(
       return text;
     }
 
-    /// @param text comma-separated roles in any order
-    /// @param source the source of the value, for error messages
-    static Roles parse(String text, String source) throws CommandException {
+    /// Parses comma-separated roles in any order.
+    static Roles parse(SettingValue list) throws CommandException {
+      String text = list.value();
       Set<String> wanted = new TreeSet<>(List.of(text.replace(" ", "").split(",", -1)));
       for (Roles each : values()) {
         if (wanted.equals(new TreeSet<>(List.of(each.text.split(",", -1))))) {
@@ -85,7 +86,7 @@ public record MemberSettings(
         }
       }
       throw CommandException.usage(
-          source
+          list.source()
               + ": '"
               + text
               + "' is not a valid set of roles; use router (stores no data) or router,storage, optionally with memds and admission");
@@ -115,15 +116,6 @@ public record MemberSettings(
   ///
   /// @param authority the CA that issues the nodes' certificates
   public record Tls(Path certificate, Path key, Path authority) {}
-
-  /// Creates the settings of a node that has all roles.
-  public MemberSettings(
-      int number,
-      SortedMap<Integer, Peer> nodes,
-      List<InetSocketAddress> joins,
-      @Nullable Tls tls) {
-    this(number, nodes, joins, tls, Roles.ALL, null);
-  }
 
   public MemberSettings {
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
@@ -174,44 +166,39 @@ public record MemberSettings(
   /// Creates the settings of a router-only node.
   ///
   /// @param number the node number, or 0 to pick one at random
-  /// @param zone the zone setting
   static MemberSettings router(
-      int number, SettingValue zone, List<InetSocketAddress> joins, @Nullable Tls tls)
-      throws CommandException {
+      int number, String zone, List<InetSocketAddress> joins, @Nullable Tls tls) {
     int own = number == 0 ? new SecureRandom().nextInt(RANDOM_NUMBER_MIN, NUMBER_MAX + 1) : number;
-    Peer self =
-        new Peer(zone.matching(ZONE, "a valid zone name (lowercase letters and digits)"), "", 0);
     return new MemberSettings(
-        own, new TreeMap<>(Map.of(own, self)), joins, tls, Roles.ROUTER, null);
+        own, new TreeMap<>(Map.of(own, new Peer(zone, "", 0))), joins, tls, Roles.ROUTER, null);
   }
 
-  /// @param text comma-separated addresses
-  /// @param source the source of the value, for error messages
-  /// @return the unresolved addresses
-  static List<InetSocketAddress> addresses(String text, String source) throws CommandException {
+  /// Parses comma-separated addresses without resolving the hosts.
+  static List<InetSocketAddress> addresses(SettingValue list) throws CommandException {
     List<InetSocketAddress> addresses = new ArrayList<>();
-    for (String each : text.split(",", -1)) {
-      addresses.add(address(each, source));
+    for (String each : list.value().split(",", -1)) {
+      addresses.add(address(new SettingValue(list.source(), each)));
     }
     return addresses;
   }
 
   /// Parses `host:port` without resolving the host.
-  static InetSocketAddress address(String text, String source) throws CommandException {
-    Matcher matcher = ADDRESS.matcher(text.strip());
+  static InetSocketAddress address(SettingValue address) throws CommandException {
+    String text = address.value().strip();
+    Matcher matcher = ADDRESS.matcher(text);
     if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > PORT_MAX) {
       throw CommandException.usage(
-          source + ": '" + text.strip() + "' is not a valid address (host:port)");
+          address.source() + ": '" + text + "' is not a valid address (host:port)");
     }
     String host = matcher.group(1).replace("[", "").replace("]", "");
     return InetSocketAddress.createUnresolved(host, Integer.parseInt(matcher.group(2)));
   }
 
-  /// @param text comma-separated nodes
-  /// @param source the source of the value, for error messages
-  static SortedMap<Integer, Peer> parse(String text, String source) throws CommandException {
+  /// Parses comma-separated nodes.
+  static SortedMap<Integer, Peer> peers(SettingValue list) throws CommandException {
+    String source = list.source();
     SortedMap<Integer, Peer> nodes = new TreeMap<>();
-    for (String each : text.split(",", -1)) {
+    for (String each : list.value().split(",", -1)) {
       Matcher matcher = PEER.matcher(each.strip());
       if (!matcher.matches()
           || Integer.parseInt(matcher.group(1)) > NUMBER_MAX

@@ -50,6 +50,15 @@ public record SettingValue(String source, String value) {
     return number << shift;
   }
 
+  /// @param described the minimum as the error message states it
+  long bytesAtLeast(long min, String described) throws CommandException {
+    long bytes = bytes();
+    if (bytes < min) {
+      throw CommandException.usage(source + ": must be at least " + described);
+    }
+    return bytes;
+  }
+
   boolean bool() throws CommandException {
     return switch (value.toLowerCase(Locale.ROOT)) {
       case "true" -> true;
@@ -58,8 +67,8 @@ public record SettingValue(String source, String value) {
     };
   }
 
-  String matching(Pattern form, String expected) throws CommandException {
-    if (!form.matcher(value).matches()) {
+  String matching(String regex, String expected) throws CommandException {
+    if (!value.matches(regex)) {
       throw invalid(expected);
     }
     return value;

@@ -44,76 +44,8 @@ public record Settings(
     @Nullable ServerTls tls,
     @Nullable MemberSettings member,
     Set<String> corsOrigins) {
-  /// The default maximum wait of a global index read in a single-process cluster.
-  public static final Duration INDEX_WAIT = Duration.ofMillis(100);
-
-  /// The default size at which a partition is split.
-  public static final long PARTITION_BYTES_MAX = 10L << 30;
-
-  /// The default bytes per second that a node fetches to rebuild replicas. It leaves about 90% of
-  /// the machine for requests.
-  public static final long COPIED_PER_SECOND =
-      (4L << 20) * Runtime.getRuntime().availableProcessors();
-
   /// The archive's subdirectory within the data directory of a single-process cluster.
   private static final String ARCHIVE = "archive";
-
-  /// Allows no origins besides loopback.
-  public Settings(
-      String bind,
-      int port,
-      Path dataDirectory,
-      boolean inMemory,
-      String region,
-      int zones,
-      Duration indexWait,
-      int partitions,
-      long partitionBytesMax,
-      long copiedPerSecond,
-      CapacityMode capacity,
-      ArchiveLocation archive,
-      ArchiveLimits archiveLimits,
-      @Nullable ServerTls tls,
-      @Nullable MemberSettings member) {
-    this(
-        bind,
-        port,
-        dataDirectory,
-        inMemory,
-        region,
-        zones,
-        indexWait,
-        partitions,
-        partitionBytesMax,
-        copiedPerSecond,
-        capacity,
-        archive,
-        archiveLimits,
-        tls,
-        member,
-        Set.of());
-  }
-
-  /// Creates the settings of a single-process cluster.
-  public Settings(
-      String bind, int port, Path dataDirectory, boolean inMemory, String region, int zones) {
-    this(
-        bind,
-        port,
-        dataDirectory,
-        inMemory,
-        region,
-        zones,
-        INDEX_WAIT,
-        1,
-        PARTITION_BYTES_MAX,
-        COPIED_PER_SECOND,
-        CapacityMode.AS_FOUNDED,
-        defaultArchive(inMemory ? null : dataDirectory),
-        ArchiveLimits.DEFAULT,
-        null,
-        null);
-  }
 
   /// Returns the default archive location of a single-process cluster.
   ///

@@ -56,7 +56,7 @@ final class SettingsFile {
   /// Returns the settings in a file, by canonical name.
   ///
   /// @param names the names of all valid settings
-  /// @throws Refusal if a line is invalid; the message names the line
+  /// @throws CommandException if a line is invalid; the message names the line
   static Map<String, SettingValue> read(Path path, Collection<String> names)
       throws CommandException {
     SettingsFile file = new SettingsFile(path, names);

@@ -6,6 +6,9 @@
 /// `EVENKEEL_DATA_DIR`, `data-dir`. Errors name the source of the invalid value, including the line
 /// number for a file. `SettingsFile` tolerates common variations in spelling and encoding, and
 /// rejects syntax that would silently mean something unintended.
+///
+/// `SettingKeys` defines each setting once: its name, parser, default and help text.
+/// `SettingsReader` applies the rules that involve several settings.
 @NullMarked
 package dev.evenkeel.config;
 

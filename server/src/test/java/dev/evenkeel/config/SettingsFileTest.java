@@ -87,7 +87,7 @@ class SettingsFileTest {
         "region=\"eu\" # ours           | a comment must be on its own line; write region=\"eu\"",
         "port=8000 the port             | port in FILE, line 2: '8000 the port' is not a number",
         "port=                          | port in FILE, line 2: '' is not a number",
-        "[server]                       | line 2: unknown setting '[server]' (valid settings: bind,",
+        "[server]                       | line 2: unknown setting '[server]' (valid settings: port,",
       })
   void rejectsMisleadingSyntaxWithLineNumber(String line, String message) {
     assertRejected(("\n" + line + "\nzones=1\n").getBytes(StandardCharsets.UTF_8), message);
@@ -118,7 +118,7 @@ class SettingsFileTest {
   }
 
   private static Settings readAt(Path path) throws CommandException {
-    return new SettingsReader(Map.of("config", path.toString()), Map.of()).read();
+    return SettingsReader.open(Map.of("config", path.toString()), Map.of()).read();
   }
 
   private Path file() {

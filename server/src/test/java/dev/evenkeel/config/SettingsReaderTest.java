@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.evenkeel.data.model.CapacityMode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +25,24 @@ class SettingsReaderTest {
   @Test
   void defaultsSuitLocalDevelopment() throws CommandException {
     assertThat(read(Map.of(), Map.of()))
-        .isEqualTo(new Settings("127.0.0.1", 8000, Path.of("evenkeel-data"), false, "local", 3));
+        .isEqualTo(
+            new Settings(
+                "127.0.0.1",
+                8000,
+                Path.of("evenkeel-data"),
+                false,
+                "local",
+                3,
+                Duration.ofMillis(100),
+                1,
+                10L << 30,
+                (4L << 20) * Runtime.getRuntime().availableProcessors(),
+                CapacityMode.AS_FOUNDED,
+                new ArchiveLocation.Directory(Path.of("evenkeel-data", "archive").toAbsolutePath()),
+                new ArchiveLimits(0, 10L << 30, false, Duration.ofDays(7)),
+                null,
+                null,
+                Set.of()));
   }
 
   @Test
@@ -37,6 +56,14 @@ class SettingsReaderTest {
     assertThat(settings.port()).isEqualTo(3);
     assertThat(settings.region()).isEqualTo("two");
     assertThat(settings.bind()).isEqualTo("::1");
+  }
+
+  @Test
+  void emptyValueUnsetsOnlyOptionalSettings() throws Exception {
+    Map<String, String> variables = Map.of("EVENKEEL_ARCHIVE_COMPARED", "1", "EVENKEEL_CERT", "c");
+    assertThat(read(Map.of("archive-compared", "", "cert", ""), variables))
+        .isEqualTo(read(Map.of(), Map.of()));
+    assertRejected(Map.of("port", ""), Map.of(), "--port: '' is not a number");
   }
 
   @Test
@@ -155,7 +182,6 @@ class SettingsReaderTest {
 
   @Test
   void anArchiveHasLimits() throws CommandException {
-    assertThat(read(Map.of(), Map.of()).archiveLimits()).isEqualTo(ArchiveLimits.DEFAULT);
     Map<String, String> flags =
         Map.of(
             "archive", "file:/srv/backups",
@@ -222,6 +248,9 @@ class SettingsReaderTest {
     assertRejected(
         flags, Map.of("EVENKEEL_IN_MEMORY", "true"), "EVENKEEL_IN_MEMORY applies only to");
     assertRejected(Map.of("zone", "a"), Map.of(), "--zone requires --join");
+    Map<String, String> zero = new HashMap<>(flags);
+    zero.put("node", "0");
+    assertRejected(zero, Map.of(), "--node: must be at least 1");
     Map<String, String> nowhere = new HashMap<>(flags);
     nowhere.put("join", "h");
     assertRejected(nowhere, Map.of(), "'h' is not a valid address (host:port)");
@@ -285,7 +314,7 @@ class SettingsReaderTest {
 
   private static Settings read(Map<String, String> flags, Map<String, String> variables)
       throws CommandException {
-    return new SettingsReader(flags, variables).read();
+    return SettingsReader.open(flags, variables).read();
   }
 
   private static MemberSettings member(Map<String, String> flags, Map<String, String> variables)
@@ -305,7 +334,7 @@ class SettingsReaderTest {
   void tildeIsExpandedInEveryPath() throws CommandException {
     Path home = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
     SettingsReader reader =
-        new SettingsReader(
+        SettingsReader.open(
             Map.of("data-dir", "~/data", "archive", "file:~/archive", "ready-file", "~/ready"),
             Map.of("EVENKEEL_CERT", "~/tls.pem", "EVENKEEL_KEY", "./~/key.pem"));
     Settings settings = reader.read();
@@ -320,7 +349,7 @@ class SettingsReaderTest {
   @Test
   void pathThatOnlyAShellCanExpandIsRejected() {
     for (String path : new String[] {"~ada/data", "$HOME/data", "${HOME}/data", "%APPDATA%/data"}) {
-      assertThatThrownBy(() -> new SettingsReader(Map.of("data-dir", path), Map.of()).read())
+      assertThatThrownBy(() -> SettingsReader.open(Map.of("data-dir", path), Map.of()).read())
           .hasMessageStartingWith("--data-dir: cannot expand '" + path + "'");
     }
   }

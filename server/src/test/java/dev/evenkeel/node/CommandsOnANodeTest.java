@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,7 +27,7 @@ class CommandsOnANodeTest {
 
   @BeforeEach
   void start() throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, directory, true, "local", 1);
+    Settings settings = SettingsFixture.of(directory, "in-memory=true");
     node = new NodeLauncher().start(settings, _ -> {});
     endpoint = "http://127.0.0.1:" + node.address().getPort();
   }

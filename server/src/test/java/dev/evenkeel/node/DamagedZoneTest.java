@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.storage.ItemStore;
@@ -30,7 +31,7 @@ class DamagedZoneTest {
 
   /// Opens and closes the region, and returns the identities of its nodes.
   private List<Long> run() throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, directory, false, "local", 3);
+    Settings settings = SettingsFixture.of(directory);
     try (Lifecycle lifecycle = new Lifecycle()) {
       Topology.StopHandlers stopHandlers = new Topology.StopHandlers(_ -> {}, _ -> {});
       List<StorageNode> nodes =
@@ -89,7 +90,7 @@ class DamagedZoneTest {
   @Test
   void damageFoundAtRuntimeStopsTheProcess() throws Exception {
     List<String> reasons = new ArrayList<>();
-    Settings settings = new Settings("127.0.0.1", 0, directory, false, "local", 3);
+    Settings settings = SettingsFixture.of(directory);
     try (Lifecycle lifecycle = new Lifecycle()) {
       Topology.StopHandlers stopHandlers = new Topology.StopHandlers(_ -> {}, reasons::add);
       List<StorageNode> nodes =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.File;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class DocumentedMetricsTest {
   /// an error.
   @BeforeAll
   static void scrape() throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, Path.of("unused"), true, "local", 3);
+    Settings settings = SettingsFixture.of(Path.of("unused"), "in-memory=true", "zones=3");
     Launcher.Running node = new NodeLauncher().start(settings, _ -> {});
     try (node;
         HttpClient client = HttpClient.newHttpClient()) {

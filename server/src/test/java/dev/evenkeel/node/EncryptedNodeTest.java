@@ -2,11 +2,8 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.config.ArchiveLimits;
-import dev.evenkeel.config.ArchiveLocation;
-import dev.evenkeel.config.ServerTls;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.engine.rpc.Certificates;
 import dev.evenkeel.platform.runtime.NetworkOptions.TlsFiles;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -30,22 +27,11 @@ class EncryptedNodeTest {
   void start() throws Exception {
     files = Certificates.in(directory).issue("localhost");
     Settings settings =
-        new Settings(
-            "127.0.0.1",
-            0,
+        SettingsFixture.of(
             directory.resolve("data"),
-            true,
-            "local",
-            1,
-            Settings.INDEX_WAIT,
-            1,
-            0,
-            Settings.COPIED_PER_SECOND,
-            CapacityMode.AS_FOUNDED,
-            new ArchiveLocation.Memory(),
-            ArchiveLimits.DEFAULT,
-            new ServerTls(files.certificate(), files.key()),
-            null);
+            "in-memory=true",
+            "cert=" + files.certificate(),
+            "key=" + files.key());
     node = new NodeLauncher().start(settings, _ -> {});
     endpoint = "https://" + node.certifiedHost() + ":" + node.address().getPort();
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.StoreDirectory;
@@ -29,7 +30,7 @@ class MissingDataTest {
   private final NodeLauncher launcher = new NodeLauncher();
 
   private void start(int zones) throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, directory, false, "local", zones);
+    Settings settings = SettingsFixture.of(directory, "zones=" + zones);
     Launcher.Running node = launcher.start(settings, _ -> {});
     node.close();
   }

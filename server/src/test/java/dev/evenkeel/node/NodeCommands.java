@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.tools.cli.RootCommand;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -35,7 +36,7 @@ abstract class NodeCommands {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, directory, true, "local", 1);
+    Settings settings = SettingsFixture.of(directory, "in-memory=true");
     node = new NodeLauncher().start(settings, _ -> {});
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Configuration;
@@ -29,7 +30,7 @@ class NodeGaugesTest {
 
   @BeforeEach
   void open() throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, Path.of("unused"), true, "local", 3);
+    Settings settings = SettingsFixture.of(Path.of("unused"), "in-memory=true", "zones=3");
     Topology.StopHandlers stopHandlers = new Topology.StopHandlers(_ -> {}, _ -> {});
     nodes =
         new SingleProcessTopology(

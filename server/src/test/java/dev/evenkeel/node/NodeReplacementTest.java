@@ -3,11 +3,9 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.config.ArchiveLimits;
-import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.platform.telemetry.CapturedWarnings;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -15,7 +13,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -100,21 +97,12 @@ class NodeReplacementTest {
 
   private Settings settings(
       int node, String name, String bind, @Nullable InetSocketAddress listen) {
-    return new Settings(
-        bind,
-        0,
+    return SettingsFixture.of(
         directory.resolve(name),
-        false,
-        "local",
-        1,
-        Duration.ZERO,
-        1,
-        0,
-        Settings.COPIED_PER_SECOND,
-        CapacityMode.AS_FOUNDED,
-        new ArchiveLocation.None(),
-        ArchiveLimits.DEFAULT,
-        null,
-        new MemberSettings(node, peers, List.of(), null, MemberSettings.Roles.ALL, listen));
+        "bind=" + bind,
+        "partitions=1",
+        "node=" + node,
+        SettingsFixture.nodes(peers),
+        "listen=" + (listen == null ? "" : listen.getHostString() + ":" + listen.getPort()));
   }
 }

@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class SignedCommandsTest {
 
   @Test
   void serverAcceptsOnlyCorrectlySignedRequests(@TempDir Path directory) throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, directory, false, "eu-1", 1);
+    Settings settings = SettingsFixture.of(directory, "region=eu-1", "zones=1");
     new NodeLauncher().start(settings, _ -> {}).close();
     assertThat(shell.run("keys", "add", "--data-dir", directory.toString())).isZero();
     shell

@@ -2,11 +2,9 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.config.ArchiveLimits;
-import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -66,22 +64,12 @@ class StartingNodeTest {
 
   private Future<Launcher.Running> start(int node) {
     Settings settings =
-        new Settings(
-            "127.0.0.1",
-            node == 1 ? port : 0,
+        SettingsFixture.of(
             directory.resolve("node-" + node),
-            false,
-            "local",
-            1,
-            Settings.INDEX_WAIT,
-            1,
-            0,
-            Settings.COPIED_PER_SECOND,
-            CapacityMode.AS_FOUNDED,
-            new ArchiveLocation.Memory(),
-            ArchiveLimits.DEFAULT,
-            null,
-            new MemberSettings(node, peers, List.of(), null));
+            "port=" + (node == 1 ? port : 0),
+            "partitions=1",
+            "node=" + node,
+            SettingsFixture.nodes(peers));
     FutureTask<Launcher.Running> started =
         new FutureTask<>(() -> new NodeLauncher().start(settings, stops::add));
     Thread.ofPlatform().start(started);

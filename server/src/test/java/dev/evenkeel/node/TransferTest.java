@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.tools.cli.RootCommand;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -46,7 +47,7 @@ class TransferTest {
 
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
-    Settings settings = new Settings("127.0.0.1", 0, data, true, "local", 1);
+    Settings settings = SettingsFixture.of(data, "in-memory=true");
     node = new NodeLauncher().start(settings, _ -> {});
   }
 

@@ -1,16 +1,13 @@
 package dev.evenkeel.conformance.released;
 
-import dev.evenkeel.config.ArchiveLimits;
-import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -44,25 +41,8 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
     List<Callable<Launcher.Running>> starts = new ArrayList<>();
     for (int number : nodes.keySet()) {
       Path home = directory.resolve("node-" + number);
-      MemberSettings member = new MemberSettings(number, nodes, List.of(), null);
-      starts.add(() ->
-          start(
-              new Settings(
-                  "127.0.0.1",
-                  0,
-                  home,
-                  false,
-                  "local",
-                  1,
-                  Duration.ZERO,
-                  4,
-                  0,
-                  Settings.COPIED_PER_SECOND,
-                  CapacityMode.AS_FOUNDED,
-                  new ArchiveLocation.None(),
-                  ArchiveLimits.DEFAULT,
-                  null,
-                  member)));
+      starts.add(
+          () -> start(SettingsFixture.of(home, "node=" + number, SettingsFixture.nodes(nodes))));
     }
     return runConcurrently(starts);
   }
@@ -77,7 +57,7 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
   }
 
   private static Settings settings(Path directory, boolean inMemory, int zones) {
-    return new Settings("127.0.0.1", 0, directory, inMemory, "local", zones);
+    return SettingsFixture.of(directory, "in-memory=" + inMemory, "zones=" + zones);
   }
 
   private static Launcher.Running start(Settings settings) throws Exception {

@@ -3,6 +3,7 @@ package dev.evenkeel.tools.cli;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.tools.cli.server.Banner;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -67,7 +68,8 @@ final class RehearseCommand implements Callable<Integer> {
     if (dataDirectory == null) {
       throw CommandException.usage("--data-dir is required");
     }
-    Settings settings = new Settings("127.0.0.1", 0, dataDirectory, false, "local", 3);
+    Settings settings =
+        SettingsReader.ofFlags(Map.of("port", "0", "data-dir", dataDirectory.toString())).read();
     try (Launcher.Running node = launcher.start(settings, _ -> {})) {
       String banner = Banner.of(settings, node);
       if (banner.isEmpty()) {

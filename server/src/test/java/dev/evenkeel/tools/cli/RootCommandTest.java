@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.SettingKey;
+import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.tools.cli.server.Banner;
 import dev.evenkeel.tools.cli.server.ParentProcess;
@@ -48,6 +50,33 @@ class RootCommandTest {
     assertThat(out()).contains("evenkeel ", "(Java 25");
     assertThat(run("start", "--help")).isEqualTo(ExitCodes.OK);
     assertThat(out()).contains("--port", "--bind", "--data-dir", "--in-memory", "--region");
+  }
+
+  @Test
+  void everySettingIsAnOptionOfStartAndRestore() {
+    for (String command : List.of("start --help", "restore region --help")) {
+      run(command.split(" ", -1));
+      assertThat(out()).contains(SettingKeys.all().stream().map(SettingKey::flag).toList());
+      assertThat(out()).contains("--config=FILE", "(default: 8000)").doesNotContain("{default}");
+    }
+  }
+
+  @Test
+  void invalidSettingIsReportedWithItsSource() {
+    variables.put("EVENKEEL_PORT", "x");
+    assertThat(run("start")).isEqualTo(ExitCodes.USAGE);
+    assertThat(err()).startsWith("evenkeel: EVENKEEL_PORT: 'x' is not");
+    assertThat(run("start", "--port", "y")).isEqualTo(ExitCodes.USAGE);
+    assertThat(err()).startsWith("evenkeel: --port: 'y' is not");
+  }
+
+  @Test
+  void listOptionCanBeRepeated() {
+    assertThat(run("start", "--cors-origin", "*", "--cors-origin", "bad"))
+        .isEqualTo(ExitCodes.USAGE);
+    assertThat(err()).contains("invalid origin 'bad'");
+    assertThat(run("start", "--cors-origin", "bad", "--cors-origin", "*"))
+        .isEqualTo(ExitCodes.USAGE);
   }
 
   @Test

@@ -4,16 +4,17 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.ServerTls;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.cli.shell.SettingOptions;
 import dev.evenkeel.tools.cli.shell.StatusClient;
 import dev.evenkeel.tools.client.Trust;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `evenkeel health`: reports through its exit status whether a node is serving requests, for
@@ -35,11 +36,7 @@ public final class HealthCommand implements Callable<Integer> {
       description = "Node to check (default: the configured address and port).")
   private @Nullable String endpoint;
 
-  @Option(
-      names = "--config",
-      paramLabel = "FILE",
-      description = "Configuration file (default: ./evenkeel.properties if it exists).")
-  private @Nullable String config;
+  @Mixin private SettingOptions options = new SettingOptions(List.of());
 
   public HealthCommand(CommandContext context) {
     this.context = context;
@@ -54,8 +51,7 @@ public final class HealthCommand implements Callable<Integer> {
   }
 
   private StatusClient configured() throws CommandException {
-    Map<String, String> flags = config == null ? Map.of() : Map.of(SettingsReader.CONFIG, config);
-    Settings settings = new SettingsReader(flags, context.variables()).read();
+    Settings settings = options.reader(context).read();
     if (settings.port() == 0) {
       throw CommandException.usage(
           "cannot locate a node that is configured with port 0; pass --endpoint");

@@ -2,18 +2,19 @@ package dev.evenkeel.tools.cli.server;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
-import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.cli.shell.SettingOptions;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,17 +41,7 @@ public final class KeysCommand {
     private final Launcher launcher;
     private final CommandContext context;
 
-    @Option(
-        names = "--data-dir",
-        paramLabel = "PATH",
-        description = "Data directory of the node (default: ./evenkeel-data).")
-    private @Nullable String dataDirectory;
-
-    @Option(
-        names = "--config",
-        paramLabel = "FILE",
-        description = "Configuration file (default: ./evenkeel.properties if it exists).")
-    private @Nullable String config;
+    @Mixin private SettingOptions options = new SettingOptions(List.of(SettingKeys.DATA_DIR));
 
     KeysSubcommand(Launcher launcher, CommandContext context) {
       this.launcher = launcher;
@@ -65,14 +56,7 @@ public final class KeysCommand {
 
     @Override
     public Integer call() throws CommandException {
-      Map<String, String> flags = new LinkedHashMap<>();
-      if (dataDirectory != null) {
-        flags.put(SettingsReader.DATA_DIR, dataDirectory);
-      }
-      if (config != null) {
-        flags.put(SettingsReader.CONFIG, config);
-      }
-      Settings settings = new SettingsReader(flags, context.variables()).read();
+      Settings settings = options.reader(context).read();
       try {
         run(launcher.accessKeys(settings));
       } catch (IOException e) {

@@ -1,0 +1,42 @@
+package dev.evenkeel.config;
+
+import java.util.Locale;
+
+/// The definition of one setting. Its flag, environment variable, configuration file entry and help
+/// text are all derived from it.
+///
+/// @param name the name in the configuration file, such as `data-dir`
+/// @param label the placeholder for the value in help text, such as `PATH`
+/// @param defaultValue the default as a user would write it; empty if there is none
+/// @param help the help text, in which `{default}` stands for the default
+public record SettingKey<T>(
+    Kind kind, String name, String label, String defaultValue, Parser<T> parser, String help) {
+  /// How a setting is written.
+  public enum Kind {
+    /// A value that must not be empty.
+    VALUE,
+    /// A value that counts as unset if it is empty.
+    OPTIONAL,
+    /// A comma-separated list, which may be empty. Its flag can be repeated.
+    LIST,
+    /// A Boolean, whose flag takes no value.
+    SWITCH
+  }
+
+  /// Converts and validates a value. Errors must name the value's source.
+  public interface Parser<T> {
+    T parse(SettingValue value) throws CommandException;
+  }
+
+  public SettingKey {
+    help = help.replace("{default}", defaultValue);
+  }
+
+  public String flag() {
+    return "--" + name;
+  }
+
+  String variable() {
+    return "EVENKEEL_" + name.replace('-', '_').toUpperCase(Locale.ROOT);
+  }
+}

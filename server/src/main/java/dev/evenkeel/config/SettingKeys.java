@@ -1,0 +1,318 @@
+package dev.evenkeel.config;
+
+import dev.evenkeel.config.SettingKey.Kind;
+import dev.evenkeel.config.SettingKey.Parser;
+import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.data.model.Partitioning;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedMap;
+
+/// Defines every server setting, in the order of the help text.
+///
+/// To add a setting, define its key here, read it in [SettingsReader], and add a row to
+/// `docs/reference/configuration.md`.
+public final class SettingKeys {
+  private static final List<SettingKey<?>> DEFINED = new ArrayList<>();
+
+  /// Well below the request timeout of clients.
+  private static final int INDEX_WAIT_MILLIS_MAX = 5_000;
+
+  public static final SettingKey<Integer> PORT =
+      define(
+          Kind.VALUE,
+          "port",
+          "N",
+          "8000",
+          value -> value.integer(MemberSettings.PORT_MAX),
+          "Port for client requests; 0 picks a free port (default: {default}).");
+
+  public static final SettingKey<String> BIND =
+      define(
+          Kind.VALUE,
+          "bind",
+          "ADDRESS",
+          "127.0.0.1",
+          SettingValue::nonEmpty,
+          "Address to listen on (default: {default}). A non-loopback address requires an access key.");
+
+  public static final SettingKey<Path> DATA_DIR =
+      define(
+          Kind.VALUE,
+          "data-dir",
+          "PATH",
+          "evenkeel-data",
+          SettingValue::path,
+          "Data directory; created if it does not exist (default: ./{default}).");
+
+  public static final SettingKey<Boolean> IN_MEMORY =
+      toggle("in-memory", "Keep all data in memory. It is lost when the process exits.");
+
+  public static final SettingKey<String> REGION =
+      define(
+          Kind.VALUE,
+          "region",
+          "NAME",
+          "local",
+          value ->
+              value.matching(
+                  "[a-z0-9][a-z0-9-]{0,62}",
+                  "a valid region name (lowercase letters, digits and dashes)"),
+          "Region name used in ARNs and signatures (default: {default}).");
+
+  public static final SettingKey<Integer> ZONES =
+      define(
+          Kind.VALUE,
+          "zones",
+          "N",
+          "3",
+          value -> Integer.valueOf(value.matching("[13]", "1 or 3")),
+          "Number of zones, 1 or 3. A write is acknowledged once a quorum of zones (2 of 3) has synced it (default: {default}, or 1 with --in-memory).");
+
+  public static final SettingKey<Duration> INDEX_WAIT =
+      define(
+          Kind.VALUE,
+          "index-wait",
+          "MS",
+          "100",
+          value -> Duration.ofMillis(value.integer(INDEX_WAIT_MILLIS_MAX)),
+          "Maximum time that a read of a global secondary index waits for earlier writes; 0 disables waiting (default: {default}, or 0 in a multi-node cluster).");
+
+  public static final SettingKey<Integer> PARTITIONS =
+      define(
+          Kind.VALUE,
+          "partitions",
+          "N",
+          "1",
+          SettingKeys::partitions,
+          "Initial number of partitions of a table or global secondary index (default: {default}, or 4 in a multi-node cluster or"
+              + " with --capacity enforce).");
+
+  public static final SettingKey<Long> PARTITION_MAX =
+      define(
+          Kind.VALUE,
+          "partition-max",
+          "SIZE",
+          "10GB",
+          value -> value.bytes() == 0 ? 0 : value.bytesAtLeast(1 << 20, "1 MB, or 0 for no limit"),
+          "Split partitions that grow beyond this size; 0 for no limit (default: {default}).");
+
+  public static final SettingKey<CapacityMode> CAPACITY =
+      optional(
+          "capacity",
+          "MODE",
+          value ->
+              CapacityMode.valueOf(
+                  value.matching("enforce|count", "enforce or count").toUpperCase(Locale.ROOT)),
+          "enforce: throttle requests that exceed a table's throughput. count: only measure"
+              + " consumed capacity (default: enforce in new multi-node clusters, otherwise count).");
+
+  /// The default leaves about 90% of the machine for requests.
+  public static final SettingKey<Long> COPY_MAX =
+      define(
+          Kind.VALUE,
+          "copy-max",
+          "SIZE",
+          4 * Runtime.getRuntime().availableProcessors() + "MB",
+          value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
+          "Maximum bytes per second that a node fetches to rebuild replicas (default: 4MB per CPU).");
+
+  public static final SettingKey<ArchiveLocation> ARCHIVE =
+      optional(
+          "archive",
+          "LOCATION",
+          ArchiveSetting::location,
+          "Archive for backups: file:/path or s3://bucket/prefix. All nodes must share it (default: in the data directory, or none in a multi-node cluster).");
+
+  public static final SettingKey<URI> ARCHIVE_ENDPOINT =
+      optional(
+          "archive-endpoint",
+          "URL",
+          ArchiveSetting::endpoint,
+          "Endpoint of an S3-compatible archive server, as http://host:port (default: AWS S3).");
+
+  public static final SettingKey<Long> ARCHIVE_MAX =
+      optional(
+          "archive-max",
+          "SIZE",
+          SettingValue::bytes,
+          "Maximum size of a file: archive (default: a fifth of the disk if it is in the data directory, otherwise unlimited).");
+
+  public static final SettingKey<Long> ARCHIVE_BACKLOG_MAX =
+      define(
+          Kind.OPTIONAL,
+          "archive-backlog-max",
+          "SIZE",
+          "10GB",
+          value -> value.bytesAtLeast(1 << 30, "1 GB"),
+          "Maximum amount of unarchived log that a node retains (default: {default}).");
+
+  /// True if writes are rejected while the backlog is full.
+  public static final SettingKey<Boolean> ARCHIVE_FULL =
+      define(
+          Kind.OPTIONAL,
+          "archive-full",
+          "POLICY",
+          "leave-gap",
+          value ->
+              value
+                  .matching("leave-gap|refuse-writes", "leave-gap or refuse-writes")
+                  .endsWith("-writes"),
+          "What to do when --archive-backlog-max is exceeded. leave-gap: skip part of the log, so some points in time cannot be restored. refuse-writes: reject writes until the archive catches up (default: {default}).");
+
+  public static final SettingKey<Duration> ARCHIVE_COMPARED =
+      define(
+          Kind.OPTIONAL,
+          "archive-compared",
+          "DAYS",
+          "7",
+          value -> Duration.ofDays(value.integer(365)),
+          "Days between verifications of the archive against the stored data; 0 disables them (default: {default}).");
+
+  public static final SettingKey<Path> CERT =
+      optional("cert", "FILE", SettingValue::path, "TLS certificate (PEM) for client connections.");
+
+  public static final SettingKey<Path> KEY =
+      optional(
+          "key",
+          "FILE",
+          SettingValue::path,
+          "Unencrypted private key (PEM) for --cert (default: the certificate file).");
+
+  public static final SettingKey<Set<String>> CORS_ORIGIN =
+      define(
+          Kind.LIST,
+          "cors-origin",
+          "ORIGIN",
+          "",
+          CorsSetting::read,
+          "Allow web pages from these origins (comma-separated, or * for all) to use a server"
+              + " without access keys (default: loopback origins only).");
+
+  public static final SettingKey<Integer> NODE =
+      optional(
+          "node",
+          "N",
+          value -> value.integer(MemberSettings.NUMBER_MAX),
+          "Run as node N of a multi-node cluster. Each node needs its own data directory.");
+
+  public static final SettingKey<SortedMap<Integer, MemberSettings.Peer>> NODES =
+      optional(
+          "nodes",
+          "LIST",
+          MemberSettings::peers,
+          "Bootstrap a cluster of these nodes: a comma-separated list of number=zone@host:port, with the addresses for traffic between nodes.");
+
+  public static final SettingKey<List<InetSocketAddress>> JOIN =
+      optional(
+          "join",
+          "LIST",
+          MemberSettings::addresses,
+          "Join an existing cluster instead of using --nodes: a comma-separated list of host:port of some of its nodes.");
+
+  public static final SettingKey<String> ZONE =
+      optional(
+          "zone",
+          "NAME",
+          value ->
+              value.matching(
+                  MemberSettings.ZONE, "a valid zone name (lowercase letters and digits)"),
+          "With --join: this node's zone.");
+
+  public static final SettingKey<InetSocketAddress> LISTEN =
+      optional(
+          "listen",
+          "ADDRESS",
+          MemberSettings::address,
+          "Listen for other nodes on this host:port. Required with --join (default: this node's entry in --nodes).");
+
+  public static final SettingKey<InetSocketAddress> ADVERTISE =
+      optional(
+          "advertise",
+          "ADDRESS",
+          MemberSettings::address,
+          "With --join: the host:port that other nodes connect to (default: --listen).");
+
+  public static final SettingKey<MemberSettings.Roles> ROLES =
+      define(
+          Kind.VALUE,
+          "roles",
+          "LIST",
+          MemberSettings.Roles.ALL.toString(),
+          MemberSettings.Roles::parse,
+          "With --join: this node's roles. Use 'router' for a node that only routes requests and stores no data (default: {default}).");
+
+  public static final SettingKey<Path> NODE_CERT =
+      optional(
+          "node-cert",
+          "FILE",
+          SettingValue::path,
+          "TLS certificate (PEM) for connections between nodes, issued for the name node-N.");
+
+  public static final SettingKey<Path> NODE_KEY =
+      optional(
+          "node-key", "FILE", SettingValue::path, "Unencrypted private key (PEM) for --node-cert.");
+
+  public static final SettingKey<Path> NODE_CA =
+      optional(
+          "node-ca",
+          "FILE",
+          SettingValue::path,
+          "Certificate (PEM) of the CA that issued all node certificates.");
+
+  public static final SettingKey<Path> READY_FILE =
+      optional(
+          "ready-file",
+          "FILE",
+          SettingValue::path,
+          "Write the endpoint to this file when the server is ready. The file is removed on shutdown.");
+
+  public static final SettingKey<Boolean> EXIT_WITH_PARENT =
+      toggle("exit-with-parent", "Stop when the parent process exits or is killed.");
+
+  /// The path of the configuration file. It is not in [#all], because the file cannot set it.
+  public static final SettingKey<Path> CONFIG =
+      new SettingKey<>(
+          Kind.OPTIONAL,
+          "config",
+          "FILE",
+          "evenkeel.properties",
+          SettingValue::path,
+          "Configuration file (default: ./{default} if it exists).");
+
+  private SettingKeys() {}
+
+  public static List<SettingKey<?>> all() {
+    return List.copyOf(DEFINED);
+  }
+
+  private static <T> SettingKey<T> define(
+      Kind kind, String name, String label, String defaultValue, Parser<T> parser, String help) {
+    SettingKey<T> key = new SettingKey<>(kind, name, label, defaultValue, parser, help);
+    DEFINED.add(key);
+    return key;
+  }
+
+  private static <T> SettingKey<T> optional(
+      String name, String label, Parser<T> parser, String help) {
+    return define(Kind.OPTIONAL, name, label, "", parser, help);
+  }
+
+  private static SettingKey<Boolean> toggle(String name, String help) {
+    return define(Kind.SWITCH, name, "", "false", SettingValue::bool, help);
+  }
+
+  private static int partitions(SettingValue value) throws CommandException {
+    int count = value.integer(Partitioning.COUNT_MAX);
+    if (count == 0) {
+      throw CommandException.usage(value.source() + ": must be at least 1");
+    }
+    return count;
+  }
+}
