@@ -1,0 +1,54 @@
+package dev.evenkeel.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/// Verifies that the configuration reference matches [SettingKeys].
+class DocumentedSettingsTest {
+  private static final Path PAGE = Path.of("../docs/reference/configuration.md");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\| ([^|]+) \\|");
+
+  /// A literal default, optionally followed by its exceptions: "`3`, or `1` in memory".
+  private static final Pattern LITERAL = Pattern.compile("`(?:\\./)?([^`]+)`(, or .*)?");
+
+  private record Row(String name, String defaultCell) {
+    /// Returns the literal default, or the empty string if the cell describes it in words.
+    String literal() {
+      Matcher literal = LITERAL.matcher(defaultCell);
+      return literal.matches() ? literal.group(1) : "";
+    }
+  }
+
+  @Test
+  void everySettingHasExactlyOneRow() throws IOException {
+    assertThat(rows().stream().map(Row::name))
+        .containsExactlyInAnyOrderElementsOf(
+            SettingKeys.all().stream().map(SettingKey::name).toList());
+  }
+
+  @Test
+  void literalDefaultsMatch() throws IOException {
+    List<Row> rows = rows();
+    for (SettingKey<?> key : SettingKeys.all()) {
+      // This default depends on the machine, so the page cannot state it as a literal.
+      String expected = key.equals(SettingKeys.COPY_MAX) ? "" : key.defaultValue();
+      assertThat(rows.stream().filter(row -> row.name().equals(key.name())).map(Row::literal))
+          .as(key.name())
+          .containsOnly(expected);
+    }
+  }
+
+  private static List<Row> rows() throws IOException {
+    return ROW.matcher(Files.readString(PAGE))
+        .results()
+        .map(row -> new Row(row.group(1), row.group(2)))
+        .toList();
+  }
+}
