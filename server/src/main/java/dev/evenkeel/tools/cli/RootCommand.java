@@ -129,6 +129,7 @@ public final class RootCommand implements Runnable {
     commands.put("bench", BenchCommand::new);
     commands.put("rehearse", () -> new RehearseCommand(launcher));
     commands.put("completion", () -> new CompletionCommand(context, () -> all(commands)));
+    commands.put("help", () -> new HelpCommand(context, () -> all(commands)));
     return commands;
   }
 

@@ -53,6 +53,24 @@ class RootCommandTest {
   }
 
   @Test
+  void helpCommandPrintsTheSameAsTheFlag() {
+    for (String command : List.of("", "start", "keys", "restore region")) {
+      run((command + " --help").strip().split(" ", -1));
+      String expected = out();
+      assertThat(run(("help " + command).strip().split(" ", -1))).isEqualTo(ExitCodes.OK);
+      assertThat(out()).startsWith("Usage: evenkeel " + command).isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void helpCommandRejectsUnknownCommands() {
+    assertThat(run("help", "qurey")).isEqualTo(ExitCodes.USAGE);
+    assertThat(err()).isEqualTo("evenkeel: unknown command 'qurey'; did you mean 'query'?\n");
+    assertThat(run("help", "keys", "frobnicate")).isEqualTo(ExitCodes.USAGE);
+    assertThat(err()).endsWith("'frobnicate'; see evenkeel keys --help\n");
+  }
+
+  @Test
   void everySettingIsAnOptionOfStartAndRestore() {
     for (String command : List.of("start --help", "restore region --help")) {
       run(command.split(" ", -1));

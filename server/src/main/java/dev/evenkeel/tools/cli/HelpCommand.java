@@ -1,0 +1,54 @@
+package dev.evenkeel.tools.cli;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.Suggestions;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/// `evenkeel help`: prints the same text as `--help`. Unlike picocli's own help command, it also
+/// finds nested commands.
+@Command(
+    name = "help",
+    description = "List the commands, or show the options of one command.",
+    mixinStandardHelpOptions = true)
+final class HelpCommand implements Callable<Integer> {
+  private final CommandContext context;
+  private final Supplier<CommandLine> rootCommand;
+
+  @Parameters(
+      paramLabel = "COMMAND",
+      description = "Command to describe, such as 'start' or 'keys add'.")
+  private List<String> names = List.of();
+
+  HelpCommand(CommandContext context, Supplier<CommandLine> rootCommand) {
+    this.context = context;
+    this.rootCommand = rootCommand;
+  }
+
+  @Override
+  public Integer call() throws CommandException {
+    CommandLine command = rootCommand.get();
+    for (String name : names) {
+      CommandLine subcommand = command.getSubcommands().get(name);
+      if (subcommand == null) {
+        String suggestion = Suggestions.closest(name, command.getSubcommands().keySet());
+        throw CommandException.usage(
+            "unknown command '"
+                + name
+                + "'; "
+                + (suggestion == null
+                    ? "see " + command.getCommandSpec().qualifiedName() + " --help"
+                    : "did you mean '" + suggestion + "'?"));
+      }
+      command = subcommand;
+    }
+    command.usage(context.out());
+    return ExitCodes.OK;
+  }
+}
