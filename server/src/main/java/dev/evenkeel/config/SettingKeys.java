@@ -162,9 +162,9 @@ public final class SettingKeys {
           "leave-gap",
           value ->
               value
-                  .matching("leave-gap|refuse-writes", "leave-gap or refuse-writes")
+                  .matching("leave-gap|reject-writes|refuse-writes", "leave-gap or reject-writes")
                   .endsWith("-writes"),
-          "What to do when --archive-backlog-max is exceeded. leave-gap: skip part of the log, so some points in time cannot be restored. refuse-writes: reject writes until the archive catches up (default: {default}).");
+          "What to do when --archive-backlog-max is exceeded. leave-gap: skip part of the log, so some points in time cannot be restored. reject-writes: reject writes until the archive catches up (default: {default}).");
 
   public static final SettingKey<Duration> ARCHIVE_COMPARED =
       define(

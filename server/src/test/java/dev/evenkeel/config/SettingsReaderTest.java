@@ -187,12 +187,16 @@ class SettingsReaderTest {
             "archive", "file:/srv/backups",
             "archive-max", "50GB",
             "archive-backlog-max", "2gb",
-            "archive-full", "refuse-writes",
+            "archive-full", "reject-writes",
             "archive-compared", "0");
     assertThat(read(flags, Map.of()).archiveLimits())
         .isEqualTo(new ArchiveLimits(50L << 30, 2L << 30, true, Duration.ZERO));
     assertRejected(Map.of("archive-backlog-max", "10MB"), Map.of(), "must be at least 1 GB");
-    assertRejected(Map.of("archive-full", "wait"), Map.of(), "leave-gap or refuse-writes");
+    assertRejected(Map.of("archive-full", "wait"), Map.of(), "leave-gap or reject-writes");
+    assertThat(
+            read(Map.of("archive-full", "refuse-writes"), Map.of()).archiveLimits().rejectsWrites())
+        .as("older spelling")
+        .isTrue();
     assertRejected(
         Map.of("archive", "s3://bucket", "archive-max", "1GB"),
         Map.of(),

@@ -147,11 +147,12 @@ class ImportInputsTest extends NodeCommands {
   void changedOrIgnoredCellsAreReported() throws IOException {
     assertThat(importText("ID,version,\na,1.1\nb,1.10,x\n")).isZero();
     assertThat(messages)
-        .contains("'1.10' on line 3 lost its trailing zero; pass --types version=text")
+        .contains("'1.10' on line 3 lost its trailing zero; pass --types version=string")
         .contains("column 'ID' was imported as 'id'")
         .contains("line 2 is the first with fewer cells")
         .contains("column 3 has no name");
-    assertThat(importText("id,version\nb,1.10\nid,version\n", "--types", "version=text")).isZero();
+    assertThat(importText("id,version\nb,1.10\nid,version\n", "--types", "version=string"))
+        .isZero();
     assertThat(messages).contains("line 3 repeats the header").doesNotContain("trailing zero");
     assertThat(items()).contains("{'id':'b','version':'1.10'}");
   }

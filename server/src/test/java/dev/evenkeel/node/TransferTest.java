@@ -139,8 +139,8 @@ class TransferTest {
             "{'city':'Porto','country':'PT','people':231962,'price':'2,75','zip':'04000'}",
             "{'city':'Évora','country':'PT','opened':'01/02/2024','people':53591,'price':'1,50','zip':'07000'}");
     assertThat(errors())
-        .contains("people is number")
-        .contains("price is imported as text because its numbers contain commas");
+        .contains("people=number")
+        .contains("price is imported as strings because its numbers contain commas");
   }
 
   @Test
@@ -154,8 +154,19 @@ class TransferTest {
         .containsExactly("{'city':'Porto','country':'PT','people':231962}");
     assertThat(imported(file, "--decimal", "point"))
         .containsExactly("{'city':'Porto','country':'PT','people':231.962}");
-    assertThat(imported(file, "--types", "people=text"))
+    assertThat(imported(file, "--types", "people=string"))
         .containsExactly("{'city':'Porto','country':'PT','people':'231.962'}");
+  }
+
+  @Test
+  void acceptsStandardAndOlderTypeNames() throws IOException {
+    Path file = file("a.csv", "country,city,a,b,c,d\nPT,A,1,true,02,aGk=\n", UTF_8);
+    for (String types : List.of("a=string,b=boolean,c=number,d=binary", "a=text,b=truth,c=N,d=B")) {
+      assertThat(imported(file, "--types", types))
+          .containsExactly("{'a':'1','b':true,'c':2,'city':'A','country':'PT','d':{'B':'aGk='}}");
+    }
+    assertThat(run("import", "places", file.toString(), "--types", "a=word")).isEqualTo(2);
+    assertThat(errors()).contains("'word' is not one of string, number, boolean, binary or json");
   }
 
   @Test
@@ -165,7 +176,7 @@ class TransferTest {
     assertThat(imported(file, "--decimal", "point"))
         .contains("{'city':'A','country':'PT','m':1234.5,'n':'1'}");
     assertThat(errors())
-        .contains("n is imported as text because line 3 has 'n/a', which is not a number");
+        .contains("n is imported as strings because line 3 has 'n/a', which is not a number");
     assertThat(run("import", "places", file.toString(), "--types", "n=number")).isEqualTo(6);
     assertThat(errors()).contains("line 3: invalid value 'n/a' in column 'n': expected number");
   }

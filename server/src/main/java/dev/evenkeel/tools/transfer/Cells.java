@@ -30,9 +30,9 @@ final class Cells {
 
   /// The type of a column's cells.
   enum Kind {
-    TEXT("text"),
+    TEXT("string"),
     NUMBER("number"),
-    BOOLEAN("true or false"),
+    BOOLEAN("boolean"),
     JSON("JSON"),
     BINARY("binary");
 

@@ -108,7 +108,7 @@ final class CsvColumn {
     }
   }
 
-  /// Explains why a column that looks numeric is imported as text. Empty if there is nothing to
+  /// Explains why a column that looks numeric is imported as strings. Empty if there is nothing to
   /// report.
   String hint() {
     if (kind() != Kind.TEXT || declared != null) {
@@ -116,10 +116,10 @@ final class CsvColumn {
     }
     if (hasCommas && decimal == null) {
       return name
-          + " is imported as text because its numbers contain commas (pass --decimal comma or point)";
+          + " is imported as strings because its numbers contain commas (pass --decimal comma or point)";
     }
     return numbers > 0 && numbers >= others
-        ? name + " is imported as text because " + firstNonNumber + ", which is not a number"
+        ? name + " is imported as strings because " + firstNonNumber + ", which is not a number"
         : "";
   }
 
@@ -133,12 +133,13 @@ final class CsvColumn {
               + rewritten
               + " lost its trailing zero; pass --types "
               + name
-              + "=text to keep the text, or --types "
+              + "=string to keep it, or --types "
               + name
               + "=number to confirm");
     }
     return kind() == Kind.TEXT && !marked.isEmpty()
-        ? List.of("column '" + name + "': removed the apostrophe that marks text, as in " + marked)
+        ? List.of(
+            "column '" + name + "': removed the apostrophe that marks a string, as in " + marked)
         : List.of();
   }
 

@@ -61,14 +61,14 @@ final class CsvItems implements ItemSource {
     Kind requested =
         switch (options.kinds().get(name)) {
           case null -> null;
-          case "text", "S" -> Kind.TEXT;
+          case "string", "text", "S" -> Kind.TEXT;
           case "number", "N" -> Kind.NUMBER;
-          case "truth", "BOOL" -> Kind.BOOLEAN;
+          case "boolean", "truth", "BOOL" -> Kind.BOOLEAN;
           case "json" -> Kind.JSON;
           case "binary", "B" -> Kind.BINARY;
           case String other ->
               throw new SyntaxException(
-                  "--types: '" + other + "' is not one of text, number, truth, json or binary");
+                  "--types: '" + other + "' is not one of string, number, boolean, binary or json");
         };
     Kind effective =
         switch (table.types().get(name)) {
@@ -104,7 +104,7 @@ final class CsvItems implements ItemSource {
     String kinds =
         columns.stream()
             .filter(column -> column.kind() != Kind.TEXT && !column.name().isEmpty())
-            .map(column -> column.name() + " is " + column.kind())
+            .map(column -> column.name() + "=" + column.kind())
             .collect(Collectors.joining(", "));
     String hints =
         columns.stream()
@@ -117,7 +117,9 @@ final class CsvItems implements ItemSource {
         + delimiterName
         + (header.isSpaced() ? " and spaces" : "")
         + (above == 0 ? "" : ", " + above + (above == 1 ? " row" : " rows") + " above the header")
-        + (kinds.isEmpty() ? "; all columns are text" : "; " + kinds + ", the rest is text")
+        + (kinds.isEmpty()
+            ? "; all columns are strings"
+            : "; " + kinds + ", all other columns are strings")
         + hints;
   }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param encoding the character encoding, or null to detect it
 /// @param decimal the decimal separator in a CSV file; null means a point, unless that is ambiguous
-/// @param kinds the column types by name: `text`, `number`, `truth`, `json` or `binary`
+/// @param kinds the column types by name: `string`, `number`, `boolean`, `binary` or `json`
 /// @param format how JSON objects such as `{"N":"12"}` are read
 public record ReadingOptions(
     @Nullable Charset encoding,

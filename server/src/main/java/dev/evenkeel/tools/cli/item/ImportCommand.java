@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "  evenkeel import places places.csv",
-      "  evenkeel import places places.csv --types zip=text --decimal comma",
+      "  evenkeel import places places.csv --types zip=string --decimal comma",
       "  aws dynamodb scan --table-name old | evenkeel import new -",
       "",
       "The format is detected from the content. Existing items with the same key are replaced; if a key repeats in the file, the last item wins. Rejected items are written with the reasons to FILE.refused.csv or FILE.refused.jsonl, and the command exits with status 6. To resume an interrupted import, run the same command again.",
@@ -76,7 +76,7 @@ public final class ImportCommand extends ClientCommand implements Import.Listene
       names = "--types",
       paramLabel = "NAME=TYPE",
       split = ",",
-      description = "Types of CSV columns: text, number, truth (Boolean), json or binary.")
+      description = "Types of CSV columns: string, number, boolean, binary or json.")
   private Map<String, String> types = Map.of();
 
   @Option(
