@@ -10,7 +10,7 @@ class FleetCommandsTest extends NodeCommands {
   void listsNodesWithReplicaCounts() {
     assertThat(succeed("nodes"))
         .matches(
-            "NODE +ZONE +STATE +REPLICAS +LEADS +SIZE +ADDRESS\n1 +a +here +([1-9][0-9]*) +\\1 +[0-9.]+ \\w+\n");
+            "NODE +ZONE +STATE +REPLICAS +LEADERS +SIZE +ADDRESS\n1 +a +up +([1-9][0-9]*) +\\1 +[0-9.]+ \\w+\n");
     assertThat(succeed("nodes", "--json"))
         .startsWith("[{'node':1,'zone':'a','address':'','state':'here','replicas':");
   }
@@ -20,16 +20,16 @@ class FleetCommandsTest extends NodeCommands {
     assertThat(succeed("drain", "1", "--dry-run"))
         .startsWith("dry run: ")
         .contains("of node 1 move to");
-    assertThat(succeed("nodes")).contains("here");
+    assertThat(succeed("nodes")).contains(" up ");
     assertThat(succeed("drain", "1", "--no-wait"))
         .contains("must wait until a suitable node is available");
-    assertThat(succeed("nodes")).contains("leaving");
+    assertThat(succeed("nodes")).contains("draining");
     assertThat(succeed("jobs")).contains("drain node 1");
     assertThat(succeed("jobs", "--json")).startsWith("[{'job':1,'kind':'drain','table':'',");
     assertThat(succeed("drain", "1", "--undo", "--dry-run")).startsWith("dry run: ");
-    assertThat(succeed("nodes")).contains("leaving");
+    assertThat(succeed("nodes")).contains("draining");
     assertThat(succeed("drain", "1", "--undo")).isEqualTo("node 1 keeps its replicas\n");
-    assertThat(succeed("nodes")).contains("here");
+    assertThat(succeed("nodes")).contains(" up ");
   }
 
   @Test
@@ -78,6 +78,6 @@ class FleetCommandsTest extends NodeCommands {
   @Test
   void textStatusSummarizesRegion() {
     assertThat(succeed("status", "--text", "--endpoint", endpoint()))
-        .matches("(?s)region local is sound\n  one node: .*\n  archive \\d+ s behind\n\nNODE .*");
+        .matches("(?s)region local is healthy\n  one node: .*\n  archive \\d+ s behind\n\nNODE .*");
   }
 }

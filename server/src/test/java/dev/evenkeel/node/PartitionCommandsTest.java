@@ -44,7 +44,7 @@ class PartitionCommandsTest extends NodeCommands {
             "\\[\\{'partition':'\\d+','from':'','to':'','items':8,'bytes':\\d+,'leader':1,"
                 + "'members':\\[\\{'node':1,'zone':'a','kind':'storage'}]}]\n");
     assertThat(succeed("partitions", "places"))
-        .matches("PARTITION +FROM +ITEMS +SIZE +ZONE a\n\\d+ +start +8 +\\d+ B +1 leads\n");
+        .matches("PARTITION +FROM +ITEMS +SIZE +ZONE a\n\\d+ +start +8 +\\d+ B +1 \\(leader\\)\n");
   }
 
   @Test

@@ -20,7 +20,7 @@ final class JobLines {
 
   static TextTable table(List<AttributeValue> jobs) {
     TextTable table = new TextTable(REASON_CHARS_MAX);
-    table.add(List.of("JOB", "WHAT", "STATE", "DONE", "SINCE", "REASON"));
+    table.add(List.of("JOB", "DESCRIPTION", "STATE", "PROGRESS", "SINCE", "REASON"));
     for (AttributeValue job : jobs) {
       table.add(
           List.of(
@@ -59,7 +59,7 @@ final class JobLines {
     return "partition " + number + (table.isEmpty() ? "" : " of " + table);
   }
 
-  /// Formats a job's progress, for example `41 %, 420 MB of 1.0 GB`.
+  /// Formats a job's progress, for example `41%, 420 MB of 1.0 GB`.
   static String progress(AttributeValue job) {
     long done = number(job, "done");
     long total = number(job, "total");
@@ -68,7 +68,7 @@ final class JobLines {
     }
     boolean isBytes = text(job, "kind").equals("move");
     return 100 * Math.min(done, total) / total
-        + " %, "
+        + "%, "
         + (isBytes ? ByteSizes.format(done) : done)
         + " of "
         + (isBytes ? ByteSizes.format(total) : total);

@@ -43,16 +43,29 @@ public final class NodesCommand extends ClientCommand {
     return ExitCodes.OK;
   }
 
+  /// Translates a node's state in the JSON, whose spelling is fixed, into the term shown to users.
+  static String stateLabel(String state) {
+    return switch (state) {
+      case "here" -> "up";
+      case "away" -> "unreachable";
+      case "leaving" -> "draining";
+      case "full" -> "disk full";
+      case "slow" -> "disk slow";
+      case "routes" -> "router";
+      default -> state;
+    };
+  }
+
   static TextTable table(List<AttributeValue> nodes) {
     TextTable table = new TextTable();
-    table.add(List.of("NODE", "ZONE", "STATE", "REPLICAS", "LEADS", "SIZE", "ADDRESS"));
+    table.add(List.of("NODE", "ZONE", "STATE", "REPLICAS", "LEADERS", "SIZE", "ADDRESS"));
     for (AttributeValue node : nodes) {
       Map<String, AttributeValue> members = Responses.members(node);
       table.add(
           List.of(
               Long.toString(Responses.number(members.get("node"))),
               Responses.text(members.get("zone")),
-              Responses.text(members.get("state")),
+              stateLabel(Responses.text(members.get("state"))),
               Long.toString(Responses.number(members.get("replicas"))),
               Long.toString(Responses.number(members.get("leads"))),
               ByteSizes.format(Responses.number(members.get("bytes"))),

@@ -76,7 +76,7 @@ public final class PartitionsCommand extends AdminCommand {
     return table;
   }
 
-  /// Lists the nodes in a zone that have a replica of the partition: `1 leads`, `2`, `3 log`.
+  /// Lists the nodes in a zone that have a replica of the partition: `1 (leader)`, `2`, `3 (log)`.
   private static String replicas(AttributeValue partition, String zone) {
     long leader = number(partition, "leader");
     return members(partition).stream()
@@ -84,7 +84,7 @@ public final class PartitionsCommand extends AdminCommand {
         .map(member -> {
           long node = number(member, "node");
           boolean isLog = text(member, "kind").equals("log");
-          return node + (node == leader ? " leads" : isLog ? " log" : "");
+          return node + (node == leader ? " (leader)" : isLog ? " (log)" : "");
         })
         .collect(Collectors.joining(", "));
   }

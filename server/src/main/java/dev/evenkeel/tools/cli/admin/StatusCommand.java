@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
       "If the output is not a terminal, it is JSON unless you pass --text:",
       "  watch evenkeel status --text",
       "",
-      "With --wait, the exit status is 0 only if the cluster is healthy (state 'sound').",
+      "With --wait, the exit status is 0 only if the cluster is healthy.",
     })
 public final class StatusCommand implements Callable<Integer> {
   static final String HEALTHY = "sound";

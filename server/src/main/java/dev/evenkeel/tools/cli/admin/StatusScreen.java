@@ -36,11 +36,12 @@ final class StatusScreen {
   }
 
   private void write() {
+    String state = Responses.text(status.get("state"));
     lines.add(
         "region "
             + Responses.text(status.get("region"))
             + " is "
-            + Responses.text(status.get("state")));
+            + (state.equals(StatusCommand.HEALTHY) ? "healthy" : state));
     List<AttributeValue> problems = list("problems");
     problems.stream()
         .limit(PROBLEMS_MAX)
@@ -89,7 +90,7 @@ final class StatusScreen {
             + Responses.number(archive.get("behindSeconds"))
             + " s behind"
             + (rehearsed.isEmpty() ? "" : "; last verified " + rehearsed + ": ")
-            + (rehearsed.isEmpty() ? "" : problem.isEmpty() ? "equal" : problem));
+            + (rehearsed.isEmpty() ? "" : problem.isEmpty() ? "no differences" : problem));
   }
 
   private void more(int count, String hint) {
@@ -102,7 +103,7 @@ final class StatusScreen {
   /// state.
   private static TextTable byZone(List<AttributeValue> nodes) {
     TextTable table = new TextTable();
-    table.add(List.of("ZONE", "NODES", "STATE", "REPLICAS", "LEADS", "SIZE"));
+    table.add(List.of("ZONE", "NODES", "STATE", "REPLICAS", "LEADERS", "SIZE"));
     SortedMap<String, List<AttributeValue>> groups = new TreeMap<>();
     for (AttributeValue node : nodes) {
       String state = JobLines.text(node, "state");
@@ -120,7 +121,7 @@ final class StatusScreen {
           List.of(
               JobLines.text(group.getFirst(), "zone"),
               isOne ? "node " + JobLines.number(group.getFirst(), "node") : group.size() + " nodes",
-              JobLines.text(group.getFirst(), "state"),
+              NodesCommand.stateLabel(JobLines.text(group.getFirst(), "state")),
               sum(group, "replicas"),
               sum(group, "leads"),
               ByteSizes.format(total(group, "bytes"))));

@@ -25,8 +25,8 @@ class PartitionsCommandTest {
                     + "'members':[{'node':1,'zone':'a','kind':'storage'},"
                     + "{'node':4,'zone':'a','kind':'storage'}]}]"))
         .containsExactly(
-            "PARTITION  FROM   ITEMS  SIZE    ZONE a  ZONE b   ZONE c",
-            "21         start  1200   2.0 KB  1       2 leads  3 log",
+            "PARTITION  FROM   ITEMS  SIZE    ZONE a  ZONE b      ZONE c",
+            "21         start  1200   2.0 KB  1       2 (leader)  3 (log)",
             "22         80     0      0 B     1, 4");
   }
 }

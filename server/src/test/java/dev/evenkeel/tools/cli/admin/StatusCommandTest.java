@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +70,24 @@ class StatusCommandTest {
     assertThat(out.toString(UTF_8)).isEqualTo(status);
     assertThat(err.toString(UTF_8).lines())
         .containsExactly("evenkeel: 2 is away", "evenkeel: 3 too");
+  }
+
+  @Test
+  void summaryUsesStandardTerms() throws Exception {
+    String fleet =
+        Stream.of("here", "away", "leaving", "full", "slow", "routes")
+            .map(state -> "{\"node\":1,\"zone\":\"a\",\"state\":\"" + state + "\"}")
+            .collect(Collectors.joining(","));
+    // A larger cluster is summarized by zone.
+    for (String nodes : List.of(fleet, String.join(",", fleet, fleet, fleet))) {
+      out.reset();
+      String status = "{\"region\":\"local\",\"state\":\"sound\",\"fleet\":[" + nodes + "]}";
+      assertThat(run(List.of(status), "--text")).isZero();
+      assertThat(out.toString(UTF_8))
+          .startsWith("region local is healthy")
+          .contains(
+              "LEADERS", " up ", "unreachable", "draining", "disk full", "disk slow", "router");
+    }
   }
 
   @Test
