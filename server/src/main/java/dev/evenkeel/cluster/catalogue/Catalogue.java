@@ -1,14 +1,14 @@
 package dev.evenkeel.cluster.catalogue;
 
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -17,7 +17,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -32,12 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class Catalogue {
   private static final String NOT_FOUND = "Requested resource not found: Table: ";
   private static final String IDS = "next-table-id";
-  private static final String NEXT_ID = "next";
+  private static final Codec<Long> NEXT_ID = Codec.number("next");
 
   /// Table 0 does not exist, table 1 is the system table.
   private static final long FIRST_ID = 2;
-
-  private record Entry(Table table, BinaryItem item) {}
 
   /// The partitioning of a table or global index.
   ///
@@ -57,7 +54,7 @@ public final class Catalogue {
 
   /// Each table, keyed by both its name and its ARN. The two cannot collide because names contain
   /// no colon.
-  private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+  private final Map<String, Stored<Table>> entries = new ConcurrentHashMap<>();
 
   /// The partitioning of each table and global index, by ID.
   private final Map<Long, OwnedPartitioning> partitionings = new ConcurrentHashMap<>();
@@ -70,9 +67,8 @@ public final class Catalogue {
   public static Catalogue open(SystemTable items) {
     Catalogue catalogue = new Catalogue(items);
     for (BinaryItem item : items.all()) {
-      if (item.get(SystemTable.KEY) instanceof AttributeValue.S key
-          && key.value().startsWith(TableItem.PREFIX)) {
-        catalogue.cache(new Entry(TableItem.table(item), item));
+      if (isTable(item)) {
+        catalogue.cache(TableItem.CODEC.decode(item));
       }
     }
     return catalogue;
@@ -83,21 +79,21 @@ public final class Catalogue {
   public static List<Long> unusedIds(List<BinaryItem> items) {
     NavigableSet<Long> free = new TreeSet<>();
     for (BinaryItem item : items) {
-      if (keyMatches(item, IDS::equals)) {
-        LongStream.range(FIRST_ID, number(item, NEXT_ID)).forEach(free::add);
+      if (SystemTable.key(item).equals(IDS)) {
+        LongStream.range(FIRST_ID, NEXT_ID.decode(item).value()).forEach(free::add);
       }
     }
     for (BinaryItem item : items) {
-      if (keyMatches(item, key -> key.startsWith(TableItem.PREFIX) || DeletedTables.isKey(key))) {
-        Table table = TableItem.table(item);
+      if (isTable(item) || DeletedTables.isKey(SystemTable.key(item))) {
+        Table table = TableItem.CODEC.decode(item).value();
         table.partitionings().forEach(each -> free.removeAll(each.numbers()));
       }
     }
     return List.copyOf(free);
   }
 
-  private static boolean keyMatches(BinaryItem item, Predicate<String> keys) {
-    return item.get(SystemTable.KEY) instanceof AttributeValue.S(var key) && keys.test(key);
+  private static boolean isTable(BinaryItem item) {
+    return SystemTable.key(item).startsWith(TableItem.PREFIX);
   }
 
   /// Updates the view with changes made by other nodes. Blocks. Reads incrementally, and falls back
@@ -126,8 +122,7 @@ public final class Catalogue {
     gone.forEach(this::evict);
     boolean isChanged = !gone.isEmpty();
     for (BinaryItem item : updates.changed()) {
-      isChanged |=
-          keyMatches(item, key -> key.startsWith(TableItem.PREFIX)) && cacheIfChanged(item);
+      isChanged |= isTable(item) && cacheIfChanged(TableItem.CODEC.decode(item));
     }
     return isChanged;
   }
@@ -137,18 +132,19 @@ public final class Catalogue {
     tables().forEach(table -> gone.put(table.name(), table));
     boolean isChanged = false;
     for (BinaryItem item : items.all()) {
-      if (keyMatches(item, key -> key.startsWith(TableItem.PREFIX))) {
-        gone.remove(TableItem.table(item).name());
-        isChanged |= cacheIfChanged(item);
+      if (isTable(item)) {
+        Stored<Table> entry = TableItem.CODEC.decode(item);
+        gone.remove(entry.value().name());
+        isChanged |= cacheIfChanged(entry);
       }
     }
     gone.values().forEach(this::evict);
     return isChanged || !gone.isEmpty();
   }
 
-  /// Puts the item into the view and returns whether the view changed.
-  private boolean cacheIfChanged(BinaryItem item) {
-    Table table = TableItem.table(item);
+  /// Puts the table into the view and returns whether the view changed.
+  private boolean cacheIfChanged(Stored<Table> entry) {
+    Table table = entry.value();
     @Nullable Table before = find(table.name());
     if (table.equals(before)) {
       return false;
@@ -156,7 +152,7 @@ public final class Catalogue {
     if (before != null && before.id() != table.id()) {
       evict(before);
     }
-    cache(new Entry(table, item));
+    cache(entry);
     return true;
   }
 
@@ -170,11 +166,11 @@ public final class Catalogue {
   /// @throws ApiException ResourceNotFoundException if the table does not exist or is being created
   ///   or deleted
   public Table table(String nameOrArn) {
-    @Nullable Entry entry = entries.get(nameOrArn);
-    if (entry == null || !entry.table().servesItems()) {
+    @Nullable Stored<Table> entry = entries.get(nameOrArn);
+    if (entry == null || !entry.value().servesItems()) {
       throw ApiException.resourceNotFound();
     }
-    return entry.table();
+    return entry.value();
   }
 
   /// Returns the table for a control-plane request.
@@ -189,8 +185,8 @@ public final class Catalogue {
   }
 
   public @Nullable Table find(String nameOrArn) {
-    @Nullable Entry entry = entries.get(nameOrArn);
-    return entry == null ? null : entry.table();
+    @Nullable Stored<Table> entry = entries.get(nameOrArn);
+    return entry == null ? null : entry.value();
   }
 
   /// Returns the partitioning of the table or global index with the given ID, or null if it is not
@@ -210,14 +206,14 @@ public final class Catalogue {
   /// Whether the group belongs to a table in this view.
   boolean hasGroup(long group) {
     return entries.values().stream()
-        .anyMatch(entry -> entry.table().schema().partitioning().mayHave(group));
+        .anyMatch(entry -> entry.value().schema().partitioning().mayHave(group));
   }
 
   /// Returns all tables, sorted by name.
   public List<Table> tables() {
     return entries.entrySet().stream()
-        .filter(entry -> entry.getKey().equals(entry.getValue().table().name()))
-        .map(entry -> entry.getValue().table())
+        .filter(entry -> entry.getKey().equals(entry.getValue().value().name()))
+        .map(entry -> entry.getValue().value())
         .sorted(Comparator.comparing(Table::name))
         .toList();
   }
@@ -241,32 +237,15 @@ public final class Catalogue {
 
   /// Allocates `count` consecutive IDs and returns the first.
   public long newNumbers(int count) {
-    return exclusively(() -> {
-      @Nullable BinaryItem counter = items.get(IDS);
-      while (true) {
-        long id = counter == null ? FIRST_ID : number(counter, NEXT_ID);
-        if (items.putIf(counter(id + count, counter), counter)) {
-          return id;
-        }
-        counter = items.get(IDS);
-      }
-    });
+    SystemRecord<Long> nextId = new SystemRecord<>(items, IDS, NEXT_ID);
+    return exclusively(() -> nextId.update(FIRST_ID, id -> id + count) - count);
   }
 
   /// Adds a table.
   ///
   /// @return false if a table with that name already exists
   public boolean create(Table table) {
-    return exclusively(() -> {
-      BinaryItem item = TableItem.of(table, 1);
-      boolean created = items.putIf(item, null);
-      if (created) {
-        cache(new Entry(table, item));
-      } else {
-        reload(table.name());
-      }
-      return created;
-    });
+    return exclusively(() -> put(table, null));
   }
 
   /// Updates a table, retrying on concurrent changes.
@@ -278,12 +257,12 @@ public final class Catalogue {
   public Table change(String nameOrArn, UnaryOperator<Table> change) {
     return exclusively(() -> {
       while (true) {
-        @Nullable Entry entry = entries.get(nameOrArn);
+        @Nullable Stored<Table> entry = entries.get(nameOrArn);
         if (entry == null) {
           throw notFound(nameOrArn);
         }
-        Table next = change.apply(entry.table());
-        if (next.equals(entry.table())) {
+        Table next = change.apply(entry.value());
+        if (next.equals(entry.value())) {
           return next;
         }
         if (put(next, entry)) {
@@ -301,32 +280,31 @@ public final class Catalogue {
   /// @return whether the table was replaced
   public boolean replace(Table seen, Table next) {
     return exclusively(() -> {
-      @Nullable Entry entry = entries.get(seen.name());
-      return entry != null && entry.table().equals(seen) && put(next, entry);
+      @Nullable Stored<Table> entry = entries.get(seen.name());
+      return entry != null && entry.value().equals(seen) && put(next, entry);
     });
   }
 
   /// Writes a table conditionally. If its item changed concurrently, reloads it into the view and
   /// returns false.
-  private boolean put(Table next, Entry before) {
-    BinaryItem item = TableItem.of(next, SystemTable.version(before.item()) + 1);
-    boolean stored = items.putIf(item, before.item());
-    if (stored) {
-      cache(new Entry(next, item));
+  private boolean put(Table next, @Nullable Stored<Table> before) {
+    @Nullable Stored<Table> stored = record(next.name()).replace(before, next);
+    if (stored != null) {
+      cache(stored);
     } else {
-      reload(before.table().name());
+      reload(next.name());
     }
-    return stored;
+    return stored != null;
   }
 
   /// Removes a table if it still equals the given state.
   public void remove(Table table) {
     exclusively(() -> {
-      @Nullable Entry entry = entries.get(table.name());
-      if (entry == null || !entry.table().equals(table)) {
+      @Nullable Stored<Table> entry = entries.get(table.name());
+      if (entry == null || !entry.value().equals(table)) {
         return false;
       }
-      if (items.deleteIf(entry.item())) {
+      if (record(table.name()).delete(entry)) {
         evict(table);
         return true;
       }
@@ -335,29 +313,33 @@ public final class Catalogue {
     });
   }
 
+  private SystemRecord<Table> record(String name) {
+    return new SystemRecord<>(items, TableItem.key(name), TableItem.CODEC);
+  }
+
   private void reload(String name) {
-    @Nullable BinaryItem item = items.get(TableItem.key(name));
+    @Nullable Stored<Table> entry = record(name).read();
     @Nullable Table cached = find(name);
-    if (cached != null && (item == null || TableItem.table(item).id() != cached.id())) {
+    if (cached != null && (entry == null || entry.value().id() != cached.id())) {
       evict(cached);
     }
-    if (item != null) {
-      cache(new Entry(TableItem.table(item), item));
+    if (entry != null) {
+      cache(entry);
     }
   }
 
-  private void cache(Entry entry) {
-    Entry before = entries.put(entry.table().name(), entry);
-    entries.put(entry.table().arn(), entry);
+  private void cache(Stored<Table> entry) {
+    Stored<Table> before = entries.put(entry.value().name(), entry);
+    entries.put(entry.value().arn(), entry);
     Set<Long> gone = new HashSet<>();
     if (before != null) {
-      before.table().partitionings().forEach(each -> gone.add(each.table()));
+      before.value().partitionings().forEach(each -> gone.add(each.table()));
     }
     entry
-        .table()
+        .value()
         .partitionings()
         .forEach(each -> {
-          partitionings.put(each.table(), new OwnedPartitioning(each, entry.table()));
+          partitionings.put(each.table(), new OwnedPartitioning(each, entry.value()));
           gone.remove(each.table());
         });
     partitionings.keySet().removeAll(gone);
@@ -385,21 +367,5 @@ public final class Catalogue {
   public static ApiException notFound(String nameOrArn) {
     String name = nameOrArn.substring(nameOrArn.lastIndexOf('/') + 1);
     return ApiException.of(ApiException.Kind.RESOURCE_NOT_FOUND, NOT_FOUND + name + " not found");
-  }
-
-  private static BinaryItem counter(long next, @Nullable BinaryItem before) {
-    long version = before == null ? 1 : SystemTable.version(before) + 1;
-    Map<String, AttributeValue> counter = new LinkedHashMap<>();
-    counter.put(SystemTable.KEY, new AttributeValue.S(IDS));
-    counter.put(SystemTable.VERSION, AttributeValue.N.of(version));
-    counter.put(NEXT_ID, AttributeValue.N.of(next));
-    return BinaryItem.of(counter);
-  }
-
-  private static long number(BinaryItem item, String name) {
-    if (item.get(name) instanceof AttributeValue.N number) {
-      return number.value().longValueExact();
-    }
-    throw new IllegalStateException("catalogue entry is missing number attribute " + name);
   }
 }

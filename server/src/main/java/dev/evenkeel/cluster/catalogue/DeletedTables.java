@@ -1,12 +1,10 @@
 package dev.evenkeel.cluster.catalogue;
 
-import dev.evenkeel.data.codec.BinaryItem;
-import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.DerivedState;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,11 +20,11 @@ public final class DeletedTables {
   private static final String PREFIX = "deleted/";
 
   private final SystemTable items;
-  private final PrefixCache cache;
+  private final PrefixCache<Table> cache;
 
   public DeletedTables(SystemTable items) {
     this.items = items;
-    this.cache = new PrefixCache(items, PREFIX);
+    this.cache = new PrefixCache<>(items, PREFIX, TableItem.CODEC);
   }
 
   static boolean isKey(String key) {
@@ -41,9 +39,7 @@ public final class DeletedTables {
     Table ended = table.withDerivedState(derivation -> withoutFollowers(derivation, nowMillis));
     List<StreamSettings> streams = ended.derivedState().streams().all(nowMillis);
     for (StreamSettings stream : streams) {
-      Map<String, AttributeValue> item = new LinkedHashMap<>(TableItem.of(ended, 1).toMap());
-      item.put(SystemTable.KEY, new AttributeValue.S(key(table.name(), stream.label())));
-      items.putIf(BinaryItem.of(item), null);
+      record(key(table.name(), stream.label())).create(ended);
     }
     @Nullable Table kept = streams.isEmpty() ? null : find(table.name(), streams.getLast().label());
     return kept == null ? NO_STREAMS : deletedMillis(kept);
@@ -64,29 +60,27 @@ public final class DeletedTables {
 
   /// Returns the deleted table that had the given stream, or null.
   public @Nullable Table find(String table, String label) {
-    @Nullable BinaryItem item = items.get(key(table, label));
-    return item == null ? null : TableItem.table(item);
+    return record(key(table, label)).get();
   }
 
   /// Returns all retained tables, without duplicates.
   public List<Table> all() {
     Map<Long, Table> tables = new TreeMap<>();
-    cache
-        .all()
-        .forEach(item -> {
-          Table table = TableItem.table(item);
-          tables.put(table.id(), table);
-        });
+    cache.all().forEach(each -> tables.put(each.value().id(), each.value()));
     return List.copyOf(tables.values());
   }
 
   /// Removes the records of a table and its streams.
   public void remove(Table table) {
-    for (BinaryItem item : cache.all()) {
-      if (TableItem.table(item).id() == table.id()) {
-        items.deleteIf(item);
+    for (Stored<Table> each : cache.all()) {
+      if (each.value().id() == table.id()) {
+        record(each.key()).delete(each);
       }
     }
+  }
+
+  private SystemRecord<Table> record(String key) {
+    return new SystemRecord<>(items, key, TableItem.CODEC);
   }
 
   private static String key(String table, String label) {

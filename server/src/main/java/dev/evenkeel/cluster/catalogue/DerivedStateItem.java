@@ -1,18 +1,14 @@
 package dev.evenkeel.cluster.catalogue;
 
+import static dev.evenkeel.cluster.catalogue.ItemFields.asList;
+import static dev.evenkeel.cluster.catalogue.ItemFields.asNumber;
+import static dev.evenkeel.cluster.catalogue.ItemFields.asText;
+import static dev.evenkeel.cluster.catalogue.ItemFields.tuple;
 import static dev.evenkeel.cluster.catalogue.TableItem.capacity;
 import static dev.evenkeel.cluster.catalogue.TableItem.history;
-import static dev.evenkeel.cluster.catalogue.TableItem.list;
-import static dev.evenkeel.cluster.catalogue.TableItem.map;
-import static dev.evenkeel.cluster.catalogue.TableItem.number;
 import static dev.evenkeel.cluster.catalogue.TableItem.strings;
-import static dev.evenkeel.cluster.catalogue.TableItem.text;
-import static dev.evenkeel.cluster.catalogue.TableItem.value;
 
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.AttributeValue.Bool;
-import dev.evenkeel.data.model.AttributeValue.L;
-import dev.evenkeel.data.model.AttributeValue.M;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.DerivedState;
@@ -22,12 +18,9 @@ import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.StreamSettings;
-import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableStreams;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes a table's derived state (global indexes, streams and TTL) within its catalogue entry.
@@ -41,108 +34,92 @@ final class DerivedStateItem {
   private DerivedStateItem() {}
 
   static AttributeValue of(DerivedState derivation) {
-    Map<String, AttributeValue> stored = new LinkedHashMap<>();
-    stored.put("generation", N.of(derivation.generation()));
-    stored.put("configured", N.of(derivation.configured()));
+    ItemFields stored = new ItemFields();
+    stored.put("generation", derivation.generation());
+    stored.put("configured", derivation.configured());
+    stored.putList("indexes", derivation.globalIndexes(), DerivedStateItem::index);
     stored.put(
-        "indexes",
-        new L(derivation.globalIndexes().stream().map(DerivedStateItem::index).toList()));
-    StreamSettings stream = derivation.streams().current();
-    if (stream != null) {
-      stored.put("stream", strings(List.of(stream.label(), stream.view().name())));
-    }
+        "stream",
+        derivation.streams().current(),
+        it -> strings(List.of(it.label(), it.view().name())));
+    stored.putList("ended streams", derivation.streams().ended(), DerivedStateItem::ended);
     stored.put(
-        "ended streams",
-        new L(derivation.streams().ended().stream().map(DerivedStateItem::ended).toList()));
-    Expiry expiry = derivation.expiry();
-    if (expiry != null) {
-      stored.put("expiry", strings(List.of(expiry.attribute(), expiry.status().name())));
-    }
-    return M.of(stored);
+        "expiry", derivation.expiry(), it -> strings(List.of(it.attribute(), it.status().name())));
+    return stored.toValue();
   }
 
   static DerivedState derivation(
-      @Nullable AttributeValue kept, List<KeyAttribute> definitions, KeySchema table) {
-    if (kept == null) {
+      @Nullable ItemFields stored, List<KeyAttribute> definitions, KeySchema table) {
+    if (stored == null) {
       return DerivedState.NONE;
     }
-    Map<String, AttributeValue> stored = map(kept);
-    @Nullable AttributeValue stream = stored.get("stream");
-    @Nullable AttributeValue expiry = stored.get("expiry");
     return new DerivedState(
-        number(value(stored, "generation")),
-        number(value(stored, "configured")),
-        list(value(stored, "indexes")).stream()
-            .map(at -> index(map(at), definitions, table))
-            .toList(),
+        stored.number("generation"),
+        stored.number("configured"),
+        stored.list("indexes", at -> index(ItemFields.of(at), definitions, table)),
         new TableStreams(
-            stream == null ? null : stream(list(stream)),
-            list(value(stored, "ended streams")).stream().map(DerivedStateItem::ended).toList()),
-        expiry == null ? null : expiry(list(expiry)));
+            stored.optional("stream", it -> stream(asList(it))),
+            stored.list("ended streams", DerivedStateItem::ended)),
+        stored.optional("expiry", it -> expiry(asList(it))));
   }
 
   private static AttributeValue ended(TableStreams.Ended ended) {
     StreamSettings settings = ended.settings();
-    return new L(
-        List.of(new S(settings.label()), new S(settings.view().name()), N.of(ended.endedMillis())));
+    return tuple(new S(settings.label()), new S(settings.view().name()), N.of(ended.endedMillis()));
   }
 
   private static TableStreams.Ended ended(AttributeValue stored) {
-    List<AttributeValue> ended = list(stored);
-    return new TableStreams.Ended(stream(ended), number(ended.get(2)));
+    List<AttributeValue> ended = asList(stored);
+    return new TableStreams.Ended(stream(ended), asNumber(ended.get(2)));
   }
 
   private static Expiry expiry(List<AttributeValue> stored) {
-    return new Expiry(text(stored.get(0)), Expiry.Status.valueOf(text(stored.get(1))));
+    return new Expiry(asText(stored.get(0)), Expiry.Status.valueOf(asText(stored.get(1))));
   }
 
   private static StreamSettings stream(List<AttributeValue> stored) {
     return new StreamSettings(
-        text(stored.get(0)), StreamSettings.View.valueOf(text(stored.get(1))));
+        asText(stored.get(0)), StreamSettings.View.valueOf(asText(stored.get(1))));
   }
 
   private static AttributeValue index(TableIndex index) {
     GlobalIndex definition = index.definition();
-    Map<String, AttributeValue> stored = new LinkedHashMap<>();
-    stored.put("name", new S(definition.name()));
-    stored.put("id", N.of(definition.id()));
+    ItemFields stored = new ItemFields();
+    stored.put("name", definition.name());
+    stored.put("id", definition.id());
     TableItem.partitioning(definition.partitioning(), stored);
     stored.put("partition", names(definition.keys().partition()));
     stored.put("sort", names(definition.keys().sort()));
-    stored.put("projection", new S(definition.projection().name()));
+    stored.put("projection", definition.projection().name());
     stored.put("attributes", strings(definition.nonKeyAttributes()));
-    stored.put("status", new S(index.status().name()));
-    stored.put("backfilling", new Bool(index.backfilling()));
+    stored.put("status", index.status().name());
+    stored.put("backfilling", index.backfilling());
     stored.put("capacity", capacity(index.capacity()));
-    TableCapacity pending = index.pending();
-    if (pending != null) {
-      stored.put("pending", capacity(pending));
-    }
+    stored.put("pending", index.pending(), TableItem::capacity);
     stored.put("history", history(index.history()));
-    return M.of(stored);
+    return stored.toValue();
   }
 
   private static TableIndex index(
-      Map<String, AttributeValue> stored, List<KeyAttribute> definitions, KeySchema table) {
-    @Nullable AttributeValue pending = stored.get("pending");
+      ItemFields stored, List<KeyAttribute> definitions, KeySchema table) {
     GlobalIndex definition =
         new GlobalIndex(
-            text(value(stored, "name")),
-            number(value(stored, "id")),
+            stored.text("name"),
+            stored.number("id"),
             new GlobalIndex.Keys(
-                attributes(value(stored, "partition"), definitions),
-                attributes(value(stored, "sort"), definitions),
+                attributes(stored.value("partition"), definitions),
+                attributes(stored.value("sort"), definitions),
                 table),
-            LocalIndex.Projection.valueOf(text(value(stored, "projection"))),
-            list(value(stored, "attributes")).stream().map(TableItem::text).toList(),
-            TableItem.partitioning(number(value(stored, "id")), stored));
+            LocalIndex.Projection.valueOf(stored.text("projection")),
+            stored.list("attributes", ItemFields::asText),
+            TableItem.partitioning(stored.number("id"), stored));
     return new TableIndex(
         definition,
-        TableIndex.Status.valueOf(text(value(stored, "status"))),
-        ((Bool) value(stored, "backfilling")).value(),
-        capacity(value(stored, "capacity")),
-        pending == null ? null : capacity(pending),
-        history(value(stored, "history")));
+        TableIndex.Status.valueOf(stored.text("status")),
+        stored.bool("backfilling"),
+        capacity(stored.value("capacity")),
+        stored.optional("pending", TableItem::capacity),
+        history(stored.value("history")));
   }
 
   private static AttributeValue names(List<KeyAttribute> attributes) {
@@ -151,6 +128,8 @@ final class DerivedStateItem {
 
   private static List<KeyAttribute> attributes(
       AttributeValue names, List<KeyAttribute> definitions) {
-    return list(names).stream().map(name -> TableItem.defined(text(name), definitions)).toList();
+    return asList(names).stream()
+        .map(name -> TableItem.defined(asText(name), definitions))
+        .toList();
   }
 }

@@ -1,7 +1,8 @@
 package dev.evenkeel.cluster.catalogue;
 
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.codec.BinaryItem;
-import dev.evenkeel.data.model.AttributeValue;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,9 +10,10 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /// Caches the system table items that share a key prefix. Each access reads only the changes since
 /// the previous one. Methods block.
-final class PrefixCache {
+final class PrefixCache<T> {
   private final SystemTable items;
   private final String prefix;
+  private final Codec<T> codec;
   private final ReentrantLock lock = new ReentrantLock();
 
   /// The items by key, as of [#position]. This field and the next are guarded by `lock`.
@@ -19,13 +21,14 @@ final class PrefixCache {
 
   private long position;
 
-  PrefixCache(SystemTable items, String prefix) {
+  PrefixCache(SystemTable items, String prefix, Codec<T> codec) {
     this.items = items;
     this.prefix = prefix;
+    this.codec = codec;
   }
 
-  /// Returns the current items, sorted by key.
-  List<BinaryItem> all() {
+  /// Returns the current records, sorted by key.
+  List<Stored<T>> all() {
     lock.lock();
     try {
       SystemTable.Updates updates = items.updates(position);
@@ -37,14 +40,15 @@ final class PrefixCache {
         items.all().forEach(this::put);
       }
       position = updates.position();
-      return List.copyOf(cached.values());
+      return cached.values().stream().map(codec::decode).toList();
     } finally {
       lock.unlock();
     }
   }
 
   private void put(BinaryItem item) {
-    if (item.get(SystemTable.KEY) instanceof AttributeValue.S(var key) && key.startsWith(prefix)) {
+    String key = SystemTable.key(item);
+    if (key.startsWith(prefix)) {
       cached.put(key, item);
     }
   }

@@ -1,11 +1,16 @@
 package dev.evenkeel.cluster.catalogue;
 
+import static dev.evenkeel.cluster.catalogue.ItemFields.asBool;
+import static dev.evenkeel.cluster.catalogue.ItemFields.asList;
+import static dev.evenkeel.cluster.catalogue.ItemFields.asNumber;
+import static dev.evenkeel.cluster.catalogue.ItemFields.asText;
+import static dev.evenkeel.cluster.catalogue.ItemFields.tuple;
+
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.cluster.message.Usage;
-import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bool;
-import dev.evenkeel.data.model.AttributeValue.L;
-import dev.evenkeel.data.model.AttributeValue.M;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.ProvisionedUnits;
@@ -15,9 +20,7 @@ import dev.evenkeel.data.model.ScalableTarget.TargetTracking;
 import dev.evenkeel.data.model.Scaling;
 import dev.evenkeel.data.model.Scaling.Activity;
 import dev.evenkeel.data.model.ScheduledAction;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -32,24 +35,27 @@ import org.jspecify.annotations.Nullable;
 /// `created`, `schedule`, `zone`?, `start`?, `end`?, `least`?, `most`?, `done`}…].
 public final class ScalingStore {
   private static final String PREFIX = "scaling/";
+  private static final Codec<Scaling> CODEC =
+      new Codec<>(ScalingStore::encode, ScalingStore::decode);
 
   private final SystemTable items;
-  private final PrefixCache cache;
+  private final PrefixCache<Scaling> cache;
 
   public ScalingStore(SystemTable items) {
     this.items = items;
-    this.cache = new PrefixCache(items, PREFIX);
+    this.cache = new PrefixCache<>(items, PREFIX, CODEC);
   }
 
   public Scaling find(ProvisionedUnits units) {
-    @Nullable BinaryItem item = items.get(PREFIX + Usage.meter(units.number(), units.writes()));
-    return item == null ? Scaling.NONE : scaling(item);
+    return record(Usage.meter(units.number(), units.writes())).getOrElse(Scaling.NONE);
   }
 
   /// Returns all auto scaling settings, by meter.
   public SortedMap<Long, Scaling> all() {
     SortedMap<Long, Scaling> all = new TreeMap<>();
-    cache.all().forEach(item -> all.put(meter(item), scaling(item)));
+    for (Stored<Scaling> each : cache.all()) {
+      all.put(Long.parseLong(each.key().substring(PREFIX.length())), each.value());
+    }
     return all;
   }
 
@@ -62,180 +68,125 @@ public final class ScalingStore {
   /// Updates the settings for the given meter, retrying on concurrent changes, and returns the
   /// result.
   public Scaling change(long meter, UnaryOperator<Scaling> change) {
-    String key = PREFIX + meter;
-    while (true) {
-      @Nullable BinaryItem item = items.get(key);
-      Scaling before = item == null ? Scaling.NONE : scaling(item);
-      Scaling next = change.apply(before);
-      long version = item == null ? 1 : SystemTable.version(item) + 1;
-      if (next.equals(before) || items.putIf(item(key, version, next), item)) {
-        return next;
-      }
-    }
+    return record(meter).update(Scaling.NONE, change);
   }
 
   /// Removes the settings of a meter whose table or index was deleted.
   public void remove(long meter) {
-    @Nullable BinaryItem item = items.get(PREFIX + meter);
-    if (item != null) {
-      items.deleteIf(item);
+    @Nullable Stored<Scaling> seen = record(meter).read();
+    if (seen != null) {
+      record(meter).delete(seen);
     }
   }
 
-  private static long meter(BinaryItem item) {
-    return item.get(SystemTable.KEY) instanceof S(var key)
-        ? Long.parseLong(key.substring(PREFIX.length()))
-        : 0;
+  private SystemRecord<Scaling> record(long meter) {
+    return new SystemRecord<>(items, PREFIX + meter, CODEC);
   }
 
-  private static BinaryItem item(String key, long version, Scaling scaling) {
-    Map<String, AttributeValue> item = new LinkedHashMap<>();
-    item.put(SystemTable.KEY, new S(key));
-    item.put(SystemTable.VERSION, N.of(version));
-    item.put(
-        "activities", new L(scaling.activities().stream().map(ScalingStore::activity).toList()));
+  private static ItemFields encode(Scaling scaling) {
+    ItemFields item =
+        new ItemFields().putList("activities", scaling.activities(), ScalingStore::activity);
     @Nullable ScalableTarget target = scaling.target();
-    if (target != null) {
-      put(target, item);
-    }
-    return BinaryItem.of(item);
-  }
-
-  private static void put(ScalableTarget target, Map<String, AttributeValue> item) {
-    item.put("least", N.of(target.min()));
-    item.put("most", N.of(target.max()));
-    item.put("created", N.of(target.createdMillis()));
-    if (target.role() != null) {
-      item.put("role", new S(target.role()));
+    if (target == null) {
+      return item;
     }
     Suspended suspended = target.suspended();
-    item.put(
-        "suspended",
-        new L(
-            List.of(
+    return item.put("least", target.min())
+        .put("most", target.max())
+        .put("created", target.createdMillis())
+        .put("role", target.role())
+        .put(
+            "suspended",
+            tuple(
                 new Bool(suspended.in()),
                 new Bool(suspended.out()),
-                new Bool(suspended.scheduled()))));
-    Map<String, AttributeValue> tags = new LinkedHashMap<>();
-    target.tags().forEach((tag, value) -> tags.put(tag, new S(value)));
-    item.put("tags", M.of(tags));
-    if (target.policy() != null) {
-      item.put("policy", policy(target.policy()));
-    }
-    item.put("actions", new L(target.actions().stream().map(ScalingStore::action).toList()));
+                new Bool(suspended.scheduled())))
+        .putTexts("tags", target.tags())
+        .put("policy", target.policy(), ScalingStore::policy)
+        .putList("actions", target.actions(), ScalingStore::action);
   }
 
   private static AttributeValue action(ScheduledAction action) {
-    Map<String, AttributeValue> stored = new LinkedHashMap<>();
-    stored.put("name", new S(action.name()));
-    stored.put("created", N.of(action.createdMillis()));
-    stored.put("schedule", new S(action.schedule()));
-    if (action.zone() != null) {
-      stored.put("zone", new S(action.zone()));
-    }
-    put("start", action.startMillis(), stored);
-    put("end", action.endMillis(), stored);
-    put("least", action.min(), stored);
-    put("most", action.max(), stored);
-    stored.put("done", N.of(action.doneMillis()));
-    return M.of(stored);
-  }
-
-  private static void put(String name, @Nullable Long number, Map<String, AttributeValue> stored) {
-    if (number != null) {
-      stored.put(name, N.of(number));
-    }
-  }
-
-  private static @Nullable Long number(String name, Map<String, AttributeValue> stored) {
-    @Nullable AttributeValue number = stored.get(name);
-    return number == null ? null : TableItem.number(number);
+    return new ItemFields()
+        .put("name", action.name())
+        .put("created", action.createdMillis())
+        .put("schedule", action.schedule())
+        .put("zone", action.zone())
+        .put("start", action.startMillis())
+        .put("end", action.endMillis())
+        .put("least", action.min())
+        .put("most", action.max())
+        .put("done", action.doneMillis())
+        .toValue();
   }
 
   private static AttributeValue policy(TargetTracking policy) {
-    Map<String, AttributeValue> stored = new LinkedHashMap<>();
-    stored.put("name", new S(policy.name()));
-    stored.put("created", N.of(policy.createdMillis()));
-    stored.put("percent", new S(Double.toString(policy.percent())));
-    put("out", policy.outCooldownSeconds(), stored);
-    put("in", policy.inCooldownSeconds(), stored);
-    stored.put("onlyOut", new Bool(policy.onlyOut()));
-    return M.of(stored);
+    return new ItemFields()
+        .put("name", policy.name())
+        .put("created", policy.createdMillis())
+        .put("percent", Double.toString(policy.percent()))
+        .put("out", policy.outCooldownSeconds())
+        .put("in", policy.inCooldownSeconds())
+        .put("onlyOut", policy.onlyOut())
+        .toValue();
   }
 
   private static AttributeValue activity(Activity activity) {
-    return new L(
-        List.of(
-            N.of(activity.from()),
-            N.of(activity.to()),
-            new S(activity.cause()),
-            N.of(activity.startMillis()),
-            N.of(activity.endMillis())));
+    return tuple(
+        N.of(activity.from()),
+        N.of(activity.to()),
+        new S(activity.cause()),
+        N.of(activity.startMillis()),
+        N.of(activity.endMillis()));
   }
 
-  private static Scaling scaling(BinaryItem stored) {
-    Map<String, AttributeValue> item = stored.toMap();
-    List<Activity> activities =
-        TableItem.list(TableItem.value(item, "activities")).stream()
-            .map(each -> activity(TableItem.list(each)))
-            .toList();
-    return new Scaling(item.containsKey("least") ? target(item) : null, activities);
+  private static Scaling decode(ItemFields item) {
+    List<Activity> activities = item.list("activities", each -> activity(asList(each)));
+    return new Scaling(item.has("least") ? target(item) : null, activities);
   }
 
   private static Activity activity(List<AttributeValue> stored) {
     return new Activity(
-        TableItem.number(stored.get(0)),
-        TableItem.number(stored.get(1)),
-        TableItem.text(stored.get(2)),
-        TableItem.number(stored.get(3)),
-        TableItem.number(stored.get(4)));
+        asNumber(stored.get(0)),
+        asNumber(stored.get(1)),
+        asText(stored.get(2)),
+        asNumber(stored.get(3)),
+        asNumber(stored.get(4)));
   }
 
-  private static ScalableTarget target(Map<String, AttributeValue> item) {
-    List<AttributeValue> suspended = TableItem.list(TableItem.value(item, "suspended"));
-    SortedMap<String, String> tags = new TreeMap<>();
-    TableItem.map(TableItem.value(item, "tags"))
-        .forEach((tag, value) -> tags.put(tag, TableItem.text(value)));
-    @Nullable AttributeValue role = item.get("role");
-    @Nullable AttributeValue policy = item.get("policy");
+  private static ScalableTarget target(ItemFields item) {
+    List<AttributeValue> suspended = item.list("suspended");
     return new ScalableTarget(
-        TableItem.number(TableItem.value(item, "least")),
-        TableItem.number(TableItem.value(item, "most")),
-        TableItem.number(TableItem.value(item, "created")),
-        role == null ? null : TableItem.text(role),
-        new Suspended(isTrue(suspended.get(0)), isTrue(suspended.get(1)), isTrue(suspended.get(2))),
-        tags,
-        policy == null ? null : policy(TableItem.map(policy)),
-        TableItem.list(TableItem.value(item, "actions")).stream()
-            .map(each -> scheduled(TableItem.map(each)))
-            .toList());
+        item.number("least"),
+        item.number("most"),
+        item.number("created"),
+        item.optional("role", ItemFields::asText),
+        new Suspended(asBool(suspended.get(0)), asBool(suspended.get(1)), asBool(suspended.get(2))),
+        item.texts("tags"),
+        item.optional("policy", policy -> policy(ItemFields.of(policy))),
+        item.list("actions", each -> scheduled(ItemFields.of(each))));
   }
 
-  private static ScheduledAction scheduled(Map<String, AttributeValue> stored) {
-    @Nullable AttributeValue zone = stored.get("zone");
+  private static ScheduledAction scheduled(ItemFields stored) {
     return new ScheduledAction(
-        TableItem.text(TableItem.value(stored, "name")),
-        TableItem.number(TableItem.value(stored, "created")),
-        TableItem.text(TableItem.value(stored, "schedule")),
-        zone == null ? null : TableItem.text(zone),
-        number("start", stored),
-        number("end", stored),
-        number("least", stored),
-        number("most", stored),
-        TableItem.number(TableItem.value(stored, "done")));
+        stored.text("name"),
+        stored.number("created"),
+        stored.text("schedule"),
+        stored.optional("zone", ItemFields::asText),
+        stored.optional("start", ItemFields::asNumber),
+        stored.optional("end", ItemFields::asNumber),
+        stored.optional("least", ItemFields::asNumber),
+        stored.optional("most", ItemFields::asNumber),
+        stored.number("done"));
   }
 
-  private static TargetTracking policy(Map<String, AttributeValue> stored) {
+  private static TargetTracking policy(ItemFields stored) {
     return new TargetTracking(
-        TableItem.text(TableItem.value(stored, "name")),
-        TableItem.number(TableItem.value(stored, "created")),
-        Double.parseDouble(TableItem.text(TableItem.value(stored, "percent"))),
-        number("out", stored),
-        number("in", stored),
-        isTrue(TableItem.value(stored, "onlyOut")));
-  }
-
-  private static boolean isTrue(AttributeValue value) {
-    return value.equals(new Bool(true));
+        stored.text("name"),
+        stored.number("created"),
+        Double.parseDouble(stored.text("percent")),
+        stored.optional("out", ItemFields::asNumber),
+        stored.optional("in", ItemFields::asNumber),
+        stored.bool("onlyOut"));
   }
 }

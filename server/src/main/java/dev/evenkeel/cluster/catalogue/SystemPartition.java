@@ -90,9 +90,11 @@ public final class SystemPartition implements SystemTable {
       if (page.last() == null) {
         break;
       }
-      range = new StoredKeys.Range(StoredKeys.successor(storedKey(key(page.last()))), range.to());
+      range =
+          new StoredKeys.Range(
+              StoredKeys.successor(storedKey(SystemTable.key(page.last()))), range.to());
     }
-    items.sort(Comparator.comparing(SystemPartition::key));
+    items.sort(Comparator.comparing(SystemTable::key));
     return items;
   }
 
@@ -149,12 +151,13 @@ public final class SystemPartition implements SystemTable {
 
   @Override
   public boolean putIf(BinaryItem item, @Nullable BinaryItem expected) {
-    return write(key(item), isAsExpected(expected), new ItemWrite.Change.Put(item));
+    return write(SystemTable.key(item), isAsExpected(expected), new ItemWrite.Change.Put(item));
   }
 
   @Override
   public boolean deleteIf(BinaryItem expected) {
-    return write(key(expected), isAsExpected(expected), ItemWrite.Change.Delete.INSTANCE);
+    return write(
+        SystemTable.key(expected), isAsExpected(expected), ItemWrite.Change.Delete.INSTANCE);
   }
 
   private boolean write(String key, Condition condition, ItemWrite.Change change) {
@@ -210,12 +213,5 @@ public final class SystemPartition implements SystemTable {
   private static Condition isEqual(String name, AttributeValue value) {
     return new Condition.Comparison(
         Condition.Comparator.EQ, Path.of(name), new Operand.Literal(value));
-  }
-
-  private static String key(BinaryItem item) {
-    if (item.get(KEY) instanceof AttributeValue.S(var key)) {
-      return key;
-    }
-    throw new IllegalArgumentException("system table item has no key");
   }
 }

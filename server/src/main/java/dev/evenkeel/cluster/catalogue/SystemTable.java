@@ -10,15 +10,23 @@ import org.jspecify.annotations.Nullable;
 /// system partition and is written like any other table, so acknowledged changes are durable.
 /// Methods block, so call them from a virtual thread.
 ///
-/// Each item has the string key attribute [#KEY] and the number attribute [#VERSION], which the
-/// writer increments on each change. Every write is conditional on the entire item that was read
-/// before.
+/// Each item has the string key attribute [#KEY] and the number attribute [#VERSION], which
+/// increases with each change. Every write is conditional on the entire item that was read before.
+/// Write items through a [SystemRecord].
 ///
 /// Every method throws [dev.evenkeel.data.model.ApiException] with an InternalServerError if the
 /// system partition does not respond. A write may still have been applied in that case.
 public interface SystemTable {
   String KEY = "key";
   String VERSION = "version";
+
+  /// Returns the key of a stored item.
+  static String key(BinaryItem item) {
+    if (item.get(KEY) instanceof AttributeValue.S(var key)) {
+      return key;
+    }
+    throw new IllegalStateException("system table item has no key");
+  }
 
   /// Returns the version of a stored item.
   static long version(BinaryItem item) {

@@ -1,7 +1,6 @@
 package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.data.codec.BinaryItem;
-import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.Table;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,21 +9,20 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param items the system items of another region or of an earlier time
 public record SystemTableSnapshot(List<BinaryItem> items) implements SystemTable {
-  private static String key(BinaryItem item) {
-    return item.get(KEY) instanceof S(var key) ? key : "";
-  }
-
   /// Returns the tables in the snapshot.
   public List<Table> tables() {
     return items.stream()
-        .filter(item -> key(item).startsWith(TableItem.PREFIX))
-        .map(TableItem::table)
+        .filter(item -> SystemTable.key(item).startsWith(TableItem.PREFIX))
+        .map(item -> TableItem.CODEC.decode(item).value())
         .toList();
   }
 
   @Override
   public @Nullable BinaryItem get(String key) {
-    return items.stream().filter(item -> key(item).equals(key)).findFirst().orElse(null);
+    return items.stream()
+        .filter(item -> SystemTable.key(item).equals(key))
+        .findFirst()
+        .orElse(null);
   }
 
   @Override

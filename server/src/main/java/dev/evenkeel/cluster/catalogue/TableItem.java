@@ -1,11 +1,17 @@
 package dev.evenkeel.cluster.catalogue;
 
-import dev.evenkeel.data.codec.BinaryItem;
+import static dev.evenkeel.cluster.catalogue.ItemFields.asBool;
+import static dev.evenkeel.cluster.catalogue.ItemFields.asBytes;
+import static dev.evenkeel.cluster.catalogue.ItemFields.asList;
+import static dev.evenkeel.cluster.catalogue.ItemFields.asNumber;
+import static dev.evenkeel.cluster.catalogue.ItemFields.asText;
+import static dev.evenkeel.cluster.catalogue.ItemFields.tuple;
+
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.B;
 import dev.evenkeel.data.model.AttributeValue.Bool;
 import dev.evenkeel.data.model.AttributeValue.L;
-import dev.evenkeel.data.model.AttributeValue.M;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.KeySchema;
@@ -20,11 +26,8 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.model.TableSettings;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// Encodes a table's catalogue entry as an item of the system table.
 ///
@@ -42,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 /// Format 3 marks a table that is being restored and adds `restoration` {…}. Versions that do not
 /// support it would mistake the table for one that starts empty.
 final class TableItem {
+  static final Codec<Table> CODEC = new Codec<>(TableItem::encode, TableItem::decode);
   static final String PREFIX = "table/";
   static final String PARTITIONS = "partitions";
   static final String SPLITS = "splits";
@@ -55,69 +59,49 @@ final class TableItem {
     return PREFIX + table;
   }
 
-  static BinaryItem of(Table table, long version) {
-    Map<String, AttributeValue> item = new LinkedHashMap<>();
-    item.put(SystemTable.KEY, new S(key(table.name())));
-    item.put(SystemTable.VERSION, N.of(version));
-    item.put("format", N.of(format(table)));
-    item.put("id", N.of(table.id()));
-    item.put("name", new S(table.name()));
-    item.put("uuid", new S(table.identity().uuid()));
-    item.put("arn", new S(table.arn()));
-    item.put("created", N.of(table.identity().createdMillis()));
-    item.put("status", new S(table.status().name()));
+  private static ItemFields encode(Table table) {
+    ItemFields item = new ItemFields();
+    item.put("format", format(table));
+    item.put("id", table.id());
+    item.put("name", table.name());
+    item.put("uuid", table.identity().uuid());
+    item.put("arn", table.arn());
+    item.put("created", table.identity().createdMillis());
+    item.put("status", table.status().name());
     partitioning(table.schema().partitioning(), item);
     item.put("keys", keys(table.schema().keys()));
-    item.put(
-        "definitions", new L(table.definitions().stream().map(TableItem::definition).toList()));
-    item.put(
-        "indexes", new L(table.schema().localIndexes().stream().map(TableItem::index).toList()));
+    item.putList("definitions", table.definitions(), TableItem::definition);
+    item.putList("indexes", table.schema().localIndexes(), TableItem::index);
     settings(table.settings(), item);
-    Map<String, AttributeValue> tags = new LinkedHashMap<>();
-    table.tags().forEach((name, value) -> tags.put(name, new S(value)));
-    item.put("tags", M.of(tags));
-    ResourcePolicy policy = table.policy();
-    if (policy != null) {
-      item.put("policy", new L(List.of(new S(policy.document()), N.of(policy.revision()))));
-    }
-    item.put("derivation", DerivedStateItem.of(table.derivedState()));
-    RestoreState restore = table.restoreState();
-    if (restore != null) {
-      item.put("restoration", restore(restore));
-    }
-    return BinaryItem.of(item);
+    return item.putTexts("tags", table.tags())
+        .put("policy", table.policy(), it -> tuple(new S(it.document()), N.of(it.revision())))
+        .put("derivation", DerivedStateItem.of(table.derivedState()))
+        .put("restoration", table.restoreState(), TableItem::restore);
   }
 
-  static Table table(BinaryItem stored) {
-    Map<String, AttributeValue> item = stored.toMap();
-    long format = number(value(item, "format"));
+  private static Table decode(ItemFields item) {
+    long format = item.number("format");
     if (format < FORMAT || format > FORMAT_RESTORED) {
       throw new IllegalStateException("catalogue entry has unknown format " + format);
     }
-    List<KeySchema.KeyAttribute> definitions =
-        list(value(item, "definitions")).stream().map(TableItem::definition).toList();
+    List<KeySchema.KeyAttribute> definitions = item.list("definitions", TableItem::definition);
     TableSchema schema =
         new TableSchema(
-            number(value(item, "id")),
-            text(value(item, "name")),
-            keys(value(item, "keys"), definitions),
-            list(value(item, "indexes")).stream().map(at -> index(at, definitions)).toList(),
-            partitioning(number(value(item, "id")), item));
-    TreeMap<String, String> tags = new TreeMap<>();
-    map(value(item, "tags")).forEach((name, tag) -> tags.put(name, text(tag)));
+            item.number("id"),
+            item.text("name"),
+            keys(item.value("keys"), definitions),
+            item.list("indexes", at -> index(at, definitions)),
+            partitioning(item.number("id"), item));
     return new Table(
-        new Table.Identity(
-            schema,
-            text(value(item, "uuid")),
-            text(value(item, "arn")),
-            number(value(item, "created"))),
+        new Table.Identity(schema, item.text("uuid"), item.text("arn"), item.number("created")),
         definitions,
         settings(item),
-        DerivedStateItem.derivation(item.get("derivation"), definitions, schema.keys()),
-        tags,
-        policy(item.get("policy")),
-        Table.Status.valueOf(text(value(item, "status"))),
-        restore(item.get("restoration")));
+        DerivedStateItem.derivation(
+            item.optional("derivation", ItemFields::of), definitions, schema.keys()),
+        item.texts("tags"),
+        item.optional("policy", TableItem::policy),
+        Table.Status.valueOf(item.text("status")),
+        item.optional("restoration", TableItem::restore));
   }
 
   private static long format(Table table) {
@@ -125,116 +109,93 @@ final class TableItem {
   }
 
   private static AttributeValue restore(RestoreState restore) {
-    Map<String, AttributeValue> stored = new LinkedHashMap<>();
+    ItemFields stored = new ItemFields();
     stored.put("backup", strings(List.of(restore.backup(), restore.backupArn())));
-    stored.put("source", new S(restore.sourceArn()));
-    stored.put("asked", N.of(restore.restoreMillis()));
-    stored.put("phase", new S(restore.phase().name()));
+    stored.put("source", restore.sourceArn());
+    stored.put("asked", restore.restoreMillis());
+    stored.put("phase", restore.phase().name());
     stored.put("done", numbers(restore.done(), restore.total()));
     if (restore.isStalled()) {
-      stored.put("problem", new S(restore.problem()));
+      stored.put("problem", restore.problem());
     }
-    return M.of(stored);
+    return stored.toValue();
   }
 
-  private static @Nullable RestoreState restore(@Nullable AttributeValue kept) {
-    if (kept == null) {
-      return null;
-    }
-    Map<String, AttributeValue> stored = map(kept);
-    List<AttributeValue> backup = list(value(stored, "backup"));
-    List<AttributeValue> done = list(value(stored, "done"));
+  private static RestoreState restore(AttributeValue kept) {
+    ItemFields stored = ItemFields.of(kept);
+    List<AttributeValue> backup = stored.list("backup");
+    List<AttributeValue> done = stored.list("done");
     return new RestoreState(
-        text(backup.get(0)),
-        text(backup.get(1)),
-        text(value(stored, "source")),
-        number(value(stored, "asked")),
-        RestoreState.Phase.valueOf(text(value(stored, "phase"))),
-        (int) number(done.get(0)),
-        (int) number(done.get(1)),
-        stored.get("problem") instanceof S(var problem) ? problem : "");
+        asText(backup.get(0)),
+        asText(backup.get(1)),
+        stored.text("source"),
+        stored.number("asked"),
+        RestoreState.Phase.valueOf(stored.text("phase")),
+        (int) asNumber(done.get(0)),
+        (int) asNumber(done.get(1)),
+        stored.has("problem") ? stored.text("problem") : "");
   }
 
-  private static void settings(TableSettings settings, Map<String, AttributeValue> item) {
+  private static void settings(TableSettings settings, ItemFields item) {
     item.put("capacity", capacity(settings.capacity()));
-    TableCapacity pending = settings.pending();
-    if (pending != null) {
-      item.put("pending", capacity(pending));
-    }
+    item.put("pending", settings.pending(), TableItem::capacity);
     item.put("history", history(settings.history()));
-    TableSettings.ChosenClass chosen = settings.tableClass();
-    if (chosen != null) {
-      item.put(
-          "class", new L(List.of(new S(chosen.tableClass().name()), N.of(chosen.changedMillis()))));
-    }
-    item.put("protected", new Bool(settings.deletionProtected()));
+    item.put(
+        "class",
+        settings.tableClass(),
+        it -> tuple(new S(it.tableClass().name()), N.of(it.changedMillis())));
+    item.put("protected", settings.deletionProtected());
     if (settings.keyed()) {
-      item.put("keyed", new Bool(true));
+      item.put("keyed", true);
     }
-    TableSettings.Recovery recovery = settings.recovery();
-    if (recovery != null) {
-      item.put("recovery", new L(List.of(N.of(recovery.days()), N.of(recovery.sinceMillis()))));
-    }
+    item.put("recovery", settings.recovery(), it -> tuple(N.of(it.days()), N.of(it.sinceMillis())));
     if (!settings.insights().isEmpty()) {
-      item.put(
-          "insights",
-          new L(
-              settings.insights().entrySet().stream()
-                  .<AttributeValue>map(each -> insights(each.getKey(), each.getValue()))
-                  .toList()));
+      item.putList(
+          "insights", settings.insights().entrySet(), it -> insights(it.getKey(), it.getValue()));
     }
   }
 
-  private static TableSettings settings(Map<String, AttributeValue> item) {
-    @Nullable AttributeValue pending = item.get("pending");
-    @Nullable AttributeValue chosen = item.get("class");
+  private static TableSettings settings(ItemFields item) {
     return new TableSettings(
-        capacity(value(item, "capacity")),
-        pending == null ? null : capacity(pending),
-        history(value(item, "history")),
-        chosen == null ? null : chosenClass(list(chosen)),
-        ((Bool) value(item, "protected")).value(),
-        item.containsKey("keyed"),
-        recovery(item.get("recovery")),
-        insights(item.get("insights")));
+        capacity(item.value("capacity")),
+        item.optional("pending", TableItem::capacity),
+        history(item.value("history")),
+        item.optional("class", chosen -> chosenClass(asList(chosen))),
+        item.bool("protected"),
+        item.has("keyed"),
+        item.optional("recovery", TableItem::recovery),
+        item.has("insights") ? insights(item.list("insights")) : Map.of());
   }
 
-  private static L insights(long number, TableSettings.Insights insights) {
-    return new L(
-        List.of(N.of(number), new Bool(insights.throttledOnly()), N.of(insights.changedMillis())));
+  private static AttributeValue insights(long number, TableSettings.Insights insights) {
+    return tuple(N.of(number), new Bool(insights.throttledOnly()), N.of(insights.changedMillis()));
   }
 
-  private static Map<Long, TableSettings.Insights> insights(@Nullable AttributeValue stored) {
+  private static Map<Long, TableSettings.Insights> insights(List<AttributeValue> stored) {
     Map<Long, TableSettings.Insights> insights = new HashMap<>();
-    for (AttributeValue each : stored == null ? List.<AttributeValue>of() : list(stored)) {
-      List<AttributeValue> parts = list(each);
+    for (AttributeValue each : stored) {
+      List<AttributeValue> parts = asList(each);
       insights.put(
-          number(parts.get(0)),
-          new TableSettings.Insights(((Bool) parts.get(1)).value(), number(parts.get(2))));
+          asNumber(parts.get(0)),
+          new TableSettings.Insights(asBool(parts.get(1)), asNumber(parts.get(2))));
     }
     return insights;
   }
 
-  private static TableSettings.@Nullable Recovery recovery(@Nullable AttributeValue stored) {
-    if (stored == null) {
-      return null;
-    }
-    List<AttributeValue> recovery = list(stored);
+  private static TableSettings.Recovery recovery(AttributeValue stored) {
+    List<AttributeValue> recovery = asList(stored);
     return new TableSettings.Recovery(
-        (int) number(recovery.getFirst()), number(recovery.getLast()));
+        (int) asNumber(recovery.getFirst()), asNumber(recovery.getLast()));
   }
 
-  private static @Nullable ResourcePolicy policy(@Nullable AttributeValue stored) {
-    if (stored == null) {
-      return null;
-    }
-    List<AttributeValue> policy = list(stored);
-    return new ResourcePolicy(text(policy.get(0)), number(policy.get(1)));
+  private static ResourcePolicy policy(AttributeValue stored) {
+    List<AttributeValue> policy = asList(stored);
+    return new ResourcePolicy(asText(policy.get(0)), asNumber(policy.get(1)));
   }
 
   private static TableSettings.ChosenClass chosenClass(List<AttributeValue> chosen) {
     return new TableSettings.ChosenClass(
-        TableSettings.TableClass.valueOf(text(chosen.get(0))), number(chosen.get(1)));
+        TableSettings.TableClass.valueOf(asText(chosen.get(0))), asNumber(chosen.get(1)));
   }
 
   static AttributeValue history(TableSettings.History history) {
@@ -246,34 +207,34 @@ final class TableItem {
   }
 
   static TableSettings.History history(AttributeValue stored) {
-    List<AttributeValue> history = list(stored);
+    List<AttributeValue> history = asList(stored);
     return new TableSettings.History(
-        number(history.get(0)),
-        number(history.get(1)),
-        (int) number(history.get(2)),
-        number(history.get(3)));
+        asNumber(history.get(0)),
+        asNumber(history.get(1)),
+        (int) asNumber(history.get(2)),
+        asNumber(history.get(3)));
   }
 
   static AttributeValue capacity(TableCapacity capacity) {
-    Map<String, AttributeValue> stored = new LinkedHashMap<>();
-    stored.put("mode", new S(capacity.mode().name()));
+    ItemFields stored = new ItemFields();
+    stored.put("mode", capacity.mode().name());
     stored.put("provisioned", numbers(capacity.readUnits(), capacity.writeUnits()));
     stored.put("maximum", numbers(capacity.maximum().readUnits(), capacity.maximum().writeUnits()));
     stored.put("warm", numbers(capacity.warm().readUnits(), capacity.warm().writeUnits()));
-    return M.of(stored);
+    return stored.toValue();
   }
 
   static TableCapacity capacity(AttributeValue stored) {
-    Map<String, AttributeValue> capacity = map(stored);
-    List<AttributeValue> provisioned = list(value(capacity, "provisioned"));
-    List<AttributeValue> maximum = list(value(capacity, "maximum"));
-    List<AttributeValue> warm = list(value(capacity, "warm"));
+    ItemFields capacity = ItemFields.of(stored);
+    List<AttributeValue> provisioned = capacity.list("provisioned");
+    List<AttributeValue> maximum = capacity.list("maximum");
+    List<AttributeValue> warm = capacity.list("warm");
     return new TableCapacity(
-        TableCapacity.BillingMode.valueOf(text(value(capacity, "mode"))),
-        number(provisioned.get(0)),
-        number(provisioned.get(1)),
-        new TableCapacity.OnDemandMaximum(number(maximum.get(0)), number(maximum.get(1))),
-        new TableCapacity.Warm(number(warm.get(0)), number(warm.get(1))));
+        TableCapacity.BillingMode.valueOf(capacity.text("mode")),
+        asNumber(provisioned.get(0)),
+        asNumber(provisioned.get(1)),
+        new TableCapacity.OnDemandMaximum(asNumber(maximum.get(0)), asNumber(maximum.get(1))),
+        new TableCapacity.Warm(asNumber(warm.get(0)), asNumber(warm.get(1))));
   }
 
   private static AttributeValue keys(KeySchema keys) {
@@ -281,10 +242,10 @@ final class TableItem {
   }
 
   private static KeySchema keys(AttributeValue stored, List<KeySchema.KeyAttribute> definitions) {
-    List<AttributeValue> names = list(stored);
+    List<AttributeValue> names = asList(stored);
     return new KeySchema(
-        defined(text(names.get(0)), definitions),
-        names.size() == 1 ? null : defined(text(names.get(1)), definitions));
+        defined(asText(names.get(0)), definitions),
+        names.size() == 1 ? null : defined(asText(names.get(1)), definitions));
   }
 
   private static AttributeValue definition(KeySchema.KeyAttribute attribute) {
@@ -292,9 +253,9 @@ final class TableItem {
   }
 
   private static KeySchema.KeyAttribute definition(AttributeValue stored) {
-    List<AttributeValue> parts = list(stored);
+    List<AttributeValue> parts = asList(stored);
     return new KeySchema.KeyAttribute(
-        text(parts.get(0)), AttributeValue.Type.valueOf(text(parts.get(1))));
+        asText(parts.get(0)), AttributeValue.Type.valueOf(asText(parts.get(1))));
   }
 
   static KeySchema.KeyAttribute defined(String name, List<KeySchema.KeyAttribute> definitions) {
@@ -305,23 +266,23 @@ final class TableItem {
   }
 
   private static AttributeValue index(LocalIndex index) {
-    Map<String, AttributeValue> stored = new LinkedHashMap<>();
-    stored.put("name", new S(index.name()));
-    stored.put("number", N.of(index.number()));
+    ItemFields stored = new ItemFields();
+    stored.put("name", index.name());
+    stored.put("number", index.number());
     stored.put("keys", keys(index.keys()));
-    stored.put("projection", new S(index.projection().name()));
+    stored.put("projection", index.projection().name());
     stored.put("attributes", strings(index.nonKeyAttributes()));
-    return M.of(stored);
+    return stored.toValue();
   }
 
   private static LocalIndex index(AttributeValue stored, List<KeySchema.KeyAttribute> definitions) {
-    Map<String, AttributeValue> index = map(stored);
+    ItemFields index = ItemFields.of(stored);
     return new LocalIndex(
-        text(value(index, "name")),
-        (int) number(value(index, "number")),
-        keys(value(index, "keys"), definitions),
-        LocalIndex.Projection.valueOf(text(value(index, "projection"))),
-        list(value(index, "attributes")).stream().map(TableItem::text).toList());
+        index.text("name"),
+        (int) index.number("number"),
+        keys(index.value("keys"), definitions),
+        LocalIndex.Projection.valueOf(index.text("projection")),
+        index.list("attributes", ItemFields::asText));
   }
 
   static AttributeValue strings(List<String> texts) {
@@ -332,70 +293,43 @@ final class TableItem {
     return new L(Arrays.stream(values).<AttributeValue>mapToObj(N::of).toList());
   }
 
-  static AttributeValue value(Map<String, AttributeValue> item, String name) {
-    @Nullable AttributeValue value = item.get(name);
-    if (value == null) {
-      throw new IllegalStateException("catalogue entry is missing attribute " + name);
-    }
-    return value;
-  }
-
-  static String text(AttributeValue value) {
-    return ((S) value).value();
-  }
-
   private static boolean isSplit(Table table) {
     return table.partitionings().stream().anyMatch(each -> !each.splits().isEmpty());
   }
 
   /// Adds the attributes that describe the partitioning of a table or index.
-  static void partitioning(Partitioning partitioning, Map<String, AttributeValue> stored) {
+  static void partitioning(Partitioning partitioning, ItemFields stored) {
     if (partitioning.initialCount() > 1) {
-      stored.put(PARTITIONS, N.of(partitioning.initialCount()));
+      stored.put(PARTITIONS, partitioning.initialCount());
     }
     if (!partitioning.splits().isEmpty()) {
-      stored.put(SPLITS, new L(partitioning.splits().stream().map(TableItem::split).toList()));
+      stored.putList(SPLITS, partitioning.splits(), TableItem::split);
     }
   }
 
-  static Partitioning partitioning(long number, Map<String, AttributeValue> stored) {
-    @Nullable AttributeValue several = stored.get(PARTITIONS);
-    @Nullable AttributeValue splits = stored.get(SPLITS);
+  static Partitioning partitioning(long number, ItemFields stored) {
     return new Partitioning(
         number,
-        several == null ? 1 : (int) number(several),
-        splits == null ? List.of() : list(splits).stream().map(TableItem::split).toList());
+        stored.has(PARTITIONS) ? (int) stored.number(PARTITIONS) : 1,
+        stored.has(SPLITS) ? stored.list(SPLITS, TableItem::split) : List.of());
   }
 
   private static AttributeValue split(Split split) {
-    return new L(
-        List.of(
-            N.of(split.parent()),
-            new B(split.at()),
-            N.of(split.first()),
-            N.of(split.millis()),
-            new S(split.state().name())));
+    return tuple(
+        N.of(split.parent()),
+        new B(split.at()),
+        N.of(split.first()),
+        N.of(split.millis()),
+        new S(split.state().name()));
   }
 
   private static Split split(AttributeValue stored) {
-    List<AttributeValue> split = list(stored);
+    List<AttributeValue> split = asList(stored);
     return new Split(
-        number(split.get(0)),
-        ((B) split.get(1)).value(),
-        number(split.get(2)),
-        number(split.get(3)),
-        Split.State.valueOf(text(split.get(4))));
-  }
-
-  static long number(AttributeValue value) {
-    return ((N) value).value().longValueExact();
-  }
-
-  static List<AttributeValue> list(AttributeValue value) {
-    return ((L) value).values();
-  }
-
-  static Map<String, AttributeValue> map(AttributeValue value) {
-    return ((M) value).values();
+        asNumber(split.get(0)),
+        asBytes(split.get(1)),
+        asNumber(split.get(2)),
+        asNumber(split.get(3)),
+        Split.State.valueOf(asText(split.get(4))));
   }
 }

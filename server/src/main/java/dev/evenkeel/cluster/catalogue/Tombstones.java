@@ -1,18 +1,13 @@
 package dev.evenkeel.cluster.catalogue;
 
-import dev.evenkeel.data.codec.BinaryItem;
-import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.AttributeValue.S;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.data.model.Partitioning;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Records the IDs of dropped tables, indexes and groups. A node may delete its data for these IDs
 /// and for no others. All methods block.
@@ -20,21 +15,32 @@ import org.jspecify.annotations.Nullable;
 /// Stored in the system item `dropped`. Its `numbers` attribute is a string of IDs and inclusive
 /// ranges, such as `2-7 9`.
 public final class Tombstones {
-  private static final String KEY = "dropped";
-  private static final String NUMBERS = "numbers";
   private final SystemTable items;
+  private final SystemRecord<Ranges> record;
 
-  /// Disjoint, non-adjacent ID ranges, as a map from each range's first ID to its last.
-  private record Ranges(NavigableMap<Long, Long> lasts) {
-    static Ranges of(@Nullable BinaryItem item) {
-      NavigableMap<Long, Long> lasts = new TreeMap<>();
-      if (item != null && item.get(NUMBERS) instanceof S(var text) && !text.isEmpty()) {
+  /// Disjoint, non-adjacent ID ranges. Compared by identity, so every addition is written.
+  private static final class Ranges {
+    static final Ranges NONE = new Ranges();
+
+    /// Maps each range's first ID to its last.
+    private final NavigableMap<Long, Long> lasts = new TreeMap<>();
+
+    static Ranges parse(String text) {
+      Ranges ranges = new Ranges();
+      if (!text.isEmpty()) {
         for (String range : text.split(" ", -1)) {
           String[] ends = range.split("-", -1);
-          lasts.put(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
+          ranges.lasts.put(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
         }
       }
-      return new Ranges(lasts);
+      return ranges;
+    }
+
+    Ranges with(List<Long> numbers) {
+      Ranges next = new Ranges();
+      next.lasts.putAll(lasts);
+      numbers.forEach(next::add);
+      return next;
     }
 
     boolean contains(long number) {
@@ -42,10 +48,10 @@ public final class Tombstones {
       return range != null && number <= range.getValue();
     }
 
-    /// Adds a range, merging it with any overlapping or adjacent ranges.
-    void add(long first, long last) {
-      long from = first;
-      long to = last;
+    /// Adds an ID, merging it with any overlapping or adjacent ranges.
+    private void add(long number) {
+      long from = number;
+      long to = number;
       for (Map.Entry<Long, Long> range = lasts.floorEntry(to + 1);
           range != null && range.getValue() + 1 >= from;
           range = lasts.floorEntry(to + 1)) {
@@ -69,19 +75,16 @@ public final class Tombstones {
 
   public Tombstones(SystemTable items) {
     this.items = items;
+    this.record = new SystemRecord<>(items, "dropped", Codec.text("numbers", Ranges::parse));
   }
 
   /// Creates the item if the region has none. Must run before the node serves table requests. No
   /// table can be created meanwhile, so every allocated ID that belongs to no table or index must
   /// have been dropped.
   public void initialize() {
-    if (items.get(KEY) != null) {
-      return;
+    if (record.get() == null) {
+      record.create(Ranges.NONE.with(Catalogue.unusedIds(items.all())));
     }
-    List<BinaryItem> all = items.all();
-    Ranges ranges = Ranges.of(null);
-    Catalogue.unusedIds(all).forEach(number -> ranges.add(number, number));
-    items.putIf(item(ranges, 1), null);
   }
 
   /// Records a table or index and all its partitions as dropped.
@@ -90,31 +93,12 @@ public final class Tombstones {
   }
 
   public void add(List<Long> numbers) {
-    change(ranges -> numbers.forEach(number -> ranges.add(number, number)));
-  }
-
-  private void change(Consumer<Ranges> change) {
-    boolean isStored = false;
-    while (!isStored) {
-      BinaryItem before = items.get(KEY);
-      Ranges ranges = Ranges.of(before);
-      change.accept(ranges);
-      isStored =
-          items.putIf(item(ranges, before == null ? 1 : SystemTable.version(before) + 1), before);
-    }
+    record.update(Ranges.NONE, ranges -> ranges.with(numbers));
   }
 
   /// Returns those of the given IDs that were dropped.
   public List<Long> among(Collection<Long> groups) {
-    Ranges ranges = Ranges.of(items.get(KEY));
+    Ranges ranges = record.getOrElse(Ranges.NONE);
     return groups.stream().filter(ranges::contains).toList();
-  }
-
-  private static BinaryItem item(Ranges ranges, long version) {
-    Map<String, AttributeValue> item = new LinkedHashMap<>();
-    item.put(SystemTable.KEY, new S(KEY));
-    item.put(SystemTable.VERSION, AttributeValue.N.of(version));
-    item.put(NUMBERS, new S(ranges.toString()));
-    return BinaryItem.of(item);
   }
 }

@@ -11,6 +11,8 @@
 /// partition count. The item `deleted/<name>/<label>` holds the metadata needed to read a stream
 /// that outlives its table ([DeletedTables]).
 ///
+/// Every system item is written through a [SystemRecord], which encodes it with [ItemFields].
+///
 /// Invariants:
 ///
 /// - Every change to a table is a compare-and-set against the state that was read. On conflict, the

@@ -1,17 +1,15 @@
 package dev.evenkeel.control.membership;
 
+import dev.evenkeel.cluster.catalogue.SystemRecord;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
-import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Routine;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// and polls the list to discover new nodes and changed addresses.
 public final class NodeRegistry implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-  private static final String KEY = "nodes";
-  private static final String LIST = "list";
   private static final int POLLS_PER_JOB_REFRESH = 3;
 
-  private final SystemTable items;
+  private final SystemRecord<Roster> record;
   private final Zones zones;
   private final int node;
   private final Runnable readJobs;
@@ -36,7 +32,7 @@ public final class NodeRegistry implements AutoCloseable {
   /// @param readJobs refreshes the cached job list for callers that cannot block
   public NodeRegistry(SystemTable items, Zones zones, int node, Runnable readJobs, Tasks tasks) {
     this.readJobs = readJobs;
-    this.items = items;
+    this.record = new SystemRecord<>(items, "nodes", Codec.text("list", Roster::parse));
     this.zones = zones;
     this.node = node;
     this.routine = new Routine(tasks, "enrolment", POLL_INTERVAL, this::runOnce);
@@ -53,14 +49,14 @@ public final class NodeRegistry implements AutoCloseable {
 
   private void runOnce() {
     try {
-      @Nullable BinaryItem item = items.get(KEY);
-      Roster listed = roster(item);
+      @Nullable Stored<Roster> seen = record.read();
+      Roster listed = seen == null ? Roster.NONE : seen.value();
       Roster.@Nullable Location place = zones.configured().location(node);
       if (place != null
           && !place.equals(listed.location(node))
           && !listed.removed().contains(node)) {
         listed = listed.with(node, place);
-        if (!items.putIf(item(listed), item)) {
+        if (record.replace(seen, listed) == null) {
           // Another node updated the item first. Retry on the next poll.
           return;
         }
@@ -78,26 +74,6 @@ public final class NodeRegistry implements AutoCloseable {
   ///
   /// @param change computes the new list from the latest one
   public void change(UnaryOperator<Roster> change) {
-    boolean isStored = false;
-    while (!isStored) {
-      @Nullable BinaryItem item = items.get(KEY);
-      Roster next = change.apply(roster(item));
-      isStored = items.putIf(item(next), item);
-      if (isStored) {
-        zones.learn(next);
-      }
-    }
-  }
-
-  private static Roster roster(@Nullable BinaryItem item) {
-    return item != null && item.get(LIST) instanceof S(var text) ? Roster.parse(text) : Roster.NONE;
-  }
-
-  private static BinaryItem item(Roster roster) {
-    Map<String, AttributeValue> item = new LinkedHashMap<>();
-    item.put(SystemTable.KEY, new S(KEY));
-    item.put(SystemTable.VERSION, AttributeValue.N.of(roster.version()));
-    item.put(LIST, new S(roster.toString()));
-    return BinaryItem.of(item);
+    zones.learn(record.update(Roster.NONE, change));
   }
 }

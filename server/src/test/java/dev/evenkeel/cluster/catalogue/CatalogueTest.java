@@ -22,14 +22,13 @@ final class CatalogueTest {
   @EnumSource(Table.Status.class)
   void entryRoundTrips(Table.Status status) {
     Table table = Tables.rich(3, "abc", status);
-    assertThat(TableItem.table(TableItem.of(table, 17))).isEqualTo(table);
-    assertThat(SystemTable.version(TableItem.of(table, 17))).isEqualTo(17);
+    assertThat(encodeAndDecode(table)).isEqualTo(table);
     Table plain =
         table
             .withSettings(settings -> settings.applied(1).withKeyed(false))
             .withTags(new TreeMap<>())
             .withPolicy(null);
-    assertThat(TableItem.table(TableItem.of(plain, 1))).isEqualTo(plain);
+    assertThat(encodeAndDecode(plain)).isEqualTo(plain);
   }
 
   @Test
@@ -165,5 +164,9 @@ final class CatalogueTest {
     catalogue.create(Tables.rich(2, "abc", Table.Status.CREATING));
     catalogue.change("abc", table -> table.with(Table.Status.ACTIVE));
     assertThat(seen).containsExactly(1, 1);
+  }
+
+  private static Table encodeAndDecode(Table table) {
+    return TableItem.CODEC.decode(TableItem.CODEC.encode("key", 1, table).toItem()).value();
   }
 }

@@ -57,8 +57,8 @@ class ArchiveBugsTest {
         new InjectedBug(
             "has two regions in one place",
             "cluster/catalogue/RegionId.java",
-            "new S(generator.get())",
-            "new S(\"same\")"),
+            "createIfAbsent(generator)",
+            "createIfAbsent(() -> \"same\")"),
         new InjectedBug(
             "commits by a clock that has jumped",
             "replication/replica/Writes.java",

@@ -75,7 +75,7 @@ class IndexBugsTest {
         new InjectedBug(
             "undoes what became of an index while its table was changed",
             "cluster/catalogue/Catalogue.java",
-            "      return entry != null && entry.table().equals(seen) && put(next, entry);",
+            "      return entry != null && entry.value().equals(seen) && put(next, entry);",
             "      return entry != null && put(next, entry);"));
   }
 

@@ -1,18 +1,16 @@
 package dev.evenkeel.control.autoadmin.table;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.catalogue.SystemRecord;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.control.membership.RegionView;
-import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Routine;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /// Opens the partitions of the transaction ledger when the region is bootstrapped. Runs on the
 /// system leader, which knows a node in each zone. Idempotent, like opening a table's partitions.
@@ -20,10 +18,7 @@ public final class LedgerBootstrap implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(LedgerBootstrap.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /// Key of the system item that stores the ledger's partition count.
-  private static final String KEY = "ledger";
-
-  private static final String PARTITIONS = "partitions";
+  private static final Partitioning SINGLE_PARTITION = new Partitioning(ReservedGroups.LEDGER, 1);
 
   private final RegionView region;
   private final PartitionAdmin partitions;
@@ -41,8 +36,7 @@ public final class LedgerBootstrap implements AutoCloseable {
   /// Whether the ledger's partitioning has been decided, which is true in every region that is not
   /// new.
   static boolean isDecided(SystemTable items) {
-    return items.get(KEY) != null
-        || Placement.find(new Partitioning(ReservedGroups.LEDGER, 1), items) != null;
+    return partitionCount(items).get() != null || hasPlacement(items);
   }
 
   /// Returns the ledger's partitioning, deciding it on first use. A ledger that predates this
@@ -50,21 +44,16 @@ public final class LedgerBootstrap implements AutoCloseable {
   ///
   /// @param requested the partition count for a new ledger
   public static Partitioning decide(SystemTable items, int requested) {
-    BinaryItem decided = items.get(KEY);
-    if (decided == null) {
-      Partitioning whole = new Partitioning(ReservedGroups.LEDGER, 1);
-      Map<String, AttributeValue> item = new LinkedHashMap<>();
-      item.put(SystemTable.KEY, new AttributeValue.S(KEY));
-      item.put(SystemTable.VERSION, AttributeValue.N.of(1));
-      item.put(
-          PARTITIONS, AttributeValue.N.of(Placement.find(whole, items) == null ? requested : 1));
-      items.putIf(BinaryItem.of(item), null);
-      decided = items.get(KEY);
-    }
-    if (decided != null && decided.get(PARTITIONS) instanceof AttributeValue.N(var count)) {
-      return new Partitioning(ReservedGroups.LEDGER, count.intValueExact());
-    }
-    throw new IllegalStateException("the system item 'ledger' has no partition count");
+    long count = partitionCount(items).createIfAbsent(() -> hasPlacement(items) ? 1L : requested);
+    return new Partitioning(ReservedGroups.LEDGER, Math.toIntExact(count));
+  }
+
+  private static SystemRecord<Long> partitionCount(SystemTable items) {
+    return new SystemRecord<>(items, "ledger", Codec.number("partitions"));
+  }
+
+  private static boolean hasPlacement(SystemTable items) {
+    return Placement.record(SINGLE_PARTITION, items).get() != null;
   }
 
   /// Starts the loop without blocking. The loop ends once every ledger partition has a leader.

@@ -1,8 +1,10 @@
 package dev.evenkeel.control.autoadmin.table;
 
+import dev.evenkeel.cluster.catalogue.ItemFields;
+import dev.evenkeel.cluster.catalogue.SystemRecord;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.message.NodeMessage;
-import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.L;
 import dev.evenkeel.data.model.AttributeValue.S;
@@ -12,15 +14,10 @@ import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.replication.replica.Preload;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedSet;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// The initial nodes of the groups of a table or index, stored in the system item
 /// `placement/<number>`.
@@ -31,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// cannot open them empty.
 ///
 /// @param byZone the region's nodes, grouped by zone
-/// @param item the stored item
-public record Placement(List<List<Long>> byZone, BinaryItem item) {
+/// @param attribute the name under which the nodes are stored
+public record Placement(List<List<Long>> byZone, String attribute) {
   /// Number of storage replicas per group, each in a different zone.
   private static final int REPLICAS_MAX = 3;
 
@@ -40,55 +37,31 @@ public record Placement(List<List<Long>> byZone, BinaryItem item) {
   private static final String NODES = "nodes";
   private static final String ZONES = "zones";
   private static final String PRELOADED = "preloaded";
+  private static final Codec<Placement> CODEC = new Codec<>(Placement::encode, Placement::decode);
+
+  static SystemRecord<Placement> record(Partitioning table, SystemTable items) {
+    return new SystemRecord<>(items, PREFIX + table.table(), CODEC);
+  }
 
   /// Returns the table's placement, deciding it first if necessary. Blocks.
   ///
   /// @param known the region's nodes, grouped by zone
   /// @param preloads whether the groups are preloaded from a backup
   static Placement of(
-      Partitioning table, SystemTable items, Supplier<List<List<Long>>> known, boolean preloads)
-      throws IOException {
-    Placement placed = find(table, items);
-    if (placed == null) {
-      items.putIf(decided(table, known.get(), preloads), null);
-      placed = find(table, items);
-    }
-    if (placed == null) {
-      throw new IOException("partition placement not found");
-    }
-    return placed;
-  }
-
-  /// Returns the table's placement, or null if none has been decided. Blocks.
-  static @Nullable Placement find(Partitioning table, SystemTable items) {
-    BinaryItem item = items.get(PREFIX + table.table());
-    if (item == null) {
-      return null;
-    }
-    if (item.get(NODES) instanceof L(var nodes)) {
-      return new Placement(numbers(nodes).stream().map(List::of).toList(), item);
-    }
-    if (item.get(item.get(PRELOADED) == null ? ZONES : PRELOADED) instanceof L(var zones)) {
-      List<List<Long>> byZone = new ArrayList<>();
-      zones.forEach(zone -> byZone.add(zone instanceof L(var nodes) ? numbers(nodes) : List.of()));
-      return new Placement(byZone, item);
-    }
-    throw new IllegalStateException("placement has no nodes");
+      Partitioning table, SystemTable items, Supplier<List<List<Long>>> known, boolean preloads) {
+    return record(table, items).createIfAbsent(() -> decide(table, known.get(), preloads));
   }
 
   /// Returns a group's initial members. For a single-partition table, these were chosen when the
   /// placement was decided and keep their order.
   Configuration initialConfiguration(long group) {
-    List<Long> nodes =
-        item.get(NODES) == null
-            ? chooseNodes(byZone, group)
-            : byZone.stream().map(List::getFirst).toList();
+    List<Long> nodes = attribute.equals(NODES) ? firstOfEachZone() : chooseNodes(byZone, group);
     return Configuration.first(
         nodes.stream().map(node -> new Member(node, Member.Kind.STORAGE)).toList());
   }
 
   boolean isPreloaded() {
-    return item.get(PRELOADED) != null;
+    return attribute.equals(PRELOADED);
   }
 
   /// Returns the request that opens a group on its initial members.
@@ -97,11 +70,6 @@ public record Placement(List<List<Long>> byZone, BinaryItem item) {
     return isPreloaded()
         ? new NodeMessage.Open(partition, Preload.SLOT, true, first, Ballot.NONE, true)
         : new NodeMessage.Open(partition, 0, false, first);
-  }
-
-  /// Deletes the stored placement. Blocks.
-  void delete(SystemTable items) {
-    items.deleteIf(item);
   }
 
   /// Chooses one node per zone, rotating by group number to spread the groups. With fewer than
@@ -116,29 +84,39 @@ public record Placement(List<List<Long>> byZone, BinaryItem item) {
     return List.copyOf(chosen);
   }
 
-  private static BinaryItem decided(Partitioning table, List<List<Long>> byZone, boolean preloads) {
-    Map<String, AttributeValue> item = new LinkedHashMap<>();
-    item.put(SystemTable.KEY, new S(PREFIX + table.table()));
-    item.put(SystemTable.VERSION, AttributeValue.N.of(1));
-    if (table.count() == 1 && !preloads) {
-      item.put(NODES, texts(chooseNodes(byZone, table.table())));
-    } else {
-      item.put(preloads ? PRELOADED : ZONES, new L(byZone.stream().map(Placement::texts).toList()));
+  private static Placement decide(Partitioning table, List<List<Long>> byZone, boolean preloads) {
+    return table.count() == 1 && !preloads
+        ? ofNodes(chooseNodes(byZone, table.table()))
+        : new Placement(byZone, preloads ? PRELOADED : ZONES);
+  }
+
+  private static Placement ofNodes(List<Long> nodes) {
+    return new Placement(nodes.stream().map(List::of).toList(), NODES);
+  }
+
+  private List<Long> firstOfEachZone() {
+    return byZone.stream().map(List::getFirst).toList();
+  }
+
+  private ItemFields encode() {
+    return attribute.equals(NODES)
+        ? new ItemFields().put(NODES, texts(firstOfEachZone()))
+        : new ItemFields().putList(attribute, byZone, Placement::texts);
+  }
+
+  private static Placement decode(ItemFields item) {
+    if (item.has(NODES)) {
+      return ofNodes(numbers(item.value(NODES)));
     }
-    return BinaryItem.of(item);
+    String attribute = item.has(PRELOADED) ? PRELOADED : ZONES;
+    return new Placement(item.list(attribute, Placement::numbers), attribute);
   }
 
   private static AttributeValue texts(List<Long> nodes) {
     return new L(nodes.stream().<AttributeValue>map(node -> new S(Long.toString(node))).toList());
   }
 
-  private static List<Long> numbers(List<AttributeValue> texts) {
-    List<Long> numbers = new ArrayList<>();
-    for (AttributeValue text : texts) {
-      if (text instanceof S(var node)) {
-        numbers.add(Long.parseLong(node));
-      }
-    }
-    return numbers;
+  private static List<Long> numbers(AttributeValue texts) {
+    return ItemFields.asList(texts).stream().map(ItemFields::asText).map(Long::valueOf).toList();
   }
 }

@@ -1,6 +1,8 @@
 package dev.evenkeel.control.autoadmin.table;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.catalogue.SystemRecord;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.message.NodeMessage;
@@ -133,16 +135,17 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
 
   @Override
   public void drop(Partitioning table) throws IOException {
-    Placement placement = Placement.find(table, items);
+    SystemRecord<Placement> record = Placement.record(table, items);
+    Stored<Placement> placement = record.read();
     if (placement == null) {
       return;
     }
     // Record the tombstones first, so that an unreachable node drops its replicas when it returns.
     tombstones.add(table);
     for (long group : table.allGroups()) {
-      drop(group, placement);
+      drop(group, placement.value());
     }
-    placement.delete(items);
+    record.delete(placement);
   }
 
   private void drop(long group, Placement placement) {
@@ -173,7 +176,7 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
   @Override
   public void dropSplitParent(Partitioning table, long group) {
     tombstones.add(List.of(group));
-    Placement placement = Placement.find(table, items);
+    Placement placement = Placement.record(table, items).get();
     if (placement != null) {
       drop(group, placement);
     }

@@ -1,0 +1,71 @@
+package dev.evenkeel.cluster.catalogue;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
+import dev.evenkeel.cluster.router.InMemorySystemTable;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue.N;
+import dev.evenkeel.data.model.AttributeValue.S;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SystemRecordTest {
+  private static final Codec<Long> CODEC = Codec.number("count");
+
+  private final InMemorySystemTable items = new InMemorySystemTable();
+  private final SystemRecord<Long> record = new SystemRecord<>(items, "counter", CODEC);
+
+  @Test
+  void updateRetriesAfterConcurrentWrite() {
+    items.interfere(() -> record.create(10L));
+
+    assertThat(record.update(0L, count -> count + 1)).isEqualTo(11);
+    assertThat(items.all()).containsExactly(item(2, 11));
+  }
+
+  @Test
+  void updateWithoutChangeWritesNothing() {
+    record.create(5L);
+
+    record.update(0L, count -> count);
+
+    assertThat(items.all()).containsExactly(item(1, 5));
+  }
+
+  @Test
+  void firstCreatorWins() {
+    items.interfere(() -> record.create(1L));
+
+    assertThat(record.createIfAbsent(() -> 2L)).isEqualTo(1);
+    assertThat(record.createIfAbsent(() -> 3L)).isEqualTo(1);
+  }
+
+  @Test
+  void staleWriterCannotChangeRecreatedRecord() {
+    Stored<Long> stale = requireNonNull(record.create(1L));
+    record.delete(stale);
+    record.create(2L);
+
+    assertThat(record.replace(stale, 3L)).isNull();
+    assertThat(record.delete(stale)).isFalse();
+    assertThat(items.all()).containsExactly(item(1, 2));
+  }
+
+  @Test
+  void creationFailsInReadOnlyTable() {
+    var readOnly = new SystemRecord<>(new SystemTableSnapshot(List.of()), "counter", CODEC);
+
+    assertThatThrownBy(() -> readOnly.createIfAbsent(() -> 1L)).isInstanceOf(ApiException.class);
+  }
+
+  private static BinaryItem item(long version, long count) {
+    return BinaryItem.of(
+        Map.of("key", new S("counter"), "version", N.of(version), "count", N.of(count)));
+  }
+}
