@@ -53,6 +53,7 @@ import dev.evenkeel.replication.storagenode.ChangeRetention;
 import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StreamRetention;
+import dev.evenkeel.service.backup.RestoreJobs;
 import dev.evenkeel.service.expiry.ExpiryBackfiller;
 import dev.evenkeel.service.expiry.ExpiryOptions;
 import dev.evenkeel.service.expiry.ExpirySweeper;
@@ -169,6 +170,11 @@ final class Wiring {
             replicas,
             nodeRegistry,
             autoadmin,
+            List.of(
+                autoadmin.jobs(),
+                new RestoreJobs(catalogue),
+                autoadmin.splits(),
+                autoadmin.backups()),
             archiving == null ? null : archiving.restorer(autoadmin, arns));
     nodes.getFirst().peers().serveVerdicts(fleet.verdicts()::respond);
     ItemService items =

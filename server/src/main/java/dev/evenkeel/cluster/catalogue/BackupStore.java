@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// to, folder, pieces, items, bytes]…], `problem`?.
 ///
 /// The item `last-backup/<table ID>` holds the `created` time of a deleted table's final backup.
-public final class BackupStore {
+public final class BackupStore implements JobSource {
   private static final String PREFIX = "backup/";
   private static final String RECOVERY_PREFIX = "recovery/";
   private static final String FINAL_BACKUP_PREFIX = "last-backup/";
@@ -90,6 +90,29 @@ public final class BackupStore {
         .map(Stored::value)
         .sorted(Comparator.comparingLong(Backup::createdMillis).thenComparing(Backup::id))
         .toList();
+  }
+
+  /// Returns nothing, because listing backups blocks.
+  @Override
+  public List<JobStatus> cachedJobs() {
+    return List.of();
+  }
+
+  /// Returns the backups in progress, except those that a point-in-time restore builds for itself.
+  @Override
+  public List<JobStatus> jobs() {
+    return all().stream()
+        .filter(backup -> backup.moment() == null && backup.state() == Backup.State.CREATING)
+        .map(BackupStore::status)
+        .toList();
+  }
+
+  private static JobStatus status(Backup backup) {
+    Table table = backup.table();
+    Job.Subject subject = Job.Subject.table(table.name());
+    return JobStatus.running(table.id(), "backup", subject, backup.createdMillis(), backup.name())
+        .withProgress(backup.parts().size(), table.schema().partitioning().count())
+        .withProblem(backup.problem());
   }
 
   /// Updates a backup, retrying on concurrent changes.

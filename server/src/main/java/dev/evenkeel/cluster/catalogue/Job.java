@@ -1,5 +1,7 @@
 package dev.evenkeel.cluster.catalogue;
 
+import java.util.Locale;
+
 /// A long-running change to the region.
 ///
 /// @param number a unique ID that is never reused
@@ -15,7 +17,8 @@ public record Job(
     long total,
     long sinceMillis,
     String reason) {
-  /// The type of job.
+  /// The type of job. Do not add constants: released nodes crash on an unknown kind in the item
+  /// `jobs`. Store a new kind under a new key, and report it through its own [JobSource].
   public enum Kind {
     /// Moves a partition's replica from one node to another.
     MOVE,
@@ -36,18 +39,32 @@ public record Job(
     public boolean isOpen() {
       return this == WAITING || this == RUNNING;
     }
+
+    /// Returns the name that is stored and displayed.
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   /// The target of a job.
   ///
   /// @param table the table name; empty for a job on a node
-  /// @param partition the partition's group; 0 for a job on a node
+  /// @param partition the partition's group; 0 for a job on a node or a whole table
   /// @param from the source node's number, or 0 if there is none
   /// @param to the destination node's number, or 0 if there is none
   public record Subject(String table, long partition, int from, int to) {
     public static Subject node(int number) {
       return new Subject("", 0, number, 0);
     }
+
+    public static Subject table(String name) {
+      return new Subject(name, 0, 0, 0);
+    }
+  }
+
+  JobStatus status() {
+    String label = kind.name().toLowerCase(Locale.ROOT);
+    return new JobStatus(number, label, subject, state, done, total, sinceMillis, reason);
   }
 
   public Job with(State next, long nowDone, String reason) {

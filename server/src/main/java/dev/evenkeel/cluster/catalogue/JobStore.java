@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the region's jobs in the system item `jobs`. Using a single item makes listing cost one
-/// read, however many tables there are. All methods block except [#latest].
-public final class JobStore {
+/// read, however many tables there are. All methods block except [#latest] and [#cachedJobs].
+public final class JobStore implements JobSource {
   private static final Codec<JobList> CODEC = new Codec<>(JobStore::encode, JobStore::decode);
 
   /// Number of finished jobs that are retained for display.
@@ -45,6 +45,16 @@ public final class JobStore {
   public JobStore(SystemTable items, Clock clock) {
     this.record = new SystemRecord<>(items, "jobs", CODEC);
     this.clock = clock;
+  }
+
+  @Override
+  public List<JobStatus> cachedJobs() {
+    return latest.stream().map(Job::status).toList();
+  }
+
+  @Override
+  public List<JobStatus> jobs() {
+    return all().stream().map(Job::status).toList();
   }
 
   /// Returns the most recently read jobs, oldest first, without blocking.
@@ -110,7 +120,7 @@ public final class JobStore {
         .put("partition", job.subject().partition())
         .put("from", job.subject().from())
         .put("to", job.subject().to())
-        .put("state", job.state().name().toLowerCase(Locale.ROOT))
+        .put("state", job.state().label())
         .put("done", job.done())
         .put("total", job.total())
         .put("since", job.sinceMillis())

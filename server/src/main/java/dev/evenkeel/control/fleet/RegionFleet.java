@@ -1,9 +1,9 @@
 package dev.evenkeel.control.fleet;
 
-import dev.evenkeel.cluster.catalogue.BackupStore;
-import dev.evenkeel.cluster.catalogue.Job;
 import dev.evenkeel.cluster.catalogue.Job.Kind;
 import dev.evenkeel.cluster.catalogue.Job.Subject;
+import dev.evenkeel.cluster.catalogue.JobSource;
+import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.catalogue.JobStore;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.ReplicaDistribution;
@@ -20,11 +20,6 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Survey;
 import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.Partitioning;
-import dev.evenkeel.data.model.RestoreState;
-import dev.evenkeel.data.model.Split;
-import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.admin.Fleet;
@@ -33,11 +28,9 @@ import dev.evenkeel.replication.storagenode.Peers;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -59,13 +52,14 @@ public final class RegionFleet implements Fleet {
   private final RequestRouter router;
   private final NodeRegistry nodeRegistry;
   private final JobStore jobs;
-  private final BackupStore backups;
+  private final List<JobSource> jobSources;
   private final Surveyor surveyor;
   private final VerdictService verdicts;
   private final @Nullable RegionRestorer restorer;
 
   /// Creates the fleet.
   ///
+  /// @param jobSources the owners of long-running operations, in display order
   /// @param restorer null if there is no archive
   public RegionFleet(
       Environment environment,
@@ -74,6 +68,7 @@ public final class RegionFleet implements Fleet {
       RegionReplicas replicas,
       NodeRegistry nodeRegistry,
       Autoadmin autoadmin,
+      List<JobSource> jobSources,
       @Nullable RegionRestorer restorer) {
     this.restorer = restorer;
     this.environment = environment;
@@ -81,7 +76,7 @@ public final class RegionFleet implements Fleet {
     this.router = router;
     this.nodeRegistry = nodeRegistry;
     this.jobs = autoadmin.jobs();
-    this.backups = autoadmin.backups();
+    this.jobSources = jobSources;
     this.surveyor = autoadmin.surveyor();
     this.verdicts = new VerdictService(environment, region, replicas, surveyor);
   }
@@ -171,98 +166,14 @@ public final class RegionFleet implements Fleet {
     return status.disks().full() ? "full" : status.disks().slow() ? "slow" : "here";
   }
 
-  /// Returns all jobs, including running backups, restores and splits.
   @Override
-  public List<Fleet.JobStatus> jobs() {
-    List<Fleet.JobStatus> all = toWork(jobs.all());
-    backups.all().stream()
-        .filter(backup -> backup.moment() == null && backup.state() == Backup.State.CREATING)
-        .forEach(backup -> all.add(toWork(backup)));
-    return all;
+  public List<JobStatus> jobs() {
+    return jobSources.stream().flatMap(source -> source.jobs().stream()).toList();
   }
 
-  private static Fleet.JobStatus toWork(Backup backup) {
-    Table table = backup.table();
-    return new Fleet.JobStatus(
-        table.id(),
-        "backup",
-        table.name(),
-        0,
-        0,
-        0,
-        backup.isStalled() ? "waiting" : "running",
-        backup.parts().size(),
-        table.schema().partitioning().count(),
-        backup.createdMillis(),
-        backup.isStalled() ? backup.problem() : backup.name());
-  }
-
-  /// Returns the jobs other than backups without blocking. The result may be a few seconds old.
-  public List<Fleet.JobStatus> latestJobs() {
-    return toWork(jobs.latest());
-  }
-
-  private List<Fleet.JobStatus> toWork(List<Job> all) {
-    List<Fleet.JobStatus> work = new ArrayList<>();
-    all.forEach(job -> work.add(toWork(job)));
-    for (Table table : region.catalogue().tables()) {
-      RestoreState restore = table.restoreState();
-      if (restore != null) {
-        work.add(
-            new Fleet.JobStatus(
-                table.id(),
-                "restore",
-                table.name(),
-                0,
-                0,
-                0,
-                restore.isStalled() ? "waiting" : "running",
-                restore.done(),
-                restore.total(),
-                restore.restoreMillis(),
-                restore.isStalled() ? restore.problem() : source(restore)));
-      }
-      for (Partitioning each : table.partitionings()) {
-        for (Split split : each.planned()) {
-          work.add(
-              new Fleet.JobStatus(
-                  split.first(),
-                  "split",
-                  table.name(),
-                  split.parent(),
-                  0,
-                  0,
-                  "running",
-                  0,
-                  0,
-                  split.millis(),
-                  "splitting into two partitions"));
-        }
-      }
-    }
-    return work;
-  }
-
-  private static String source(RestoreState restore) {
-    return restore.backupArn().isEmpty()
-        ? "from " + restore.sourceArn() + " as of " + Instant.ofEpochMilli(restore.restoreMillis())
-        : "from " + restore.backupArn();
-  }
-
-  private static Fleet.JobStatus toWork(Job job) {
-    Subject subject = job.subject();
-    return new Fleet.JobStatus(
-        job.number(),
-        job.kind().name().toLowerCase(Locale.ROOT),
-        subject.table(),
-        subject.partition(),
-        subject.from(),
-        subject.to(),
-        job.state().name().toLowerCase(Locale.ROOT),
-        job.done(),
-        job.total(),
-        job.sinceMillis(),
-        job.reason());
+  /// Returns the jobs that are known without blocking. The result may be a few seconds old.
+  public List<JobStatus> cachedJobs() {
+    return jobSources.stream().flatMap(source -> source.cachedJobs().stream()).toList();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.status;
 
+import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.fleet.RegionFleet;
@@ -151,7 +152,7 @@ public final class RegionStatus {
         + ",\"fleet\":"
         + list(fleet.nodes().stream().map(RegionStatus::node))
         + ",\"jobs\":"
-        + list(fleet.latestJobs().stream().map(RegionStatus::job))
+        + list(fleet.cachedJobs().stream().map(RegionStatus::job))
         + ",\"indexes\":"
         + list(indexes.get().stream().map(RegionStatus::index))
         + ",\"archive\":"
@@ -254,17 +255,17 @@ public final class RegionStatus {
         text(node.address()));
   }
 
-  private static String job(Fleet.JobStatus job) {
+  private static String job(JobStatus job) {
     return String.format(
         Locale.ROOT,
         "{\"job\":%d,\"kind\":%s,\"table\":%s,\"partition\":%d,\"from\":%d,\"to\":%d,\"state\":%s,\"done\":%d,\"total\":%d,\"since\":%s,\"reason\":%s}",
         job.number(),
         text(job.kind()),
-        text(job.table()),
-        job.partition(),
-        job.from(),
-        job.to(),
-        text(job.state()),
+        text(job.subject().table()),
+        job.subject().partition(),
+        job.subject().from(),
+        job.subject().to(),
+        text(job.state().label()),
         job.done(),
         job.total(),
         text(Instant.ofEpochMilli(job.sinceMillis()).toString()),

@@ -1,6 +1,9 @@
 package dev.evenkeel.control.autoadmin.split;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.Job.Subject;
+import dev.evenkeel.cluster.catalogue.JobSource;
+import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.control.autoadmin.table.PartitionAdmin;
 import dev.evenkeel.control.autoadmin.table.Problems;
@@ -15,6 +18,8 @@ import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Tasks;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// A split is first planned in the catalogue, including the children's group numbers. This lets a
 /// table deletion find every partition that may exist, and prevents a second split of the same
 /// partition. A background loop executes the planned splits.
-public final class SplitCoordinator implements AutoCloseable {
+public final class SplitCoordinator implements JobSource, AutoCloseable {
   private final Catalogue catalogue;
   private final PartitionAdmin partitions;
   private final Tombstones tombstones;
@@ -53,6 +58,23 @@ public final class SplitCoordinator implements AutoCloseable {
   @Override
   public void close() {
     loop.stop();
+  }
+
+  @Override
+  public List<JobStatus> cachedJobs() {
+    List<JobStatus> jobs = new ArrayList<>();
+    for (Table table : catalogue.tables()) {
+      for (Partitioning each : table.partitionings()) {
+        each.planned().forEach(split -> jobs.add(status(table, split)));
+      }
+    }
+    return jobs;
+  }
+
+  private static JobStatus status(Table table, Split split) {
+    Subject subject = new Subject(table.name(), split.parent(), 0, 0);
+    return JobStatus.running(
+        split.first(), "split", subject, split.millis(), "splitting into two partitions");
   }
 
   /// Plans a split of the given group's partition. Blocks.

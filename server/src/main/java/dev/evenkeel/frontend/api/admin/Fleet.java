@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.admin;
 
+import dev.evenkeel.cluster.catalogue.JobStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,25 +53,6 @@ public interface Fleet {
   /// @param bytes the total size of the items in its replicas
   record Node(
       int number, String zone, String address, String state, int replicas, int leads, long bytes) {}
-
-  /// A job, as displayed to operators.
-  ///
-  /// @param table empty for a job that applies to a node
-  /// @param partition 0 for a job that applies to a node
-  /// @param from the source node's number, or 0 for none; likewise `to`
-  /// @param done progress towards `total`: bytes for a partition move, replicas for a node job
-  record JobStatus(
-      long number,
-      String kind,
-      String table,
-      long partition,
-      int from,
-      int to,
-      String state,
-      long done,
-      long total,
-      long sinceMillis,
-      String reason) {}
 
   /// The action taken, or the action that a dry run would take.
   ///

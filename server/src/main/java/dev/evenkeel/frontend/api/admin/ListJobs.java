@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.admin;
 
+import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -29,15 +30,16 @@ record ListJobs(Fleet fleet) implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     JsonOut out = JsonOut.start().array("Jobs");
-    for (Fleet.JobStatus job : fleet.jobs()) {
+    for (JobStatus job : fleet.jobs()) {
+      long partition = job.subject().partition();
       out.object()
           .number("job", job.number())
           .string("kind", job.kind())
-          .string("table", job.table())
-          .string("partition", job.partition() == 0 ? "" : Long.toString(job.partition()))
-          .number("from", job.from())
-          .number("to", job.to())
-          .string("state", job.state())
+          .string("table", job.subject().table())
+          .string("partition", partition == 0 ? "" : Long.toString(partition))
+          .number("from", job.subject().from())
+          .number("to", job.subject().to())
+          .string("state", job.state().label())
           .number("done", job.done())
           .number("total", job.total())
           .string("since", Instant.ofEpochMilli(job.sinceMillis()).toString())

@@ -1,0 +1,37 @@
+package dev.evenkeel.cluster.catalogue;
+
+import dev.evenkeel.cluster.catalogue.Job.State;
+import dev.evenkeel.cluster.catalogue.Job.Subject;
+
+/// A long-running operation, as displayed to operators. It is never stored, so a [JobSource] may
+/// introduce any `kind`.
+///
+/// @param done progress towards `total`, in a unit that depends on the kind
+/// @param sinceMillis wall-clock time at which the operation was requested
+/// @param reason what the operation does, or why it is not progressing
+public record JobStatus(
+    long number,
+    String kind,
+    Subject subject,
+    State state,
+    long done,
+    long total,
+    long sinceMillis,
+    String reason) {
+  /// Describes a running operation with no measurable progress.
+  public static JobStatus running(
+      long number, String kind, Subject subject, long sinceMillis, String reason) {
+    return new JobStatus(number, kind, subject, State.RUNNING, 0, 0, sinceMillis, reason);
+  }
+
+  public JobStatus withProgress(long done, long total) {
+    return new JobStatus(number, kind, subject, state, done, total, sinceMillis, reason);
+  }
+
+  /// Marks the operation as waiting, unless `problem` is empty.
+  public JobStatus withProblem(String problem) {
+    return problem.isEmpty()
+        ? this
+        : new JobStatus(number, kind, subject, State.WAITING, done, total, sinceMillis, problem);
+  }
+}

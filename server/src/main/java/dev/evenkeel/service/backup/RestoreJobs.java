@@ -1,0 +1,38 @@
+package dev.evenkeel.service.backup;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.Job.Subject;
+import dev.evenkeel.cluster.catalogue.JobSource;
+import dev.evenkeel.cluster.catalogue.JobStatus;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.Table;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Reports the restores in progress. It is separate from [RestoreCoordinator], which does not run
+/// on a node without an archive.
+public record RestoreJobs(Catalogue catalogue) implements JobSource {
+  @Override
+  public List<JobStatus> cachedJobs() {
+    List<JobStatus> jobs = new ArrayList<>();
+    for (Table table : catalogue.tables()) {
+      RestoreState restore = table.restoreState();
+      if (restore != null) {
+        Subject subject = Subject.table(table.name());
+        jobs.add(
+            JobStatus.running(
+                    table.id(), "restore", subject, restore.restoreMillis(), source(restore))
+                .withProgress(restore.done(), restore.total())
+                .withProblem(restore.problem()));
+      }
+    }
+    return jobs;
+  }
+
+  private static String source(RestoreState restore) {
+    return restore.backupArn().isEmpty()
+        ? "from " + restore.sourceArn() + " as of " + Instant.ofEpochMilli(restore.restoreMillis())
+        : "from " + restore.backupArn();
+  }
+}
