@@ -2,11 +2,11 @@ package dev.evenkeel.control.status;
 
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -17,22 +17,21 @@ import org.jspecify.annotations.Nullable;
 /// @param nodes the storage nodes in this process
 /// @param own this process's report; null if it does not archive
 public record ArchiveStatus(List<StorageNode> nodes, @Nullable Supplier<ArchiveReport> own) {
-  /// Returns the status as a JSON object, which is empty if no node archives.
-  String json() {
+  /// Writes the status into the current object. Writes nothing if no node archives.
+  void write(JsonOut out) {
     SortedMap<Long, ArchiveReport> all = nodes.getFirst().peers().archiveReports();
     if (own != null) {
       all.put(nodes.getFirst().self(), own.get());
     }
     if (all.isEmpty()) {
-      return "{}";
+      return;
     }
-    return String.format(
-        Locale.ROOT,
-        "{\"behindSeconds\":%d,\"rehearsed\":%s,\"compared\":%d,\"problem\":%s}",
-        all.values().stream().mapToLong(ArchiveReport::lagSeconds).max().orElseThrow(),
-        RegionStatus.text(lastVerified(all.values())),
-        all.values().stream().mapToInt(ArchiveReport::compared).sum(),
-        RegionStatus.text(problem(all)));
+    out.number(
+            "behindSeconds",
+            all.values().stream().mapToLong(ArchiveReport::lagSeconds).max().orElseThrow())
+        .string("rehearsed", lastVerified(all.values()))
+        .number("compared", all.values().stream().mapToInt(ArchiveReport::compared).sum())
+        .string("problem", JsonOut.singleLine(problem(all)));
   }
 
   /// Returns the time of the latest archive verification on any node, or an empty string.

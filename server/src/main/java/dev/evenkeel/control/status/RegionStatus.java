@@ -9,6 +9,7 @@ import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.rpc.UnreachablePeer;
 import dev.evenkeel.frontend.api.admin.Fleet;
+import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.QuorumHealth;
@@ -17,9 +18,9 @@ import dev.evenkeel.service.index.Propagator;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reports this process's view of the region, as JSON and as gauges.
@@ -145,90 +146,58 @@ public final class RegionStatus {
 
   public String json(HealthVerdict verdict) {
     RegionHealth.Report report = health.report(verdict);
-    return "{\"region\":\""
-        + region
-        + "\",\"nodes\":"
-        + list(nodes.stream().map(this::json))
-        + ",\"fleet\":"
-        + list(fleet.nodes().stream().map(RegionStatus::node))
-        + ",\"jobs\":"
-        + list(fleet.cachedJobs().stream().map(RegionStatus::job))
-        + ",\"indexes\":"
-        + list(indexes.get().stream().map(RegionStatus::index))
-        + ",\"archive\":"
-        + archive.json()
-        + ",\"tolerates\":"
-        + text(verdict.tolerates().name().toLowerCase(Locale.ROOT))
-        + ",\"state\":"
-        + text(report.state().toString())
-        + ",\"problems\":"
-        + list(report.problems().stream().map(problem -> text(problem.message())))
-        + "}";
+    JsonOut out = JsonOut.start().string("region", region);
+    objects(out, "nodes", nodes.stream(), this::localNode);
+    objects(out, "fleet", fleet.nodes().stream(), RegionStatus::fleetNode);
+    objects(out, "jobs", fleet.cachedJobs().stream(), RegionStatus::job);
+    objects(out, "indexes", indexes.get().stream(), RegionStatus::index);
+    archive.write(out.object("archive"));
+    return out.end()
+        .string("tolerates", verdict.tolerates().name().toLowerCase(Locale.ROOT))
+        .string("state", report.state().toString())
+        .strings(
+            "problems",
+            listed(report.problems().stream().map(each -> JsonOut.singleLine(each.message()))))
+        .toText();
   }
 
-  private String json(StorageNode node) {
-    Set<Long> repairs = node.healer().inProgress();
+  private void localNode(JsonOut out, StorageNode node) {
     QuorumHealth quorumHealth = node.quorumHealth(zones);
-    return "{\"node\":"
-        + NodeIdentity.node(node.self())
-        + ",\"identity\":"
-        + text(NodeIdentity.text(node.self()))
-        + ",\"zone\":"
-        + text(zones.of(node.self()))
-        + ",\"peers\":"
-        + list(
-            node.messenger().connected().stream().map(NodeIdentity::text).map(RegionStatus::text))
-        + ",\"groups\":"
-        + node.replicas().size()
-        + ",\"leads\":"
-        + leading(node).count()
-        + ",\"leading\":"
-        + list(leading(node).map(replica -> Long.toString(replica.group())))
-        + ",\"lacking\":"
-        + node.healer().underReplicated().size()
-        + ",\"away\":"
-        + list(node.messenger().unreachablePeers().stream().map(this::unreachable))
-        + ",\"stopped\":"
-        + groups(quorumHealth.unavailable())
-        + ",\"endangered\":"
-        + list(
-            quorumHealth.atRisk().entrySet().stream()
-                .map(zone ->
-                    "{\"zone\":"
-                        + text(zone.getKey())
-                        + ",\"groups\":"
-                        + groups(zone.getValue())
-                        + "}"))
-        + ",\"repairs\":"
-        + list(repairs.stream().map(group -> repair(node, group)))
-        + ",\"restores\":"
-        + list(restoring(node).map(RegionStatus::restore))
-        + "}";
+    out.number("node", NodeIdentity.node(node.self()))
+        .string("identity", NodeIdentity.text(node.self()))
+        .string("zone", zones.of(node.self()))
+        .strings("peers", listed(node.messenger().connected().stream().map(NodeIdentity::text)))
+        .number("groups", node.replicas().size())
+        .number("leads", leading(node).count())
+        .numbers("leading", listed(leading(node).map(StorageReplica::group)))
+        .number("lacking", node.healer().underReplicated().size());
+    objects(out, "away", node.messenger().unreachablePeers().stream(), this::unreachable);
+    out.numbers("stopped", listed(quorumHealth.unavailable().stream()));
+    objects(out, "endangered", quorumHealth.atRisk().entrySet().stream(), RegionStatus::atRisk);
+    objects(
+        out,
+        "repairs",
+        node.healer().inProgress().stream(),
+        (_, group) -> repair(out, node, group));
+    objects(out, "restores", restoring(node), RegionStatus::restore);
   }
 
-  private String unreachable(UnreachablePeer peer) {
-    return "{\"node\":"
-        + peer.node()
-        + ",\"zone\":"
-        + text(zones.zones().getOrDefault(peer.node(), ""))
-        + ",\"since\":"
-        + text(peer.since().toString())
-        + ",\"why\":"
-        + text(peer.cause().kind().toString())
-        + ",\"sentence\":"
-        + text(peer.cause().message())
-        + "}";
+  private void unreachable(JsonOut out, UnreachablePeer peer) {
+    out.number("node", peer.node())
+        .string("zone", zones.zones().getOrDefault(peer.node(), ""))
+        .string("since", peer.since().toString())
+        .string("why", peer.cause().kind().toString())
+        .string("sentence", JsonOut.singleLine(peer.cause().message()));
   }
 
-  private static String groups(List<Long> groups) {
-    return list(groups.stream().map(String::valueOf));
+  private static void atRisk(JsonOut out, Map.Entry<String, List<Long>> zone) {
+    out.string("zone", zone.getKey()).numbers("groups", listed(zone.getValue().stream()));
   }
 
-  private static String repair(StorageNode node, long group) {
+  private static void repair(JsonOut out, StorageNode node, long group) {
     StorageReplica replica = node.replica(group);
-    Stream<String> members =
-        replica == null ? Stream.of() : members(replica.configuration()).map(RegionStatus::text);
-    return "{\"group\":" + group + ",\"members\":" + list(members) + "}";
+    out.number("group", group)
+        .strings("members", replica == null ? List.of() : listed(members(replica.configuration())));
   }
 
   private static Stream<String> members(Configuration configuration) {
@@ -238,64 +207,53 @@ public final class RegionStatus {
                 + (member.kind() == Member.Kind.STORAGE ? " storage" : " log"));
   }
 
-  private static String restore(StorageReplica replica) {
-    return "{\"group\":" + replica.group() + ",\"fetchedBytes\":" + replica.restoredBytes() + "}";
+  private static void restore(JsonOut out, StorageReplica replica) {
+    out.number("group", replica.group()).number("fetchedBytes", replica.restoredBytes());
   }
 
-  private static String node(Fleet.Node node) {
-    return String.format(
-        Locale.ROOT,
-        "{\"node\":%d,\"zone\":%s,\"state\":%s,\"replicas\":%d,\"leads\":%d,\"bytes\":%d,\"address\":%s}",
-        node.number(),
-        text(node.zone()),
-        text(node.state()),
-        node.replicas(),
-        node.leads(),
-        node.bytes(),
-        text(node.address()));
+  private static void fleetNode(JsonOut out, Fleet.Node node) {
+    out.number("node", node.number())
+        .string("zone", node.zone())
+        .string("state", node.state())
+        .number("replicas", node.replicas())
+        .number("leads", node.leads())
+        .number("bytes", node.bytes())
+        .string("address", node.address());
   }
 
-  private static String job(JobStatus job) {
-    return String.format(
-        Locale.ROOT,
-        "{\"job\":%d,\"kind\":%s,\"table\":%s,\"partition\":%d,\"from\":%d,\"to\":%d,\"state\":%s,\"done\":%d,\"total\":%d,\"since\":%s,\"reason\":%s}",
-        job.number(),
-        text(job.kind()),
-        text(job.subject().table()),
-        job.subject().partition(),
-        job.subject().from(),
-        job.subject().to(),
-        text(job.state().label()),
-        job.done(),
-        job.total(),
-        text(Instant.ofEpochMilli(job.sinceMillis()).toString()),
-        text(job.reason()));
+  private static void job(JsonOut out, JobStatus job) {
+    out.number("job", job.number())
+        .string("kind", job.kind())
+        .string("table", job.subject().table())
+        .number("partition", job.subject().partition())
+        .number("from", job.subject().from())
+        .number("to", job.subject().to())
+        .string("state", job.state().label())
+        .number("done", job.done())
+        .number("total", job.total())
+        .string("since", Instant.ofEpochMilli(job.sinceMillis()).toString())
+        .string("reason", JsonOut.singleLine(job.reason()));
   }
 
-  private static String index(Propagator.IndexProgress index) {
-    return String.format(
-        Locale.ROOT,
-        "{\"group\":%d,\"table\":%d,\"filled\":%.3f,\"backlog\":%d}",
-        index.index(),
-        index.table(),
-        index.backfillProgress(),
-        index.backlog());
+  private static void index(JsonOut out, Propagator.IndexProgress index) {
+    out.number("group", index.index())
+        .number("table", index.table())
+        .decimal("filled", index.backfillProgress(), 3)
+        .number("backlog", index.backlog());
   }
 
-  private static String list(Stream<String> parts) {
-    return parts.limit(LISTED_MAX).collect(Collectors.joining(",", "[", "]"));
+  /// Writes an array with one object per element.
+  private static <T> void objects(
+      JsonOut out, String name, Stream<T> elements, BiConsumer<JsonOut, T> members) {
+    out.array(name);
+    for (T element : listed(elements)) {
+      members.accept(out.object(), element);
+      out.end();
+    }
+    out.endArray();
   }
 
-  static String text(String plain) {
-    StringBuilder json = new StringBuilder("\"");
-    plain
-        .chars()
-        .forEach(each -> {
-          if (each == '"' || each == '\\') {
-            json.append('\\');
-          }
-          json.append(each < ' ' ? ' ' : (char) each);
-        });
-    return json.append('"').toString();
+  private static <T> List<T> listed(Stream<T> elements) {
+    return elements.limit(LISTED_MAX).toList();
   }
 }

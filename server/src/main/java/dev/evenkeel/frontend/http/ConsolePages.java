@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.auth.Sessions;
 import dev.evenkeel.frontend.console.ConsoleFiles;
 import io.netty.handler.codec.http.HttpMethod;
@@ -87,18 +88,12 @@ final class ConsolePages {
       headers += "\r\nSet-Cookie: " + Sessions.signOut() + cookieAttributes;
     }
     exchange.setHeaders(headers);
-    exchange.respond(OK, MediaTypes.JSON, utf8(state(user == null ? "" : user)));
-  }
-
-  /// Formats the session state as JSON. Region names and key IDs never need escaping.
-  private String state(String user) {
-    return "{\"region\":\""
-        + region
-        + "\",\"keys\":"
-        + sessions.get().isSignInRequired()
-        + ",\"user\":\""
-        + user
-        + "\"}\n";
+    JsonOut out =
+        JsonOut.start()
+            .string("region", region)
+            .bool("keys", sessions.get().isSignInRequired())
+            .string("user", user == null ? "" : user);
+    exchange.respond(OK, MediaTypes.JSON, out.toLine());
   }
 
   private static byte[] utf8(String text) {

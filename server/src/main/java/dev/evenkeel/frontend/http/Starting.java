@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.http;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.ErrorMembers;
 import dev.evenkeel.frontend.api.Operations;
+import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.auth.Sessions;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -16,8 +17,6 @@ import java.util.Map;
 final class Starting {
   private static final String REASON = "the node is starting or waiting for a quorum";
   private static final String MESSAGE = REASON + "; retry later";
-  private static final String STATUS =
-      "{\"nodes\":[],\"state\":\"unknown\",\"problems\":[\"" + REASON + "\"]}\n";
   private static final NodeState STATE = () -> new Health(false, Map.of("reason", REASON));
 
   private Starting() {}
@@ -46,8 +45,9 @@ final class Starting {
     if (method.equals(HttpMethod.POST)) {
       exchange.accept(backend.dispatcher().error(error));
     } else if (path.equals("/status")) {
-      exchange.respond(
-          error.kind().status(), MediaTypes.JSON, STATUS.getBytes(StandardCharsets.UTF_8));
+      JsonOut out = JsonOut.start().array("nodes").endArray();
+      out.string("state", "unknown").strings("problems", List.of(REASON));
+      exchange.respond(error.kind().status(), MediaTypes.JSON, out.toLine());
     } else {
       byte[] text = (MESSAGE + "\n").getBytes(StandardCharsets.UTF_8);
       exchange.respond(error.kind().status(), MediaTypes.TEXT, text);

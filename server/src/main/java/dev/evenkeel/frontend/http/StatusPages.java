@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.wire.JsonOut;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,11 +77,9 @@ final class StatusPages {
   /// Runs a TTL sweep. The table name is not URL-decoded, because valid names never need escaping.
   private void sweep(Exchange exchange, String table) {
     try {
-      StringBuilder json = new StringBuilder("{\"table\":");
       long deleted = backend.get().state().sweep(table);
-      appendString(json, table);
-      json.append(",\"deleted\":").append(deleted).append("}\n");
-      exchange.respond(OK, MediaTypes.JSON, utf8(json.toString()));
+      JsonOut out = JsonOut.start().string("table", table).number("deleted", deleted);
+      exchange.respond(OK, MediaTypes.JSON, out.toLine());
     } catch (ApiException error) {
       exchange.respond(error.kind().status(), MediaTypes.TEXT, utf8(error.getMessage() + "\n"));
     } catch (RuntimeException bug) {
@@ -94,18 +93,9 @@ final class StatusPages {
   }
 
   private static void health(Exchange exchange, Health health, String passed, String failed) {
-    StringBuilder json = new StringBuilder("{\"status\":");
-    appendString(json, health.ready() ? passed : failed);
-    health
-        .details()
-        .forEach((name, value) -> {
-          json.append(',');
-          appendString(json, name);
-          json.append(':');
-          appendString(json, value);
-        });
-    byte[] body = utf8(json.append("}\n").toString());
-    exchange.respond(health.ready() ? OK : UNAVAILABLE, MediaTypes.JSON, body);
+    JsonOut out = JsonOut.start().string("status", health.ready() ? passed : failed);
+    health.details().forEach((name, value) -> out.string(name, JsonOut.singleLine(value)));
+    exchange.respond(health.ready() ? OK : UNAVAILABLE, MediaTypes.JSON, out.toLine());
   }
 
   /// Queues a metrics request. Rendering takes milliseconds, so it runs off the event loop. Because
@@ -128,19 +118,6 @@ final class StatusPages {
       served.forEach(exchange -> exchange.respond(OK, MediaTypes.PROMETHEUS, body));
       rendering.set(false);
     } while (!waiting.isEmpty() && rendering.compareAndSet(false, true));
-  }
-
-  private static void appendString(StringBuilder json, String text) {
-    json.append('"');
-    for (int at = 0; at < text.length(); at++) {
-      char character = text.charAt(at);
-      if (character == '"' || character == '\\') {
-        json.append('\\').append(character);
-      } else {
-        json.append(character < ' ' ? ' ' : character);
-      }
-    }
-    json.append('"');
   }
 
   private static byte[] utf8(String text) {

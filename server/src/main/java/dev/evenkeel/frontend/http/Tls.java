@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.http;
 
+import dev.evenkeel.frontend.api.wire.JsonOut;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -79,15 +80,17 @@ final class Tls {
 
   /// Sends an error to a client that uses plain HTTP, and discards its further input.
   private static final class PlaintextRejector extends ChannelInboundHandlerAdapter {
-    private static final String ERROR_BODY =
-        "{\"__type\":\"com.amazon.coral.validate#ValidationException\",\"message\":"
-            + "\"This server requires TLS; use an endpoint that starts with https://\"}\n";
-    private static final byte[] RESPONSE =
+    private static final byte[] BODY =
+        JsonOut.start()
+            .string("__type", "com.amazon.coral.validate#ValidationException")
+            .string(
+                "message", "This server requires TLS; use an endpoint that starts with https://")
+            .toLine();
+    private static final byte[] HEAD =
         ("HTTP/1.1 400 Bad Request\r\nServer: Server\r\nContent-Type: "
                 + "application/x-amz-json-1.0\r\nConnection: close\r\nContent-Length: "
-                + ERROR_BODY.length()
-                + "\r\n\r\n"
-                + ERROR_BODY)
+                + BODY.length
+                + "\r\n\r\n")
             .getBytes(StandardCharsets.US_ASCII);
 
     private boolean responded;
@@ -97,7 +100,7 @@ final class Tls {
       ReferenceCountUtil.release(message);
       if (!responded) {
         responded = true;
-        ctx.writeAndFlush(Unpooled.wrappedBuffer(RESPONSE))
+        ctx.writeAndFlush(Unpooled.wrappedBuffer(HEAD, BODY))
             .addListener(_ -> shutdownOutput((DuplexChannel) ctx.channel()));
       }
     }

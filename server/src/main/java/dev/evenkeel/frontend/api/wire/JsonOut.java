@@ -3,6 +3,8 @@ package dev.evenkeel.frontend.api.wire;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -80,6 +82,13 @@ public final class JsonOut {
     return this;
   }
 
+  /// Writes a number with a fixed count of decimal places.
+  public JsonOut decimal(String name, double value, int places) {
+    generator.writeName(name);
+    generator.writeNumber(BigDecimal.valueOf(value).setScale(places, RoundingMode.HALF_UP));
+    return this;
+  }
+
   public JsonOut bool(String name, boolean value) {
     generator.writeName(name);
     generator.writeBoolean(value);
@@ -96,6 +105,14 @@ public final class JsonOut {
   public JsonOut strings(String name, List<String> values) {
     array(name);
     values.forEach(generator::writeString);
+    return endArray();
+  }
+
+  public JsonOut numbers(String name, List<Long> values) {
+    array(name);
+    for (long value : values) {
+      generator.writeNumber(value);
+    }
     return endArray();
   }
 
@@ -157,6 +174,22 @@ public final class JsonOut {
     generator.writeEndObject();
     generator.close();
     return this;
+  }
+
+  /// Closes the top-level object and returns the JSON text.
+  public String toText() {
+    return new String(finish().body.copy(), StandardCharsets.UTF_8);
+  }
+
+  /// Closes the top-level object and returns it as UTF-8 with a trailing newline.
+  public byte[] toLine() {
+    finish().body.write('\n');
+    return body.copy();
+  }
+
+  /// Replaces control characters with spaces, for messages that clients print on one line.
+  public static String singleLine(String message) {
+    return message.replaceAll("[\\x00-\\x1f]", " ");
   }
 
   /// Returns the body, which is complete after [#finish].
