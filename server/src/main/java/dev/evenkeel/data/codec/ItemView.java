@@ -32,11 +32,6 @@ public final class ItemView {
     this.item = item;
   }
 
-  /// Whether the item does not exist, as opposed to having no attributes.
-  public boolean isAbsent() {
-    return item == null;
-  }
-
   public boolean has(String name) {
     return item != null && offset(item, name) >= 0;
   }

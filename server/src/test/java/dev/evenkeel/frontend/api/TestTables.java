@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.platform.environment.ManualEnvironment;
 import java.nio.charset.StandardCharsets;
@@ -42,8 +43,16 @@ public final class TestTables {
           return new Size(7, 70);
         }
       };
+
+  /// No autoadmin runs, so operations respond as soon as the catalogue is updated.
   private final TableService service =
-      TableService.of(environment, catalogue, statistics, new Arns("local"));
+      new TableService(
+          environment,
+          new TableResolver(catalogue, new Arns("local")),
+          statistics,
+          (_, _, _) -> false,
+          1);
+
   final List<Operation> all =
       Stream.of(
               TableOperations.of(

@@ -15,7 +15,10 @@ public final class TableService {
   private final InitialPartitions partitions;
   private final ResourceIds ids;
 
-  private TableService(
+  /// Creates the service.
+  ///
+  /// @param partitions the minimum partition count of new tables and indexes
+  public TableService(
       Environment environment,
       TableResolver tables,
       TableStatistics statistics,
@@ -29,16 +32,7 @@ public final class TableService {
     this.ids = new ResourceIds(environment);
   }
 
-  /// Creates a service whose operations respond as soon as the catalogue is updated.
-  public static TableService of(
-      Environment environment, Catalogue catalogue, TableStatistics statistics, Arns arns) {
-    return new TableService(
-        environment, new TableResolver(catalogue, arns), statistics, TableWaiter.none(), 1);
-  }
-
-  /// Creates a service whose operations also wait briefly for autoadmin to complete the change.
-  ///
-  /// @param partitions the minimum partition count of new tables and indexes
+  /// Creates a service whose operations wait briefly for autoadmin to complete the change.
   public static TableService settled(
       Environment environment,
       Catalogue catalogue,

@@ -70,11 +70,6 @@ public interface TableWaiter {
     }
   }
 
-  /// Returns an instance that never waits.
-  static TableWaiter none() {
-    return (nameOrArn, pending, timeout) -> false;
-  }
-
   static TableWaiter of(Tasks tasks, Catalogue catalogue) {
     AtomicReference<CompletableFuture<Void>> change =
         new AtomicReference<>(new CompletableFuture<>());
