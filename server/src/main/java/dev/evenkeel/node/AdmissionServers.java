@@ -1,6 +1,7 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.admission.UsageReporter;
+import dev.evenkeel.cluster.message.AdmissionMessage;
 import dev.evenkeel.cluster.message.Grant;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Usage;
@@ -25,20 +26,26 @@ record AdmissionServers(List<StorageNode> nodes) implements UsageReporter.Server
   @Override
   public void report(long server, List<Usage> uses, Consumer<List<Grant>> granted) {
     StorageNode localNode = nodes.getFirst();
+    NodeMessage report = new AdmissionMessage.UsageReport(uses);
+    Consumer<NodeMessage> onResponse =
+        response -> {
+          if (response instanceof AdmissionMessage.Grants(var grants)) {
+            granted.accept(grants);
+          }
+        };
     if (server == localNode.self()) {
-      granted.accept(localNode.admission(localNode.self(), uses));
+      localNode.dispatcher().request(server, report, onResponse);
       return;
     }
     localNode
         .messenger()
         .call(
             server,
-            new NodeMessage.UsageReport(uses),
+            report,
             RPC_TIMEOUT,
             outcome -> {
-              if (outcome instanceof CallOutcome.Responded<NodeMessage>(var response)
-                  && response instanceof NodeMessage.Grants(var grants)) {
-                granted.accept(grants);
+              if (outcome instanceof CallOutcome.Responded<NodeMessage>(var response)) {
+                onResponse.accept(response);
               }
             });
   }

@@ -1,7 +1,7 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.message.ArchiveReport;
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.config.ArchiveLimits;
 import dev.evenkeel.config.ArchiveLocation;
@@ -194,7 +194,7 @@ final class ArchiveWiring {
   private record GroupFactory(RegionPartitionAdmin partitions)
       implements RestoreCoordinator.Groups {
     @Override
-    public @Nullable Supplier<NodeMessage.Preloaded> preload(Partitioning table)
+    public @Nullable Supplier<PlacementMessage.Preloaded> preload(Partitioning table)
         throws IOException {
       return partitions.preload(table);
     }

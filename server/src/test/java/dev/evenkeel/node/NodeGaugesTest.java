@@ -2,7 +2,8 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
@@ -56,7 +57,8 @@ class NodeGaugesTest {
   private static void openGroup(StorageNode node, long group) {
     Configuration alone =
         Configuration.first(List.of(new Member(node.self(), Member.Kind.STORAGE)));
-    assertThat(node.open(new NodeMessage.Open(Partition.whole(group), 0, false, alone))).isEmpty();
+    assertThat(node.open(new PlacementMessage.Open(Partition.whole(group), 0, false, alone)))
+        .isEqualTo(Result.CONFIRMED);
   }
 
   private List<String> series(String family) {

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.admission.PartitionLimiter;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.PlacementMessage.Result;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.data.codec.StoredKeys;
@@ -121,8 +124,9 @@ public class StoreReopenerTest {
     assertThat(telemetry.scrape()).contains("evenkeel_replica_groups{node=\"1\"} 0.0");
     Configuration alone =
         Configuration.first(List.of(new Member(previous.self(), Member.Kind.STORAGE)));
-    assertThat(nodes.getFirst().open(new NodeMessage.Open(Partition.whole(11), 0, false, alone)))
-        .isEmpty();
+    assertThat(
+            nodes.getFirst().open(new PlacementMessage.Open(Partition.whole(11), 0, false, alone)))
+        .isEqualTo(Result.CONFIRMED);
     assertThat(telemetry.scrape()).contains("evenkeel_replica_groups{node=\"1\"} 1.0");
     put("new");
     assertThat(nodes.getFirst().store().get(KEY)).isEqualTo("new".getBytes(UTF_8));
@@ -139,7 +143,7 @@ public class StoreReopenerTest {
     StorageNode node = nodes.getFirst();
     Configuration alone =
         Configuration.first(List.of(new Member(node.self(), Member.Kind.STORAGE)));
-    node.open(new NodeMessage.Open(Partition.whole(11), Preload.SLOT, true, alone));
+    node.open(new PlacementMessage.Open(Partition.whole(11), Preload.SLOT, true, alone));
     node.preloading().poll(11);
     assertThat(preloaded).containsExactly(11L);
     assertThat(new PartitionLimiter(node.limits(), 11).isLimited()).isTrue();
@@ -170,9 +174,9 @@ public class StoreReopenerTest {
         LongStream.of(nodes.getFirst().self(), two, three)
             .mapToObj(node -> new Member(node, Member.Kind.STORAGE))
             .toList();
-    NodeMessage.Open open =
-        new NodeMessage.Open(Partition.whole(group), 0, false, Configuration.first(members));
-    assertThat(nodes.getFirst().open(open)).isEmpty();
+    PlacementMessage.Open open =
+        new PlacementMessage.Open(Partition.whole(group), 0, false, Configuration.first(members));
+    assertThat(nodes.getFirst().open(open)).isEqualTo(Result.CONFIRMED);
     assertThat(prepare(group, new Ballot(50, two))).isInstanceOf(Message.Promise.class);
     reopen();
     assertThat(prepare(group, new Ballot(90, three)))
@@ -187,9 +191,9 @@ public class StoreReopenerTest {
           @Override
           public void message(long from, NodeMessage message) {
             boolean isResponse =
-                message instanceof NodeMessage.Protocol(_, var inner)
+                message instanceof ReplicaMessage.Protocol(_, var inner)
                     && (inner instanceof Message.Promise || inner instanceof Message.Reject);
-            if (isResponse && message instanceof NodeMessage.Protocol(_, var inner)) {
+            if (isResponse && message instanceof ReplicaMessage.Protocol(_, var inner)) {
               responses.add(inner);
             }
           }
@@ -208,7 +212,8 @@ public class StoreReopenerTest {
       while (!messenger.connected().contains(self)) {
         Thread.onSpinWait();
       }
-      messenger.send(self, new NodeMessage.Protocol(group, new Message.Prepare(ballot, 1, null)));
+      messenger.send(
+          self, new ReplicaMessage.Protocol(group, new Message.Prepare(ballot, 1, null)));
       return Objects.requireNonNull(responses.poll(30, TimeUnit.SECONDS));
     }
   }

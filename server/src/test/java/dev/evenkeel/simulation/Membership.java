@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import dev.evenkeel.cluster.message.GossipMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
@@ -58,7 +59,9 @@ final class Membership {
           saved = zones.published();
           zones.places().keySet().stream().filter(wanted::add).forEach(messenger::connect);
           saved.removed().stream().filter(wanted::remove).forEach(messenger::forget);
-          messenger.connected().forEach(peer -> messenger.send(peer, new NodeMessage.Nodes(saved)));
+          messenger
+              .connected()
+              .forEach(peer -> messenger.send(peer, new GossipMessage.Nodes(saved)));
         };
     zones.onChange(follow);
     follow.run();

@@ -2,7 +2,9 @@ package dev.evenkeel.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.PlacementMessage.Declined;
+import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
@@ -33,14 +35,17 @@ class OpeningTest {
         region.nodes().stream()
             .map(node -> new Member(storage(node).self(), Member.Kind.STORAGE))
             .toList();
-    NodeMessage.Open open =
-        new NodeMessage.Open(Partition.whole(GROUP), 0, false, Configuration.first(members));
+    PlacementMessage.Open open =
+        new PlacementMessage.Open(Partition.whole(GROUP), 0, false, Configuration.first(members));
     ZonedNode node = region.nodes().iterator().next();
     node.machine().store().full(true);
-    assertThat(storage(node).open(open)).contains("No space left");
+    assertThat(storage(node).open(open))
+        .isInstanceOf(Declined.class)
+        .asString()
+        .contains("No space left");
     assertThat(storage(node).replica(GROUP)).isNull();
     node.machine().store().full(false);
-    assertThat(storage(node).open(open)).isEmpty();
+    assertThat(storage(node).open(open)).isEqualTo(Result.CONFIRMED);
     assertThat(storage(node).replica(GROUP)).isNotNull();
   }
 }

@@ -4,8 +4,10 @@ import dev.evenkeel.cluster.message.MerkleRange;
 import dev.evenkeel.cluster.message.MultiReadOutcome;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.ReplicaDistribution;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.message.RouteQuery;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.Messenger;
@@ -108,10 +110,10 @@ public final class MemDs implements AutoCloseable {
     if (!servers.isEmpty()) {
       messenger.call(
           servers.getFirst(),
-          new NodeMessage.GetDistribution(),
+          new RoutingMessage.GetDistribution(),
           RESPONSE_TIMEOUT,
           outcome -> {
-            if (message(outcome) instanceof NodeMessage.Distribution(var now)) {
+            if (message(outcome) instanceof RoutingMessage.Distribution(var now)) {
               distribution = now;
             }
           });
@@ -122,9 +124,9 @@ public final class MemDs implements AutoCloseable {
   /// Fetches the catalogue changes after slot `since` from a server. Returns null if the server
   /// does not provide them. Blocks.
   public MultiReadOutcome.@Nullable Updates catalogueChanges(long server, long since) {
-    return switch (call(server, new NodeMessage.CatalogueAt(since))) {
-      case NodeMessage.ReplicaResponse(MultiReadOutcome.Updates news) -> news;
-      case NodeMessage.CatalogueAt(long position) when position == since ->
+    return switch (call(server, new RoutingMessage.CatalogueAt(since))) {
+      case ReplicaMessage.ReplicaResponse(MultiReadOutcome.Updates news) -> news;
+      case RoutingMessage.CatalogueAt(long position) when position == since ->
           new MultiReadOutcome.Updates(since, true, List.of(), List.of());
       case null, default -> null;
     };
@@ -137,19 +139,21 @@ public final class MemDs implements AutoCloseable {
   public void locate(long server, List<RouteQuery> queries, Consumer<List<Route>> done) {
     messenger.call(
         server,
-        new NodeMessage.GetRoutes(queries),
+        new RoutingMessage.GetRoutes(queries),
         LOCATE_TIMEOUT,
         outcome ->
             done.accept(
-                message(outcome) instanceof NodeMessage.Routes(var routes) ? routes : List.of()));
+                message(outcome) instanceof RoutingMessage.Routes(var routes)
+                    ? routes
+                    : List.of()));
   }
 
   /// Only pulls. The other server fetches the routes it is missing in its own comparison.
   private void pullFrom(long server, byte[] prefix) {
     long own = map.tree().part(prefix).hash();
     if (routine.isClosed()
-        || !(call(server, new NodeMessage.Compare(prefix, own))
-            instanceof NodeMessage.Compared(var parts, var routes))) {
+        || !(call(server, new RoutingMessage.Compare(prefix, own))
+            instanceof RoutingMessage.Compared(var parts, var routes))) {
       return;
     }
     for (MerkleRange part : parts) {
@@ -188,8 +192,8 @@ public final class MemDs implements AutoCloseable {
       return local;
     }
     for (long node : nodes) {
-      if (call(node, new NodeMessage.ConfirmLeader(own.group()))
-              instanceof NodeMessage.Routes(var routes)
+      if (call(node, new RoutingMessage.ConfirmLeader(own.group()))
+              instanceof RoutingMessage.Routes(var routes)
           && !routes.isEmpty()) {
         return routes.getFirst();
       }
@@ -209,7 +213,7 @@ public final class MemDs implements AutoCloseable {
   }
 
   /// Returns the routes that differ from what the requesting node has cached.
-  public NodeMessage.Routes lookUp(List<RouteQuery> queries) {
+  public RoutingMessage.Routes lookUp(List<RouteQuery> queries) {
     List<Route> changed = new ArrayList<>();
     for (RouteQuery query : queries) {
       @Nullable Route route = map.lookUp(query.group(), query.key(), query.stamp());
@@ -218,6 +222,6 @@ public final class MemDs implements AutoCloseable {
       }
     }
     lookups.add(queries.size());
-    return new NodeMessage.Routes(changed);
+    return new RoutingMessage.Routes(changed);
   }
 }

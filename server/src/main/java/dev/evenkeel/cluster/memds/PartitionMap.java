@@ -1,10 +1,10 @@
 package dev.evenkeel.cluster.memds;
 
 import dev.evenkeel.cluster.message.MerkleRange;
-import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.ReplicaDistribution;
 import dev.evenkeel.cluster.message.ReplicaDistribution.Share;
 import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.cluster.routing.Directory;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -179,22 +179,22 @@ public final class PartitionMap implements Directory {
   }
 
   @Override
-  public NodeMessage.Compared compare(byte[] prefix, long hash) {
+  public RoutingMessage.Compared compare(byte[] prefix, long hash) {
     PerkleTree now = tree;
     MerkleRange part = now.part(prefix);
     if (part.hash() == hash) {
-      return NodeMessage.Compared.SAME;
+      return RoutingMessage.Compared.SAME;
     }
     List<Route> routes = new ArrayList<>();
     if (part.size() <= FULL_SYNC_ROUTES_MAX) {
       now.forEach(prefix, entry -> routes.add(codec.route(entry)));
-      return new NodeMessage.Compared(List.of(), routes);
+      return new RoutingMessage.Compared(List.of(), routes);
     }
     PerkleTree.Division division = now.divide(prefix);
     if (division.own() != null) {
       routes.add(codec.route(division.own()));
     }
-    return new NodeMessage.Compared(division.parts(), routes);
+    return new RoutingMessage.Compared(division.parts(), routes);
   }
 
   @Override

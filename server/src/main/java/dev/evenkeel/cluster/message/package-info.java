@@ -6,6 +6,9 @@
 /// NodeMessage  wraps the above; also heartbeats, snapshots and others    NodeMessageCodec
 /// ```
 ///
+/// Node messages form families, such as [ReplicaMessage] and [RoutingMessage]. Each family has a
+/// codec and a [MessageHandler], which the [MessageDispatcher] calls.
+///
 /// A replica in the same process ([LocalReplica]) receives the same objects without serialization.
 /// A request carries everything that its response depends on, such as the table schema known to the
 /// sender. The replica evaluates it against its latest state.
@@ -20,8 +23,9 @@
 /// ```
 ///
 /// Node messages ([NodeMessage], [NodeMessageCodec]) are flat lists of fields in the protobuf wire
-/// format. A missing field is 0 or empty, but a message that is missing its body or configuration
-/// is malformed. The fields are:
+/// format. The kind comes first and selects the family's codec, so a new family may number its
+/// other fields freely. A missing field is 0 or empty, but a message that is missing its body or
+/// configuration is malformed. The fields are:
 ///
 /// ```
 /// 1 kind (varint)   2 group (fixed64)   3 body (bytes)   4 configuration (bytes: a Based record)
@@ -56,7 +60,7 @@
 ///                     round and node: promised ballot, leaderless
 /// 14 Drop             group
 /// 15 HasReplica       group
-/// 16 Done             text: problem
+/// 16 Result           text: the reason if Declined, empty if Confirmed
 /// 17 Fetch            group, next: first key, number: maximum bytes
 /// 18 SnapshotChunk    body: pairs, text: problem, number: applied slot, next, totals, checksum
 /// 21 MayRemoveReplica group

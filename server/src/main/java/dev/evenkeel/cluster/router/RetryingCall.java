@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NotLeader;
 import dev.evenkeel.cluster.message.Outcome;
 import dev.evenkeel.cluster.message.ReadFailed;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.Partition;
@@ -89,7 +90,7 @@ final class RetryingCall<O extends Outcome> {
       replica.handle(request, deadline, this::onOutcome);
     } else {
       Duration remaining = Duration.ofNanos(deadline - environment.clock().monotonicNanos());
-      replicas.call(node, new NodeMessage.ReplicaRequest(request), remaining, this::onResponse);
+      replicas.call(node, new ReplicaMessage.ReplicaRequest(request), remaining, this::onResponse);
     }
   }
 
@@ -113,7 +114,7 @@ final class RetryingCall<O extends Outcome> {
   private void onResponse(CallOutcome<NodeMessage> response) {
     switch (response) {
       case CallOutcome.Responded<NodeMessage>(var message) -> {
-        if (message instanceof NodeMessage.ReplicaResponse(var outcome)) {
+        if (message instanceof ReplicaMessage.ReplicaResponse(var outcome)) {
           onOutcome(outcome);
         } else {
           fail(true, "unexpected response type");

@@ -3,6 +3,7 @@ package dev.evenkeel.cluster.router;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.message.RouteQuery;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.cluster.routing.Directory;
 import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.engine.rpc.CallOutcome;
@@ -157,7 +158,7 @@ public final class RouteLookups {
     }
     replicas.call(
         servers.get(Math.floorMod(nextServer++, servers.size())),
-        new NodeMessage.GetRoutes(queries),
+        new RoutingMessage.GetRoutes(queries),
         RESPONSE_TIMEOUT,
         outcome -> {
           if (!learnRoutes(outcome, routes)) {
@@ -184,7 +185,7 @@ public final class RouteLookups {
 
   private static boolean learnRoutes(CallOutcome<NodeMessage> outcome, RouteMap routes) {
     if (outcome instanceof CallOutcome.Responded<NodeMessage>(var response)
-        && response instanceof NodeMessage.Routes(var updated)) {
+        && response instanceof RoutingMessage.Routes(var updated)) {
       updated.forEach(routes::learn);
       return true;
     }

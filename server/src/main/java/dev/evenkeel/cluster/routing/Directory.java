@@ -1,8 +1,8 @@
 package dev.evenkeel.cluster.routing;
 
-import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.ReplicaDistribution;
 import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,5 +40,5 @@ public interface Directory {
   /// @param prefix the key prefix of the part to compare
   /// @param hash the other server's hash of that part
   /// @return sub-ranges to compare next and routes to compare directly; empty if the hashes match
-  NodeMessage.Compared compare(byte[] prefix, long hash);
+  RoutingMessage.Compared compare(byte[] prefix, long hash);
 }

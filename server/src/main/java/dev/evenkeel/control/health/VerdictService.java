@@ -2,6 +2,7 @@ package dev.evenkeel.control.health;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.cluster.message.MonitoringMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
@@ -85,7 +86,7 @@ public final class VerdictService {
   }
 
   /// Handles a verdict request from another process.
-  public HealthVerdict respond(NodeMessage.GetVerdict request) {
+  public HealthVerdict respond(MonitoringMessage.GetVerdict request) {
     return obtain(request.isFresh(), request.hopsLeft());
   }
 
@@ -134,9 +135,13 @@ public final class VerdictService {
     }
     CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();
     self.messenger()
-        .call(node, new NodeMessage.GetVerdict(isFresh, hopsLeft - 1), DEADLINE, outcome::complete);
+        .call(
+            node,
+            new MonitoringMessage.GetVerdict(isFresh, hopsLeft - 1),
+            DEADLINE,
+            outcome::complete);
     return outcome.join() instanceof CallOutcome.Responded<NodeMessage>(var response)
-            && response instanceof NodeMessage.VerdictReport(var verdict)
+            && response instanceof MonitoringMessage.VerdictReport(var verdict)
         ? verdict
         : noLeader();
   }

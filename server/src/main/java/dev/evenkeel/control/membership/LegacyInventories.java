@@ -3,8 +3,10 @@ package dev.evenkeel.control.membership;
 import dev.evenkeel.cluster.message.DescriptionOutcome;
 import dev.evenkeel.cluster.message.Inventory;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
@@ -89,8 +91,8 @@ final class LegacyInventories {
   private Probe probe(long node, long group) {
     return new Probe(
         group,
-        client.send(node, new NodeMessage.ReplicaRequest(new Request.Describe(group, false))),
-        client.send(node, new NodeMessage.ConfirmLeader(group)));
+        client.send(node, new ReplicaMessage.ReplicaRequest(new Request.Describe(group, false))),
+        client.send(node, new RoutingMessage.ConfirmLeader(group)));
   }
 
   private static Inventory.@Nullable Replica parent(long node, Probe probe) {
@@ -100,7 +102,7 @@ final class LegacyInventories {
   }
 
   private Inventory.Replica member(Probe probe) {
-    if (probe.claim.join() instanceof NodeMessage.Routes(var claimed) && !claimed.isEmpty()) {
+    if (probe.claim.join() instanceof RoutingMessage.Routes(var claimed) && !claimed.isEmpty()) {
       return replica(Inventory.State.LEADER, claimed.getFirst().configuration());
     }
     return replica(
@@ -109,7 +111,7 @@ final class LegacyInventories {
   }
 
   private static boolean isComplete(Probe probe) {
-    return probe.description.join() instanceof NodeMessage.ReplicaResponse(var outcome)
+    return probe.description.join() instanceof ReplicaMessage.ReplicaResponse(var outcome)
         && outcome instanceof DescriptionOutcome.Described;
   }
 

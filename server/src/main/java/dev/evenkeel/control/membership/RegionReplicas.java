@@ -3,6 +3,7 @@ package dev.evenkeel.control.membership;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
 import dev.evenkeel.cluster.message.DescriptionOutcome;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.message.Total;
@@ -252,7 +253,7 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
           }
           call(
               route.leader(),
-              new NodeMessage.ReplicaRequest(new Request.Describe(group, false)),
+              new ReplicaMessage.ReplicaRequest(new Request.Describe(group, false)),
               DESCRIBE_TIMEOUT,
               outcome -> total.complete(total(outcome, index)));
         });
@@ -261,7 +262,7 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
 
   private static Total total(CallOutcome<NodeMessage> outcome, int index) {
     return outcome instanceof CallOutcome.Responded<NodeMessage>(var response)
-            && response instanceof NodeMessage.ReplicaResponse(var description)
+            && response instanceof ReplicaMessage.ReplicaResponse(var description)
             && description instanceof DescriptionOutcome.Described(var totals, _, _)
             && index < totals.size()
         ? totals.get(index)

@@ -3,7 +3,7 @@ package dev.evenkeel.control.membership;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.Partitioning;
@@ -157,10 +157,10 @@ public record RegionView(List<StorageNode> localNodes, Zones zones, Catalogue ca
   }
 
   /// Requests the next step of a move from the group's leader. The leader acts only if its
-  /// configuration still matches the route. See [NodeMessage.Move].
+  /// configuration still matches the route. See [PlacementMessage.Move].
   public void requestMove(long group, Route route, long from, long to) {
     long generation = route.configuration().generation();
-    peers().requestMove(route.leader(), new NodeMessage.Move(group, generation, from, to));
+    peers().requestMove(route.leader(), new PlacementMessage.Move(group, generation, from, to));
   }
 
   private boolean hasReplacement(Configuration configuration, int from) {

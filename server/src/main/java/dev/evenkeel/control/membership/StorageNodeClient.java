@@ -1,6 +1,8 @@
 package dev.evenkeel.control.membership;
 
+import dev.evenkeel.cluster.message.MonitoringMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.replication.storagenode.Inventories;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -10,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +27,7 @@ public record StorageNodeClient(List<StorageNode> localNodes) {
 
   /// Sends a request to several nodes. Blocks while local nodes process it.
   ///
-  /// @return each node's response; if a node does not respond, a [NodeMessage.Done] with the reason
+  /// @return each node's response, or [PlacementMessage.Declined] if it does not respond
   public Map<Long, CompletableFuture<NodeMessage>> send(
       Collection<Long> nodes, NodeMessage request) {
     Map<Long, CompletableFuture<NodeMessage>> responses = new LinkedHashMap<>();
@@ -53,22 +56,24 @@ public record StorageNodeClient(List<StorageNode> localNodes) {
     return Objects.requireNonNull(send(List.of(node), request).get(node));
   }
 
-  /// Returns the error in a response, or an empty string if the operation succeeded or is in
-  /// progress.
-  public static String problem(NodeMessage response) {
+  /// Returns the error in a response, unless the operation succeeded or is in progress.
+  public static Optional<String> problem(NodeMessage response) {
     return switch (response) {
-      case NodeMessage.Done(var problem) -> problem;
-      case NodeMessage.Preloaded preloaded -> preloaded.problem();
-      default -> "unexpected response";
+      case PlacementMessage.Confirmed() -> Optional.empty();
+      case PlacementMessage.Declined(var reason) -> Optional.of(reason);
+      case PlacementMessage.Preloaded(_, _, var problem) ->
+          problem.isEmpty() ? Optional.empty() : Optional.of(problem);
+      default -> Optional.of("unexpected response");
     };
   }
 
   private static NodeMessage response(StorageNode local, NodeMessage request) {
     return switch (request) {
-      case NodeMessage.Open open -> new NodeMessage.Done(local.open(open));
-      case NodeMessage.Drop(var group) -> new NodeMessage.Done(local.drop(group));
-      case NodeMessage.Preload(var group) -> local.preloading().poll(group);
-      case NodeMessage.GetInventory() -> new NodeMessage.InventoryReport(Inventories.of(local));
+      case PlacementMessage.Open open -> local.open(open);
+      case PlacementMessage.Drop(var group) -> local.drop(group);
+      case PlacementMessage.Preload(var group) -> local.preloading().poll(group);
+      case MonitoringMessage.GetInventory() ->
+          new MonitoringMessage.InventoryReport(Inventories.of(local));
       default -> throw new IllegalArgumentException("unsupported request: " + request);
     };
   }
@@ -77,7 +82,7 @@ public record StorageNodeClient(List<StorageNode> localNodes) {
     return switch (outcome) {
       case CallOutcome.Responded<NodeMessage>(var response) -> response;
       case CallOutcome.Failed<NodeMessage>(var reason) ->
-          new NodeMessage.Done("no response: " + reason);
+          new PlacementMessage.Declined("no response: " + reason);
     };
   }
 

@@ -4,7 +4,7 @@ import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.message.Inventory;
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.MonitoringMessage;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
@@ -99,9 +99,9 @@ public final class Surveyor {
     }
     Map<Long, Inventory> nodes = new TreeMap<>();
     client
-        .send(current, new NodeMessage.GetInventory())
+        .send(current, new MonitoringMessage.GetInventory())
         .forEach((node, response) -> {
-          if (response.join() instanceof NodeMessage.InventoryReport(var inventory)) {
+          if (response.join() instanceof MonitoringMessage.InventoryReport(var inventory)) {
             nodes.put(node, inventory);
           }
         });

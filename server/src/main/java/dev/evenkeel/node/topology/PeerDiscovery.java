@@ -1,5 +1,6 @@
 package dev.evenkeel.node.topology;
 
+import dev.evenkeel.cluster.message.GossipMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
@@ -92,7 +93,7 @@ final class PeerDiscovery implements AutoCloseable {
     }
     connect();
     rosterWriter.wake();
-    messenger.connected().forEach(peer -> messenger.send(peer, new NodeMessage.Nodes(roster)));
+    messenger.connected().forEach(peer -> messenger.send(peer, new GossipMessage.Nodes(roster)));
   }
 
   /// Returns why the region's node list forbids this node to run, or null if it may run.

@@ -1,6 +1,6 @@
 package dev.evenkeel.replication.replica;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Capacity;
@@ -77,16 +77,16 @@ public final class Preload implements AutoCloseable {
   }
 
   /// Returns a replica's loading progress, whether from a preload or a snapshot. Thread-safe.
-  public static NodeMessage.Preloaded progress(StorageReplica replica) {
+  public static PlacementMessage.Preloaded progress(StorageReplica replica) {
     ReplicaState state = replica.state();
     if (state.isServing()) {
-      return new NodeMessage.Preloaded(
+      return new PlacementMessage.Preloaded(
           state.items().bytes(), replica.progress().durableSlot() >= SLOT, "");
     }
     @Nullable Preload preload = replica.snapshotInstaller().preload();
     return preload == null
-        ? new NodeMessage.Preloaded(0, false, "")
-        : new NodeMessage.Preloaded(preload.totals.pair(0).bytes(), false, preload.problem);
+        ? new PlacementMessage.Preloaded(0, false, "")
+        : new PlacementMessage.Preloaded(preload.totals.pair(0).bytes(), false, preload.problem);
   }
 
   /// Whether the replica is still waiting for this preload. Thread-safe.

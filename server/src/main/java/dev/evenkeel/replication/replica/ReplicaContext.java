@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.cluster.admission.NodeLimits;
+import dev.evenkeel.cluster.message.LivenessMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.engine.paxos.Options;
@@ -92,9 +93,9 @@ public record ReplicaContext(
   }
 
   /// Builds a heartbeat, which requests support from peers and reports this node's status.
-  public NodeMessage.Heartbeat heartbeat() {
+  public LivenessMessage.Heartbeat heartbeat() {
     Clock clock = environment.clock();
-    return new NodeMessage.Heartbeat(
+    return new LivenessMessage.Heartbeat(
         support.heartbeat(clock.monotonicNanos()),
         clock.wallMicros(),
         new PeerDisks.State(!log.hasSpace(), requestTicks.isStalled(), requestTicks.isSlow()),

@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.engine.rpc.CallOutcome;
@@ -45,19 +46,19 @@ public final class SnapshotChunks {
   /// Fetches a chunk from another node. Blocks.
   ///
   /// @return null if no intact chunk arrived
-  public static NodeMessage.@Nullable SnapshotChunk fetch(
-      ReplicaContext node, long source, NodeMessage.Fetch request, Duration timeout) {
+  public static ReplicaMessage.@Nullable SnapshotChunk fetch(
+      ReplicaContext node, long source, ReplicaMessage.Fetch request, Duration timeout) {
     CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();
     node.messenger().call(source, request, timeout, outcome::complete);
     return outcome.join() instanceof CallOutcome.Responded<NodeMessage>(var response)
-            && response instanceof NodeMessage.SnapshotChunk chunk
+            && response instanceof ReplicaMessage.SnapshotChunk chunk
             && checksum(chunk.pairs()) == chunk.checksum()
         ? chunk
         : null;
   }
 
   /// Reads the chunk that starts at the given key. Blocks on disk I/O.
-  public static NodeMessage.SnapshotChunk read(
+  public static ReplicaMessage.SnapshotChunk read(
       ItemStore store, StorageReplica replica, byte[] from, int bytesMax) throws IOException {
     // Read the slot before the items, so that the items are at least as new as the slot.
     ReplicaState state = replica.state();
@@ -80,13 +81,13 @@ public final class SnapshotChunks {
     state.totals().encode(totals);
     totals.putLong(state.order().barrier()).putLong(state.order().clockMicros());
     byte[] bytes = pairs.toByteArray();
-    return new NodeMessage.SnapshotChunk(
+    return new ReplicaMessage.SnapshotChunk(
         "", state.appliedSlot(), totals.array(), bytes, next, checksum(bytes));
   }
 
   /// Reads a chunk of a split parent. The last chunk includes the replica's state, whose presence
   /// marks the copy as complete.
-  private static NodeMessage.SnapshotChunk readSplitParent(
+  private static ReplicaMessage.SnapshotChunk readSplitParent(
       ItemStore store, StorageReplica replica, byte[] marked, int bytesMax) throws IOException {
     ReplicaState state = replica.state();
     ByteArrayOutputStream pairs = new ByteArrayOutputStream();
@@ -99,7 +100,7 @@ public final class SnapshotChunks {
       next = splitParentCursor(next);
     }
     byte[] bytes = pairs.toByteArray();
-    return new NodeMessage.SnapshotChunk(
+    return new ReplicaMessage.SnapshotChunk(
         "", state.appliedSlot(), new byte[0], bytes, next, checksum(bytes));
   }
 
@@ -138,9 +139,9 @@ public final class SnapshotChunks {
     return new byte[0];
   }
 
-  public static NodeMessage.SnapshotChunk problem(String text) {
+  public static ReplicaMessage.SnapshotChunk problem(String text) {
     byte[] none = new byte[0];
-    return new NodeMessage.SnapshotChunk(text, 0, none, none, none, 0);
+    return new ReplicaMessage.SnapshotChunk(text, 0, none, none, none, 0);
   }
 
   public static void unpack(byte[] pairs, Batch batch) {

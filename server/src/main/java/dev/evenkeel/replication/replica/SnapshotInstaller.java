@@ -1,6 +1,6 @@
 package dev.evenkeel.replication.replica;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.engine.paxos.Ballot;
@@ -251,11 +251,11 @@ final class SnapshotInstaller {
   private int fetchChunk() {
     Cursor cursor = Cursor.decode(replica.state().cursor());
     for (long source : sources()) {
-      NodeMessage.SnapshotChunk chunk =
+      ReplicaMessage.SnapshotChunk chunk =
           SnapshotChunks.fetch(
               node,
               source,
-              new NodeMessage.Fetch(replica.group(), cursor.next, CHUNK_BYTES),
+              new ReplicaMessage.Fetch(replica.group(), cursor.next, CHUNK_BYTES),
               FETCH_TIMEOUT);
       if (chunk != null && chunk.problem().equals(SnapshotChunks.GROUP_SPLIT)) {
         node.requestTicks().onMissedSplit(replica);
@@ -302,7 +302,7 @@ final class SnapshotInstaller {
 
   /// Installs a chunk, unless the installation has restarted in the meantime or the source was
   /// lagging.
-  private boolean install(Cursor at, NodeMessage.SnapshotChunk chunk) throws IOException {
+  private boolean install(Cursor at, ReplicaMessage.SnapshotChunk chunk) throws IOException {
     ReplicaState state = replica.state();
     boolean first = state.cursor().length == 0;
     Cursor now = Cursor.decode(state.cursor());

@@ -6,14 +6,15 @@ import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.ChangesOutcome;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.LocalReplica;
-import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NotLeader;
 import dev.evenkeel.cluster.message.Outcome;
 import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageOutcome;
 import dev.evenkeel.cluster.message.PageRead;
 import dev.evenkeel.cluster.message.PendingTransaction;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.ReadOutcome;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.message.WriteOutcome;
@@ -434,7 +435,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     // In a split group, every replica knows the final members.
     boolean knowsMembers = state().isSplit() || (serves() && participant.isSettled());
     if (isNonMember && knowsMembers) {
-      node.messenger().send(from, new NodeMessage.NotMember(group, configuration));
+      node.messenger().send(from, new PlacementMessage.NotMember(group, configuration));
     }
   }
 
@@ -550,7 +551,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
   private final class PaxosEffects implements Effects {
     @Override
     public void send(long to, Message message) {
-      node.messenger().send(to, new NodeMessage.Protocol(group, message));
+      node.messenger().send(to, new ReplicaMessage.Protocol(group, message));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.engine.rpc.Messenger;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
@@ -155,7 +156,7 @@ final class Checkpointer implements AutoCloseable {
     }
     boolean mustShrink = log.liveSegments() > LAGGING_FACTOR * options.logSegmentsMax();
     if (mustShrink) {
-      messenger.connected().forEach(peer -> messenger.send(peer, new NodeMessage.Flush()));
+      messenger.connected().forEach(peer -> messenger.send(peer, new ReplicaMessage.Flush()));
     }
     ArchiveBacklog backlog = options.backlog();
     boolean isArchived = backlog.rejectsWrites() || !backlog.isFull(log.liveSegments());

@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
@@ -177,7 +178,7 @@ public final class Healer implements AutoCloseable {
   }
 
   /// Accepts a move request from autoadmin if this node leads the group.
-  void onMoveRequest(NodeMessage.Move move) {
+  void onMoveRequest(PlacementMessage.Move move) {
     StorageReplica replica = replicas.get(move.group());
     if (replica != null && replica.leader() == node.self()) {
       requestedMoves.add(move, node.environment().clock().monotonicNanos());
@@ -317,7 +318,7 @@ public final class Healer implements AutoCloseable {
     if (!isStable) {
       return Optional.empty();
     }
-    NodeMessage.@Nullable Move requestedMove = requestedMove(replica);
+    PlacementMessage.@Nullable Move requestedMove = requestedMove(replica);
     if (requestedMove != null
         && requestedMove.from() != node.self()
         && configuration.contains(requestedMove.from())
@@ -328,7 +329,7 @@ public final class Healer implements AutoCloseable {
     return placement.move(replica.group(), configuration, node.self(), stable);
   }
 
-  private NodeMessage.@Nullable Move requestedMove(StorageReplica replica) {
+  private PlacementMessage.@Nullable Move requestedMove(StorageReplica replica) {
     return requestedMoves.find(
         replica.group(), replica.configuration(), node.environment().clock().monotonicNanos());
   }
@@ -345,7 +346,7 @@ public final class Healer implements AutoCloseable {
     }
     eligible.removeIf(
         peer -> node.support().disks().state(peer).slow() || failureDetector.report(peer).lossy());
-    NodeMessage.@Nullable Move requestedMove = requestedMove(replica);
+    PlacementMessage.@Nullable Move requestedMove = requestedMove(replica);
     if (requestedMove != null && requestedMove.from() == 0) {
       return Optional.of(requestedMove.to())
           .filter(to -> to != node.self() && configuration.isStorage(to) && eligible.contains(to));
@@ -474,8 +475,8 @@ public final class Healer implements AutoCloseable {
     Participant participant = replica.participant();
     long slot = participant.joinBase();
     boolean joins = slot > 0 || !participant.configuration().contains(to);
-    NodeMessage.Open open =
-        new NodeMessage.Open(
+    PlacementMessage.Open open =
+        new PlacementMessage.Open(
             replica.partition(),
             slot,
             joins,
@@ -488,9 +489,9 @@ public final class Healer implements AutoCloseable {
             open,
             OPEN_TIMEOUT,
             outcome -> {
-              if (outcome instanceof CallOutcome.Responded<NodeMessage>(var response)
-                  && response instanceof NodeMessage.Done(var problem)) {
-                if (problem.isEmpty()) {
+              if (outcome
+                  instanceof CallOutcome.Responded<NodeMessage>(PlacementMessage.Result result)) {
+                if (result instanceof PlacementMessage.Confirmed) {
                   replica.step(now -> participant.join(to, now));
                 } else if (joining.remove(replica.group(), to)) {
                   declined.put(replica.group(), to);

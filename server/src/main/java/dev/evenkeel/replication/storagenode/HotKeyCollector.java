@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.KeyUsage;
+import dev.evenkeel.cluster.message.MonitoringMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.engine.rpc.CallOutcome;
@@ -37,7 +38,7 @@ public final class HotKeyCollector {
     if (node.requestTicks().report().map() != NodeReport.Map.KEEPS) {
       for (long peer : peers()) {
         if (failureDetector.report(peer).map() == NodeReport.Map.KEEPS) {
-          return query(peer, new NodeMessage.GetHotKeys(table, true)).join();
+          return query(peer, new MonitoringMessage.GetHotKeys(table, true)).join();
         }
       }
     }
@@ -45,8 +46,8 @@ public final class HotKeyCollector {
   }
 
   /// Responds to a peer's request for hot keys. Blocks.
-  NodeMessage respond(NodeMessage.GetHotKeys request) {
-    return new NodeMessage.HotKeys(
+  NodeMessage respond(MonitoringMessage.GetHotKeys request) {
+    return new MonitoringMessage.HotKeys(
         request.regionWide()
             ? collectFromPeers(request.table())
             : localUsage.apply(request.table()));
@@ -55,7 +56,7 @@ public final class HotKeyCollector {
   private List<KeyUsage> collectFromPeers(long table) {
     List<CompletableFuture<List<KeyUsage>>> responses =
         peers().stream()
-            .map(peer -> query(peer, new NodeMessage.GetHotKeys(table, false)))
+            .map(peer -> query(peer, new MonitoringMessage.GetHotKeys(table, false)))
             .toList();
     List<KeyUsage> all = new ArrayList<>(localUsage.apply(table));
     responses.forEach(response -> all.addAll(response.join()));
@@ -68,7 +69,7 @@ public final class HotKeyCollector {
         .toList();
   }
 
-  private CompletableFuture<List<KeyUsage>> query(long peer, NodeMessage.GetHotKeys request) {
+  private CompletableFuture<List<KeyUsage>> query(long peer, MonitoringMessage.GetHotKeys request) {
     CompletableFuture<List<KeyUsage>> response = new CompletableFuture<>();
     node.messenger()
         .call(
@@ -79,7 +80,7 @@ public final class HotKeyCollector {
                 response.complete(
                     outcome
                             instanceof
-                            CallOutcome.Responded<NodeMessage>(NodeMessage.HotKeys(var keys))
+                            CallOutcome.Responded<NodeMessage>(MonitoringMessage.HotKeys(var keys))
                         ? keys
                         : List.of()));
     return response;

@@ -1,9 +1,13 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.ArchiveReport;
+import dev.evenkeel.cluster.message.GossipMessage;
 import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.cluster.message.LivenessMessage;
+import dev.evenkeel.cluster.message.MonitoringMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.engine.paxos.PeerDisks;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.replication.replica.ReplicaContext;
@@ -29,7 +33,7 @@ public final class Peers {
   /// Null if access keys are not exchanged.
   private volatile @Nullable KeyExchange keys;
 
-  private volatile Function<NodeMessage.GetVerdict, HealthVerdict> verdicts =
+  private volatile Function<MonitoringMessage.GetVerdict, HealthVerdict> verdicts =
       _ -> HealthVerdict.unknown("the node that computes it is still starting");
 
   /// The number of key reminders sent, used to pick the next peer. Accessed by one thread only.
@@ -54,12 +58,12 @@ public final class Peers {
   /// Sets the source of the health verdict that is served to other processes.
   ///
   /// @param source may block
-  public void serveVerdicts(Function<NodeMessage.GetVerdict, HealthVerdict> source) {
+  public void serveVerdicts(Function<MonitoringMessage.GetVerdict, HealthVerdict> source) {
     verdicts = source;
   }
 
-  NodeMessage verdict(NodeMessage.GetVerdict request) {
-    return new NodeMessage.VerdictReport(verdicts.apply(request));
+  NodeMessage verdict(MonitoringMessage.GetVerdict request) {
+    return new MonitoringMessage.VerdictReport(verdicts.apply(request));
   }
 
   /// The status that a node has reported.
@@ -77,7 +81,7 @@ public final class Peers {
   /// Returns the status that a node last reported.
   public NodeStatus status(long peer) {
     if (peer == node.self()) {
-      NodeMessage.Heartbeat own = node.heartbeat();
+      LivenessMessage.Heartbeat own = node.heartbeat();
       return new NodeStatus(own.report(), own.disks());
     }
     return new NodeStatus(
@@ -140,8 +144,9 @@ public final class Peers {
     return peer == node.self() ? node.clocks().ahead() : node.clocks().ahead(peer);
   }
 
-  /// Asks a group's leader to change its members or transfer leadership; see [NodeMessage.Move].
-  public void requestMove(long leader, NodeMessage.Move move) {
+  /// Asks a group's leader to change its members or transfer leadership; see
+  /// [PlacementMessage.Move].
+  public void requestMove(long leader, PlacementMessage.Move move) {
     if (leader == node.self()) {
       healer.onMoveRequest(move);
     } else {
@@ -169,7 +174,7 @@ public final class Peers {
   public void broadcastKeys() throws IOException {
     @Nullable KeyExchange exchange = keys;
     if (exchange != null) {
-      NodeMessage.Keys all = new NodeMessage.Keys(exchange.join(""));
+      GossipMessage.Keys all = new GossipMessage.Keys(exchange.join(""));
       node.messenger().connected().forEach(peer -> node.messenger().send(peer, all));
     }
   }
@@ -181,7 +186,7 @@ public final class Peers {
     List<Long> peers = List.copyOf(node.messenger().connected());
     if (exchange != null && !peers.isEmpty()) {
       long peer = peers.get(Math.floorMod(resendCount++, peers.size()));
-      node.messenger().send(peer, new NodeMessage.Keys(exchange.join("")));
+      node.messenger().send(peer, new GossipMessage.Keys(exchange.join("")));
     }
   }
 

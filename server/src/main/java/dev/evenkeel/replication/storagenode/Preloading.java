@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.replication.replica.Preload;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -36,17 +37,17 @@ public final class Preloading {
     loader = previous.loader;
   }
 
-  /// See [NodeMessage.Preload].
+  /// See [PlacementMessage.Preload].
   public NodeMessage poll(long group) {
     @Nullable StorageReplica replica = replicas.get(group);
     if (replica == null) {
-      return new NodeMessage.Done("no such replica");
+      return new PlacementMessage.Declined("no such replica");
     }
-    NodeMessage.Preloaded progress = Preload.progress(replica);
+    PlacementMessage.Preloaded progress = Preload.progress(replica);
     if (!replica.state().isServing()) {
       @Nullable Consumer<StorageReplica> load = loader;
       if (load == null) {
-        return new NodeMessage.Preloaded(0, false, "the node has not opened the archive");
+        return new PlacementMessage.Preloaded(0, false, "the node has not opened the archive");
       }
       load.accept(replica);
     } else if (!progress.isDurable()) {

@@ -1,6 +1,8 @@
 package dev.evenkeel.replication.storagenode;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.PlacementMessage.Declined;
+import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.engine.paxos.Ballot;
@@ -76,40 +78,38 @@ final class ReplicaLifecycle {
   }
 
   /// Opens a replica of a group unless one already exists.
-  ///
-  /// @return an empty string on success, otherwise why it cannot be opened now
-  String open(NodeMessage.Open request) {
+  Result open(PlacementMessage.Open request) {
     lock.lock();
     try {
       if (closed) {
-        return "the node is shutting down";
+        return new Declined("the node is shutting down");
       }
       if (dropped.contains(request.group())) {
         // The log still has the former replica's records, and a mostly idle node would keep them
         // forever.
         callbacks.checkpoint();
-        return "a former replica of the group is being removed";
+        return new Declined("a former replica of the group is being removed");
       }
       // Order matters: a split's children are registered before their parent is marked as split.
       boolean overlapsParent =
           splitChildOpener.isPending(request.group())
               || replicas.isOwnedByAnother(request.partition());
       if (replicas.has(request.group())) {
-        return "";
+        return Result.CONFIRMED;
       }
       if (overlapsParent) {
-        return "the parent partition has not been split on this node yet";
+        return new Declined("the parent partition has not been split on this node yet");
       }
       create(request);
-      return "";
+      return Result.CONFIRMED;
     } catch (IOException e) {
-      return String.valueOf(e.getMessage());
+      return new Declined(String.valueOf(e.getMessage()));
     } finally {
       lock.unlock();
     }
   }
 
-  private void create(NodeMessage.Open request) throws IOException {
+  private void create(PlacementMessage.Open request) throws IOException {
     Configuration configuration = request.configuration();
     if (!request.joins() && !configuration.contains(context.self())) {
       throw new IOException("the request is for a different incarnation of this node");
@@ -157,7 +157,7 @@ final class ReplicaLifecycle {
   /// Appends the membership marker and waits for it. It must be durable before the store has the
   /// new state. Otherwise recovery could combine that state with log records of the earlier
   /// membership.
-  private void markNewMembership(NodeMessage.Open request) throws IOException {
+  private void markNewMembership(PlacementMessage.Open request) throws IOException {
     CompletableFuture<String> marked =
         MembershipMarker.append(context, request.group(), request.configuration());
     try {
@@ -216,21 +216,19 @@ final class ReplicaLifecycle {
   /// Its records stay in the log until the next checkpoint, in case a crash reverts the store. Its
   /// promise stays in the store for any later replica of the group, so that no ballot is used
   /// twice.
-  ///
-  /// @return an empty string on success, otherwise the reason for the failure
-  String drop(StorageReplica replica) {
+  Result drop(StorageReplica replica) {
     // The replica must give up its ballot before peers are told that it no longer exists.
     Ballot promised = replica.end().join();
     try {
       while (!tryDrop(replica, promised)) {
         context.environment().tasks().pause(POLL_INTERVAL);
       }
-      return "";
+      return Result.CONFIRMED;
     } catch (IOException e) {
-      return String.valueOf(e.getMessage());
+      return new Declined(String.valueOf(e.getMessage()));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return "the node is shutting down";
+      return new Declined("the node is shutting down");
     }
   }
 

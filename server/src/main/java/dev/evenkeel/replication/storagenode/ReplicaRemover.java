@@ -1,6 +1,8 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
@@ -18,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 /// Deletes replicas that are no longer members of their group.
 ///
 /// A member that was unreachable when it was replaced still considers itself a member. It probes
-/// for its leader and receives [NodeMessage.NotMember]. If it never lost contact with the leader's
-/// node, it probes only once the partition map shows the group without it.
+/// for its leader and receives [PlacementMessage.NotMember]. If it never lost contact with the
+/// leader's node, it probes only once the partition map shows the group without it.
 ///
 /// A member that was reachable knows that it was removed, as does a replica that never finished
 /// joining. Such a replica periodically asks whether it may be deleted
-/// ([NodeMessage.MayRemoveReplica]). It is kept while the group is short of storage replicas.
+/// ([PlacementMessage.MayRemoveReplica]). It is kept while the group is short of storage replicas.
 ///
 /// Deleting a replica must not lose votes that the group relies on. A replica therefore stops
 /// voting as soon as it learns that it is not a member. It is deleted only if it has neither
@@ -41,7 +43,7 @@ final class ReplicaRemover {
   }
 
   /// Handles a leader's notice that this node is not a member.
-  void onNotMember(NodeMessage.NotMember notice) {
+  void onNotMember(PlacementMessage.NotMember notice) {
     StorageReplica replica = node.replica(notice.group());
     if (replica != null) {
       replica.step(now -> {
@@ -81,7 +83,7 @@ final class ReplicaRemover {
   private void probeLeader(StorageReplica replica, long peer) {
     replica.step(_ -> {
       Message probe = new Message.LeaderProbe(replica.participant().ballot());
-      context.messenger().send(peer, new NodeMessage.Protocol(replica.group(), probe));
+      context.messenger().send(peer, new ReplicaMessage.Protocol(replica.group(), probe));
     });
   }
 
@@ -93,7 +95,7 @@ final class ReplicaRemover {
           .messenger()
           .call(
               peer,
-              new NodeMessage.MayRemoveReplica(replica.group()),
+              new PlacementMessage.MayRemoveReplica(replica.group()),
               REQUEST_TIMEOUT,
               outcome -> {
                 if (isApproved(outcome)) {
@@ -109,9 +111,7 @@ final class ReplicaRemover {
   }
 
   private static boolean isApproved(CallOutcome<NodeMessage> outcome) {
-    return outcome instanceof CallOutcome.Responded<NodeMessage>(var respond)
-        && respond instanceof NodeMessage.Done(var problem)
-        && problem.isEmpty();
+    return outcome instanceof CallOutcome.Responded<NodeMessage>(PlacementMessage.Confirmed _);
   }
 
   /// Returns the connected nodes that may know the group's membership. The leader knows it, as does
@@ -132,7 +132,7 @@ final class ReplicaRemover {
   void handleRemovalRequest(long from, long group, Consumer<NodeMessage> respond) {
     StorageReplica replica = node.replica(group);
     if (replica == null) {
-      respond.accept(new NodeMessage.Done("no such replica"));
+      respond.accept(new PlacementMessage.Declined("no such replica"));
       return;
     }
     replica.step(_ -> {
@@ -140,7 +140,10 @@ final class ReplicaRemover {
       if (isRemovable) {
         replica.participant().removeJoiner(from);
       }
-      respond.accept(new NodeMessage.Done(isRemovable ? "" : "the replica may still be needed"));
+      respond.accept(
+          isRemovable
+              ? PlacementMessage.Result.CONFIRMED
+              : new PlacementMessage.Declined("the replica may still be needed"));
     });
   }
 
@@ -177,7 +180,7 @@ final class ReplicaRemover {
   /// trigger a retry.
   private void remove(StorageReplica replica) {
     try {
-      while (!node.drop(replica).isEmpty()) {
+      while (node.drop(replica) instanceof PlacementMessage.Declined) {
         context.environment().tasks().pause(RETRY_DELAY);
       }
     } catch (InterruptedException _) {

@@ -1,6 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.engine.paxos.Configuration;
 import java.time.Duration;
 import java.util.Map;
@@ -14,15 +14,15 @@ final class RequestedMoves {
 
   private final Map<Long, RequestedMove> byGroup = new ConcurrentHashMap<>();
 
-  private record RequestedMove(NodeMessage.Move move, long expiresAt) {}
+  private record RequestedMove(PlacementMessage.Move move, long expiresAt) {}
 
-  void add(NodeMessage.Move move, long now) {
+  void add(PlacementMessage.Move move, long now) {
     byGroup.put(move.group(), new RequestedMove(move, now + VALID_NANOS));
   }
 
   /// Returns the group's requested move, or null if there is none, it has expired or it was based
   /// on a different configuration.
-  NodeMessage.@Nullable Move find(long group, Configuration configuration, long now) {
+  PlacementMessage.@Nullable Move find(long group, Configuration configuration, long now) {
     RequestedMove requested = byGroup.get(group);
     if (requested == null) {
       return null;

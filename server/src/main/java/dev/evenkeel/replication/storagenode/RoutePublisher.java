@@ -3,6 +3,7 @@ package dev.evenkeel.replication.storagenode;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.replication.replica.ReplicaContext;
@@ -66,7 +67,7 @@ final class RoutePublisher {
     routes.learn(route);
     for (long peer : node.messenger().connected()) {
       if (receivesAllRoutes(peer) || members.contains(peer)) {
-        node.messenger().send(peer, new NodeMessage.RouteUpdate(route));
+        node.messenger().send(peer, new RoutingMessage.RouteUpdate(route));
       }
     }
   }
@@ -90,7 +91,7 @@ final class RoutePublisher {
     updateMapServers();
     for (StorageReplica replica : replicas.all()) {
       if (replica.serves() && (receivesAllRoutes(peer) || replica.configuration().contains(peer))) {
-        node.messenger().send(peer, new NodeMessage.RouteUpdate(replica.route()));
+        node.messenger().send(peer, new RoutingMessage.RouteUpdate(replica.route()));
       }
     }
   }
@@ -124,7 +125,7 @@ final class RoutePublisher {
       publishedCount++;
       lastGroup = replica.group();
       if (replica.serves()) {
-        NodeMessage update = new NodeMessage.RouteUpdate(replica.route());
+        NodeMessage update = new RoutingMessage.RouteUpdate(replica.route());
         node.messenger().connected().stream()
             .filter(this::receivesAllRoutes)
             .forEach(peer -> node.messenger().send(peer, update));

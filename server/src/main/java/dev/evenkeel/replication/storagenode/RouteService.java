@@ -2,16 +2,20 @@ package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.memds.MemDs;
 import dev.evenkeel.cluster.memds.TableNames;
+import dev.evenkeel.cluster.message.MessageHandler;
 import dev.evenkeel.cluster.message.MultiReadOutcome;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.ReplicaDistribution;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.message.RouteQuery;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Gatherers;
@@ -19,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Locates the region's partitions. A MemDS server keeps the whole partition map, and other nodes
 /// query one. Thread-safe.
-public final class RouteService implements AutoCloseable {
+public final class RouteService implements MessageHandler<RoutingMessage>, AutoCloseable {
   /// The maximum number of queries per message.
   private static final int QUERIES_MAX = 1_000;
 
@@ -180,25 +184,39 @@ public final class RouteService implements AutoCloseable {
     MultiReadOutcome.@Nullable Updates updates =
         since == 0 || position < 0 ? null : names.since(since);
     return updates == null
-        ? new NodeMessage.CatalogueAt(position)
-        : new NodeMessage.ReplicaResponse(updates);
+        ? new RoutingMessage.CatalogueAt(position)
+        : new ReplicaMessage.ReplicaResponse(updates);
   }
 
-  MemDs memds() {
-    return memds;
+  @Override
+  public void onMessage(long from, RoutingMessage message) {
+    if (!(message instanceof RoutingMessage.RouteUpdate(var route))) {
+      throw unexpected(message);
+    }
+    routes.learn(route);
+  }
+
+  @Override
+  public void onRequest(long from, RoutingMessage request, Consumer<NodeMessage> respond) {
+    if (request instanceof RoutingMessage.GetRoutes(var queries)) {
+      respond.accept(memds.lookUp(queries));
+    } else {
+      node.environment().tasks().fork("whereabouts", () -> respond.accept(respond(request)));
+    }
   }
 
   /// Responds to a peer's routing or catalogue request. May block.
-  NodeMessage respond(NodeMessage request) {
+  private NodeMessage respond(RoutingMessage request) {
     return switch (request) {
-      case NodeMessage.ConfirmLeader(var group) -> {
+      case RoutingMessage.ConfirmLeader(var group) -> {
         @Nullable Route route = localRoute(group);
-        yield new NodeMessage.Routes(route == null ? List.of() : List.of(route));
+        yield new RoutingMessage.Routes(route == null ? List.of() : List.of(route));
       }
-      case NodeMessage.Compare(var prefix, var hash) -> memds.map().compare(prefix, hash);
-      case NodeMessage.GetDistribution() -> new NodeMessage.Distribution(memds.map().spread());
-      case NodeMessage.CatalogueAt(long since) -> respondWithUpdates(since);
-      default -> throw new IllegalArgumentException("unexpected routing request: " + request);
+      case RoutingMessage.Compare(var prefix, var hash) -> memds.map().compare(prefix, hash);
+      case RoutingMessage.GetDistribution() ->
+          new RoutingMessage.Distribution(memds.map().spread());
+      case RoutingMessage.CatalogueAt(long since) -> respondWithUpdates(since);
+      default -> throw unexpected(request);
     };
   }
 }

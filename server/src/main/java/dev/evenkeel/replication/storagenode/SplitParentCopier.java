@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.storagenode;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.replication.replica.ReplicaContext;
@@ -36,8 +37,8 @@ final class SplitParentCopier {
   /// Asks another node to make a copy, unless it already has one.
   void offer(StorageReplica parent, long to) {
     Partition remainder = parent.partition().withoutItems();
-    NodeMessage.Open open =
-        new NodeMessage.Open(
+    PlacementMessage.Open open =
+        new PlacementMessage.Open(
             remainder,
             parent.state().appliedSlot(),
             true,
@@ -73,9 +74,9 @@ final class SplitParentCopier {
   private void fetch(long group, long source) throws IOException {
     byte[] next = SnapshotChunks.splitParentCursor();
     while (next.length > 0) {
-      NodeMessage.SnapshotChunk chunk =
+      ReplicaMessage.SnapshotChunk chunk =
           SnapshotChunks.fetch(
-              context, source, new NodeMessage.Fetch(group, next, CHUNK_BYTES), REQUEST_TIMEOUT);
+              context, source, new ReplicaMessage.Fetch(group, next, CHUNK_BYTES), REQUEST_TIMEOUT);
       if (chunk == null || !chunk.problem().isEmpty()) {
         return;
       }

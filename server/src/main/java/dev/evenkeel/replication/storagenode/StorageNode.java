@@ -2,10 +2,12 @@ package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.admission.GlobalAdmission;
 import dev.evenkeel.cluster.admission.NodeLimits;
-import dev.evenkeel.cluster.message.Grant;
+import dev.evenkeel.cluster.message.LivenessMessage;
+import dev.evenkeel.cluster.message.MessageDispatcher;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeReport;
-import dev.evenkeel.cluster.message.Usage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.engine.paxos.Support;
@@ -63,6 +65,7 @@ public final class StorageNode implements AutoCloseable {
   private final Peers peers;
   private final RouteService routeService;
   private final GlobalAdmission admission = new GlobalAdmission();
+  private final MessageDispatcher dispatcher;
 
   /// Dropped groups whose log records are kept until the store has durably recorded the removal.
   private final Set<Long> dropped = ConcurrentHashMap.newKeySet();
@@ -291,6 +294,7 @@ public final class StorageNode implements AutoCloseable {
     }
     this.ticker =
         new Ticker(context, replicas.view(), healer, reporter, routeService.routePublisher());
+    this.dispatcher = new MessageDispatcher(new ReplicaHandler(this, context));
   }
 
   /// Opens the log, replays it into the store, and reopens and starts the node's replicas.
@@ -331,9 +335,7 @@ public final class StorageNode implements AutoCloseable {
   }
 
   private void start(Zones zones) throws IOException {
-    NodeReceiver receiver = new NodeReceiver(this, context, routes, zones);
-    context.messenger().receive(receiver);
-    context.messenger().onPeer(receiver);
+    NodeHandlers.install(this, context, zones);
     context.messenger().start();
     replicas.all().forEach(StorageReplica::start);
     ticker.start();
@@ -406,23 +408,14 @@ public final class StorageNode implements AutoCloseable {
     return context.limits();
   }
 
-  /// Handles a router's usage report as a global admission control server, and returns its grants.
-  ///
-  /// @param usages the router's usage since its previous report
-  public List<Grant> admission(long router, List<Usage> usages) {
-    return admission.onReport(router, usages, context.environment().clock().monotonicNanos());
+  /// Returns this node's global admission control server.
+  public GlobalAdmission admission() {
+    return admission;
   }
 
-  /// Returns the grown rates of the on-demand tables assigned to this node; see
-  /// [GlobalAdmission#grown].
-  public Map<Long, Long> grown() {
-    return admission.grown();
-  }
-
-  /// Returns the consumption of the provisioned tables assigned to this node; see
-  /// [GlobalAdmission#consumed].
-  public Map<Long, Long> consumed() {
-    return admission.consumed();
+  /// Returns the dispatcher with which features register the handlers of their messages.
+  public MessageDispatcher dispatcher() {
+    return dispatcher;
   }
 
   /// Returns the service that locates the region's partitions.
@@ -462,9 +455,7 @@ public final class StorageNode implements AutoCloseable {
   }
 
   /// Opens a replica of a group unless one already exists.
-  ///
-  /// @return an empty string on success, otherwise why it cannot be opened now
-  public String open(NodeMessage.Open request) {
+  public Result open(PlacementMessage.Open request) {
     return replicaLifecycle.open(request);
   }
 
@@ -480,16 +471,16 @@ public final class StorageNode implements AutoCloseable {
   }
 
   /// Drops the replica and the route of a deleted group; see [ReplicaLifecycle#drop].
-  public String drop(long group) {
+  public Result drop(long group) {
     StorageReplica replica = replicas.get(group);
-    String problem = replica == null ? "" : replicaLifecycle.drop(replica);
+    Result result = replica == null ? Result.CONFIRMED : replicaLifecycle.drop(replica);
     // The whole group is gone. When only the local replica is removed, the route stays.
     routes.forget(group);
-    return problem;
+    return result;
   }
 
   /// Drops this specific replica. A newer replica of the same group is not affected.
-  String drop(StorageReplica replica) {
+  Result drop(StorageReplica replica) {
     return replicaLifecycle.drop(replica);
   }
 
@@ -529,7 +520,7 @@ public final class StorageNode implements AutoCloseable {
     context
         .messenger()
         .connected()
-        .forEach(peer -> context.messenger().send(peer, new NodeMessage.ShuttingDown()));
+        .forEach(peer -> context.messenger().send(peer, new LivenessMessage.ShuttingDown()));
   }
 
   /// Drains the log's queue and flushes the store, so that the next start is fast.
@@ -583,9 +574,10 @@ public final class StorageNode implements AutoCloseable {
     }
   }
 
-  /// Takes over the listeners, limits and loader of this node's previous instance.
+  /// Takes over the listeners, handlers, limits and loader of this node's previous instance.
   public void takeOverFrom(StorageNode previous) {
     changeListeners.addAll(previous.changeListeners);
+    dispatcher.takeOverFrom(previous.dispatcher);
     limits().enableLike(previous.limits());
     preloading.takeOverFrom(previous.preloading);
     replicas.all().stream()

@@ -1,7 +1,8 @@
 /// A storage node: its replicas and the log, store, messenger and timer that they share.
 ///
 /// ```
-/// other nodes ─▶ NodeReceiver ─▶ StorageNode ─▶ one StorageReplica per group on this node
+/// other nodes ─▶ MessageDispatcher ─▶ ReplicaHandler ─▶ one StorageReplica per group on this node
+///                                  └▶ the handlers of the other message families (NodeHandlers)
 ///
 /// Ticker           renews support and ticks busy replicas; uses SuspendDetector
 /// Checkpointer     flushes the store and truncates the log

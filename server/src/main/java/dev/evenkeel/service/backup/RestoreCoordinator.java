@@ -1,7 +1,7 @@
 package dev.evenkeel.service.backup;
 
-import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
@@ -66,7 +66,7 @@ public final class RestoreCoordinator implements AutoCloseable {
     ///
     /// @return a function that advances the preload on each call, or null if the groups were
     ///   created empty
-    @Nullable Supplier<NodeMessage.Preloaded> preload(Partitioning table) throws IOException;
+    @Nullable Supplier<PlacementMessage.Preloaded> preload(Partitioning table) throws IOException;
 
     /// Makes the groups ready to serve requests.
     void open(Partitioning table) throws IOException, InterruptedException;
@@ -74,13 +74,13 @@ public final class RestoreCoordinator implements AutoCloseable {
 
   /// The state of one table's preload. Times are on the monotonic clock.
   private static final class Preloading {
-    final Supplier<NodeMessage.Preloaded> step;
+    final Supplier<PlacementMessage.Preloaded> step;
     final long since;
 
     /// When a group was last seen unfinished.
     long unfinishedAt;
 
-    Preloading(Supplier<NodeMessage.Preloaded> step, long now) {
+    Preloading(Supplier<PlacementMessage.Preloaded> step, long now) {
       this.step = step;
       this.since = now;
       this.unfinishedAt = now;
@@ -228,7 +228,7 @@ public final class RestoreCoordinator implements AutoCloseable {
 
   private @Nullable Preloading preloading(Table table) throws IOException {
     if (!preloading.containsKey(table.id())) {
-      @Nullable Supplier<NodeMessage.Preloaded> step =
+      @Nullable Supplier<PlacementMessage.Preloaded> step =
           groups.preload(table.schema().partitioning());
       if (step != null) {
         preloading.put(table.id(), new Preloading(step, context.time().monotonicNanos()));
@@ -238,7 +238,7 @@ public final class RestoreCoordinator implements AutoCloseable {
   }
 
   private boolean advance(Table table, Backup backup, Preloading preload) throws IOException {
-    NodeMessage.Preloaded status = preload.step.get();
+    PlacementMessage.Preloaded status = preload.step.get();
     if (!status.problem().isEmpty()) {
       throw new IOException(status.problem());
     }

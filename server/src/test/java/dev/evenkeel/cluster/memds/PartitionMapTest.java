@@ -2,9 +2,9 @@ package dev.evenkeel.cluster.memds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.ReplicaDistribution;
 import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
@@ -135,7 +135,7 @@ class PartitionMapTest {
       other.learn(route(Partition.whole(TABLE + 199 - i), 1 + (199 - i) % 3, 1));
     }
     byte[] all = {};
-    assertThat(other.compare(all, map.tree().hash())).isEqualTo(NodeMessage.Compared.SAME);
+    assertThat(other.compare(all, map.tree().hash())).isEqualTo(RoutingMessage.Compared.SAME);
     other.learn(route(Partition.whole(TABLE + 5), 1, 2));
     assertThat(other.compare(all, map.tree().hash()).ranges()).isNotEmpty();
   }

@@ -53,10 +53,10 @@ class NodeMessageCodecTest {
     Value command = new Value.Command("abc".getBytes(UTF_8));
     List<NodeMessage> all = new ArrayList<>();
     all.add(
-        new NodeMessage.Heartbeat(
+        new LivenessMessage.Heartbeat(
             new Support.Heartbeat(-2, 300), 1L << 50, PeerDisks.State.HEALTHY, NodeReport.EMPTY));
     all.add(
-        new NodeMessage.Heartbeat(
+        new LivenessMessage.Heartbeat(
             new Support.Heartbeat(-2, 300),
             1L << 50,
             new PeerDisks.State(true, true, true),
@@ -71,7 +71,7 @@ class NodeMessageCodecTest {
                 null,
                 1)));
     all.add(
-        new NodeMessage.Heartbeat(
+        new LivenessMessage.Heartbeat(
             new Support.Heartbeat(-2, 300),
             1L << 50,
             PeerDisks.State.HEALTHY,
@@ -86,7 +86,7 @@ class NodeMessageCodecTest {
                 null,
                 0)));
     all.add(
-        new NodeMessage.Heartbeat(
+        new LivenessMessage.Heartbeat(
             new Support.Heartbeat(-2, 300),
             1L << 50,
             PeerDisks.State.HEALTHY,
@@ -101,7 +101,7 @@ class NodeMessageCodecTest {
                 new ArchiveReport(3, 1L << 40, 300, "it differs"),
                 3)));
     all.add(
-        new NodeMessage.Heartbeat(
+        new LivenessMessage.Heartbeat(
             new Support.Heartbeat(-2, 300),
             1L << 50,
             PeerDisks.State.HEALTHY,
@@ -116,49 +116,50 @@ class NodeMessageCodecTest {
                 null,
                 0,
                 true)));
-    all.add(new NodeMessage.Supports(new Support.Supported(-2, -1)));
-    all.add(new NodeMessage.ShuttingDown());
-    all.add(new NodeMessage.Flush());
+    all.add(new LivenessMessage.Supports(new Support.Supported(-2, -1)));
+    all.add(new LivenessMessage.ShuttingDown());
+    all.add(new ReplicaMessage.Flush());
     all.add(
-        new NodeMessage.Nodes(
+        new GossipMessage.Nodes(
             Roster.NONE.with(4, new Roster.Location("a", "2001:db8::4", 9_000)).without(7)));
-    all.add(new NodeMessage.Keys("AKIA 1 2 secret"));
-    all.add(new NodeMessage.Move(GROUP, 7, 0, -3));
+    all.add(new GossipMessage.Keys("AKIA 1 2 secret"));
+    all.add(new PlacementMessage.Move(GROUP, 7, 0, -3));
     all.add(
-        new NodeMessage.Protocol(
+        new ReplicaMessage.Protocol(
             GROUP, new Message.Accept(BALLOT, 8, List.of(command), 7, 6, 6, true)));
     all.add(
-        new NodeMessage.Protocol(
+        new ReplicaMessage.Protocol(
             -1,
             new Message.Promise(BALLOT, 7, 6, 5, List.of(new Entry(7, BALLOT, command)), true, 3)));
-    all.add(new NodeMessage.NoSuchReplica(GROUP));
-    all.add(new NodeMessage.NotMember(GROUP, THREE));
+    all.add(new PlacementMessage.NoSuchReplica(GROUP));
+    all.add(new PlacementMessage.NotMember(GROUP, THREE));
     Route route = new Route(Partition.whole(GROUP), -3, 1L << 40, THREE);
     Route part = new Route(new Partitioning(7, 3).partition(1), 2, 0, THREE);
-    all.add(new NodeMessage.RouteUpdate(route));
-    all.add(new NodeMessage.RouteUpdate(part));
+    all.add(new RoutingMessage.RouteUpdate(route));
+    all.add(new RoutingMessage.RouteUpdate(part));
     all.add(
-        new NodeMessage.GetRoutes(
+        new RoutingMessage.GetRoutes(
             List.of(
                 new RouteQuery(GROUP, new byte[] {1, 2}, part.stamp()),
                 new RouteQuery(-1, new byte[0], 0))));
-    all.add(new NodeMessage.ConfirmLeader(GROUP));
-    all.add(new NodeMessage.Routes(List.of(route, part)));
-    all.add(new NodeMessage.Compare(new byte[] {3}, route.hash()));
+    all.add(new RoutingMessage.ConfirmLeader(GROUP));
+    all.add(new RoutingMessage.Routes(List.of(route, part)));
+    all.add(new RoutingMessage.Compare(new byte[] {3}, route.hash()));
     all.add(
-        new NodeMessage.Compared(List.of(new MerkleRange(new byte[] {4}, 300, -5)), List.of(part)));
-    all.add(new NodeMessage.CatalogueAt(-1));
-    all.add(new NodeMessage.Preload(GROUP));
-    all.add(new NodeMessage.Preloaded(1L << 40, true, "no"));
+        new RoutingMessage.Compared(
+            List.of(new MerkleRange(new byte[] {4}, 300, -5)), List.of(part)));
+    all.add(new RoutingMessage.CatalogueAt(-1));
+    all.add(new PlacementMessage.Preload(GROUP));
+    all.add(new PlacementMessage.Preloaded(1L << 40, true, "no"));
     all.add(
-        new NodeMessage.UsageReport(
+        new AdmissionMessage.UsageReport(
             List.of(new Usage(15, new Usage.Terms(1L << 40, 0), 3, Long.MAX_VALUE, 1, 2))));
-    all.add(new NodeMessage.Grants(List.of(new Grant(-1, 0.05, 1e9, 7))));
-    all.add(new NodeMessage.GetHotKeys(-7, true));
-    all.add(new NodeMessage.HotKeys(List.of(new KeyUsage("Zoë", 1L << 40, 3))));
-    all.add(new NodeMessage.GetInventory());
+    all.add(new AdmissionMessage.Grants(List.of(new Grant(-1, 0.05, 1e9, 7))));
+    all.add(new MonitoringMessage.GetHotKeys(-7, true));
+    all.add(new MonitoringMessage.HotKeys(List.of(new KeyUsage("Zoë", 1L << 40, 3))));
+    all.add(new MonitoringMessage.GetInventory());
     all.add(
-        new NodeMessage.InventoryReport(
+        new MonitoringMessage.InventoryReport(
             new Inventory(
                 new PeerDisks.State(true, false, true),
                 new TreeSet<>(List.of(-1L, 5L)),
@@ -166,43 +167,44 @@ class NodeMessageCodecTest {
                     Map.of(
                         7L, new Inventory.Replica(Inventory.State.LEADER, 1L << 40, THREE),
                         9L, new Inventory.Replica(Inventory.State.SPLIT_PARENT, 3, THREE))))));
-    all.add(new NodeMessage.GetVerdict(true, 1));
+    all.add(new MonitoringMessage.GetVerdict(true, 1));
     all.add(
-        new NodeMessage.VerdictReport(
+        new MonitoringMessage.VerdictReport(
             new HealthVerdict(
                 HealthVerdict.State.AT_RISK,
                 HealthVerdict.FailureDomain.NODE,
                 List.of(new HealthVerdict.Problem("subject", "kind", "sentence", "over")),
                 new TreeMap<>(Map.of(300, "reason")))));
-    all.add(new NodeMessage.GetDistribution());
+    all.add(new RoutingMessage.GetDistribution());
     all.add(
-        new NodeMessage.Distribution(
+        new RoutingMessage.Distribution(
             new ReplicaDistribution(
                 30, new TreeMap<>(Map.of(4, new ReplicaDistribution.Share(12, 0))))));
     Messages.requests()
         .values()
-        .forEach(request -> all.add(new NodeMessage.ReplicaRequest(request)));
+        .forEach(request -> all.add(new ReplicaMessage.ReplicaRequest(request)));
     Messages.outcomes()
         .values()
-        .forEach(outcome -> all.add(new NodeMessage.ReplicaResponse(outcome)));
-    all.add(new NodeMessage.Open(new Partitioning(7, 3).partition(1), 0, false, THREE));
-    all.add(new NodeMessage.Open(Partition.whole(GROUP), 1L << 50, true, THREE, BALLOT, false));
-    all.add(new NodeMessage.Open(Partition.whole(GROUP), 1L << 50, true, THREE, BALLOT, true));
-    all.add(new NodeMessage.Open(Partition.whole(GROUP), 0, false, THREE));
-    all.add(new NodeMessage.Drop(GROUP));
-    all.add(new NodeMessage.HasReplica(GROUP));
-    all.add(new NodeMessage.MayRemoveReplica(GROUP));
-    all.add(new NodeMessage.Fetching(GROUP));
-    all.add(new NodeMessage.Fetched(1L << 40));
-    all.add(new NodeMessage.Done(""));
-    all.add(new NodeMessage.Done("the disk is full"));
-    all.add(new NodeMessage.Fetch(GROUP, new byte[0], Integer.MAX_VALUE));
-    all.add(new NodeMessage.Fetch(GROUP, new byte[] {1, 2}, 1));
+        .forEach(outcome -> all.add(new ReplicaMessage.ReplicaResponse(outcome)));
+    all.add(new PlacementMessage.Open(new Partitioning(7, 3).partition(1), 0, false, THREE));
     all.add(
-        new NodeMessage.SnapshotChunk(
+        new PlacementMessage.Open(Partition.whole(GROUP), 1L << 50, true, THREE, BALLOT, false));
+    all.add(new PlacementMessage.Open(Partition.whole(GROUP), 1L << 50, true, THREE, BALLOT, true));
+    all.add(new PlacementMessage.Open(Partition.whole(GROUP), 0, false, THREE));
+    all.add(new PlacementMessage.Drop(GROUP));
+    all.add(new PlacementMessage.HasReplica(GROUP));
+    all.add(new PlacementMessage.MayRemoveReplica(GROUP));
+    all.add(new ReplicaMessage.Fetching(GROUP));
+    all.add(new ReplicaMessage.Fetched(1L << 40));
+    all.add(PlacementMessage.Result.CONFIRMED);
+    all.add(new PlacementMessage.Declined("the disk is full"));
+    all.add(new ReplicaMessage.Fetch(GROUP, new byte[0], Integer.MAX_VALUE));
+    all.add(new ReplicaMessage.Fetch(GROUP, new byte[] {1, 2}, 1));
+    all.add(
+        new ReplicaMessage.SnapshotChunk(
             "", 1L << 33, new byte[] {1}, new byte[] {2, 3}, new byte[] {4}, -77));
     all.add(
-        new NodeMessage.SnapshotChunk(
+        new ReplicaMessage.SnapshotChunk(
             "this replica is being rebuilt itself", 0, new byte[0], new byte[0], new byte[0], 0));
     return all;
   }
@@ -254,14 +256,20 @@ class NodeMessageCodecTest {
   @Test
   void fieldsOfLaterVersionsAreSkipped() throws IOException {
     MessageOutput out = new MessageOutput();
-    codec.encode(new NodeMessage.Drop(GROUP), out);
+    codec.encode(new PlacementMessage.Drop(GROUP), out);
     out.text(99, "something new");
-    assertThat(decode(out.toBytes())).isEqualTo(new NodeMessage.Drop(GROUP));
+    assertThat(decode(out.toBytes())).isEqualTo(new PlacementMessage.Drop(GROUP));
+  }
+
+  @Test
+  void declinedWithoutAReasonIsNotReadAsConfirmed() throws IOException {
+    assertThat(decode(encode(new PlacementMessage.Declined(""))))
+        .isInstanceOf(PlacementMessage.Declined.class);
   }
 
   @Test
   void rejectsUnknownKinds() {
-    for (int kind : new int[] {0, NodeMessageCodec.MAY_REMOVE_REPLICA + 1}) {
+    for (int kind : new int[] {0, PlacementMessageCodec.MAY_REMOVE_REPLICA + 1}) {
       MessageOutput out = new MessageOutput();
       out.varint(1, kind);
       assertThatThrownBy(() -> decode(out.toBytes()))
@@ -274,7 +282,7 @@ class NodeMessageCodecTest {
   @Test
   void rejectsMessagesWithoutBodyOrConfiguration() {
     int rejected = 0;
-    for (int kind = 1; kind <= NodeMessageCodec.SNAPSHOT_CHUNK; kind++) {
+    for (int kind = 1; kind <= ReplicaMessageCodec.SNAPSHOT_CHUNK; kind++) {
       MessageOutput out = new MessageOutput();
       out.varint(1, kind);
       out.fixed64(2, GROUP);
@@ -291,7 +299,7 @@ class NodeMessageCodecTest {
   @Test
   void rejectsConfigurationOfTheWrongRecordType() {
     MessageOutput out = new MessageOutput();
-    out.varint(1, NodeMessageCodec.ROUTE_UPDATE);
+    out.varint(1, RoutingMessageCodec.ROUTE_UPDATE);
     out.bytes(4, HexFormat.of().parseHex("0101000000000000000000"));
     assertThatThrownBy(() -> decode(out.toBytes())).isInstanceOf(IOException.class);
   }

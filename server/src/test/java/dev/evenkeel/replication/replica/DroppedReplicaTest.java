@@ -3,7 +3,9 @@ package dev.evenkeel.replication.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.PlacementMessage.Declined;
+import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Ballot;
@@ -76,7 +78,7 @@ public class DroppedReplicaTest {
     unsavePromise();
     Ballot promised = replica.participant().ballot();
     assertThat(stored().promised()).isNotEqualTo(promised);
-    assertThat(partition.node().drop(GROUP)).isEmpty();
+    assertThat(partition.node().drop(GROUP)).isEqualTo(Result.CONFIRMED);
     assertThat(stored().phase()).isEqualTo(ReplicaState.Phase.REMOVED);
     assertThat(stored().promised()).isEqualTo(promised);
   }
@@ -91,24 +93,24 @@ public class DroppedReplicaTest {
     long group = OnePartition.TABLE.id();
     StorageReplica local = partition.replica();
     partition.store().writes(Writes.STOPPED);
-    String problem = partition.node().drop(group);
+    Result result = partition.node().drop(group);
     partition.store().crash();
-    assertThat(problem).contains("Too many open files");
+    assertThat(result).isInstanceOf(Declined.class).asString().contains("Too many open files");
     assertThat(partition.node().replica(group)).isSameAs(local);
-    assertThat(partition.node().drop(group)).isEmpty();
+    assertThat(partition.node().drop(group)).isEqualTo(Result.CONFIRMED);
     assertThat(partition.node().replica(group)).isNull();
   }
 
   @Test
   void waitsForAStalledStore() throws IOException {
     partition.store().writes(Writes.STALLED);
-    CompletableFuture<String> dropped =
+    CompletableFuture<Result> dropped =
         CompletableFuture.supplyAsync(() -> partition.node().drop(GROUP));
     while (!replica.hasFailed()) {
       Thread.onSpinWait();
     }
     partition.store().writes(Writes.TAKEN);
-    assertThat(dropped.orTimeout(30, TimeUnit.SECONDS).join()).isEmpty();
+    assertThat(dropped.orTimeout(30, TimeUnit.SECONDS).join()).isEqualTo(Result.CONFIRMED);
     assertThat(stored().phase()).isEqualTo(ReplicaState.Phase.REMOVED);
   }
 
@@ -116,7 +118,7 @@ public class DroppedReplicaTest {
   @Test
   void workInProgressDoesNotResurrectTheReplica() throws IOException {
     ReplicaState before = replica.state();
-    assertThat(partition.node().drop(GROUP)).isEmpty();
+    assertThat(partition.node().drop(GROUP)).isEqualTo(Result.CONFIRMED);
     assertThatThrownBy(() -> replica.applier().replace(before, null))
         .isInstanceOf(IOException.class);
     assertThat(stored().phase()).isEqualTo(ReplicaState.Phase.REMOVED);
@@ -128,9 +130,12 @@ public class DroppedReplicaTest {
     StorageNode node = partition.node();
     Configuration others =
         Configuration.first(List.of(new Member(node.self() + 1, Member.Kind.STORAGE)));
-    NodeMessage.Open open = new NodeMessage.Open(Partition.whole(GROUP), 3, true, others);
-    assertThat(node.drop(GROUP)).isEmpty();
-    assertThat(node.open(open)).contains("is being removed");
+    PlacementMessage.Open open = new PlacementMessage.Open(Partition.whole(GROUP), 3, true, others);
+    assertThat(node.drop(GROUP)).isEqualTo(Result.CONFIRMED);
+    assertThat(node.open(open))
+        .isInstanceOf(Declined.class)
+        .asString()
+        .contains("is being removed");
     awaitRemoved(node, open);
     assertThat(node.replica(GROUP)).isNotNull();
   }
@@ -145,18 +150,20 @@ public class DroppedReplicaTest {
             List.of(
                 new Member(node.self(), Member.Kind.STORAGE),
                 new Member(node.self() + 1, Member.Kind.STORAGE)));
-    NodeMessage.Open open =
-        new NodeMessage.Open(Partition.whole(GROUP), 3, true, both, Ballot.NONE, true);
-    assertThat(node.drop(GROUP)).isEmpty();
+    PlacementMessage.Open open =
+        new PlacementMessage.Open(Partition.whole(GROUP), 3, true, both, Ballot.NONE, true);
+    assertThat(node.drop(GROUP)).isEqualTo(Result.CONFIRMED);
     awaitRemoved(node, open);
-    assertThat(node.open(open)).contains("only the leader");
+    assertThat(node.open(open)).isInstanceOf(Declined.class).asString().contains("only the leader");
     assertThat(node.replica(GROUP)).isNull();
   }
 
   /// Retries opening the replica until the log has released the former one.
-  private static void awaitRemoved(StorageNode node, NodeMessage.Open open) throws Exception {
+  private static void awaitRemoved(StorageNode node, PlacementMessage.Open open) throws Exception {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (node.open(open).contains("is being removed") && System.nanoTime() - deadline < 0) {
+    while (node.open(open) instanceof Declined(var reason)
+        && reason.contains("is being removed")
+        && System.nanoTime() - deadline < 0) {
       Thread.sleep(10);
     }
   }
@@ -165,7 +172,7 @@ public class DroppedReplicaTest {
   @Test
   void checkpointDoesNotResurrectTheReplica() throws IOException {
     unsavePromise();
-    assertThat(partition.node().drop(GROUP)).isEmpty();
+    assertThat(partition.node().drop(GROUP)).isEqualTo(Result.CONFIRMED);
     StoreProgress.Saved saved = replica.progress().save().orTimeout(30, TimeUnit.SECONDS).join();
     assertThat(saved.slot()).isNegative();
     assertThat(stored().phase()).isEqualTo(ReplicaState.Phase.REMOVED);

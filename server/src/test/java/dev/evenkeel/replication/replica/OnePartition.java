@@ -6,8 +6,9 @@ import dev.evenkeel.cluster.message.ChangesOutcome;
 import dev.evenkeel.cluster.message.ChangesPage;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.MultiReadOutcome;
-import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PendingTransaction;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.PlacementMessage.Declined;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
@@ -79,9 +80,9 @@ public final class OnePartition implements AutoCloseable {
   StorageReplica open(Partition partition) {
     Configuration alone =
         Configuration.first(List.of(new Member(node.self(), Member.Kind.STORAGE)));
-    String problem = node.open(new NodeMessage.Open(partition, 0, false, alone));
-    if (!problem.isEmpty()) {
-      throw new IllegalStateException(problem);
+    if (node.open(new PlacementMessage.Open(partition, 0, false, alone))
+        instanceof Declined(var reason)) {
+      throw new IllegalStateException(reason);
     }
     StorageReplica replica = replica(partition.group());
     while (!replica.serves()) {

@@ -2,7 +2,8 @@ package dev.evenkeel.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.AcceptorRecord;
 import dev.evenkeel.engine.paxos.Ballot;
@@ -23,8 +24,8 @@ public class RejoinTest {
   private static final long GROUP = OnePartition.TABLE.id() + 1;
   private static final long BASE = 3;
   private static final Ballot BALLOT = new Ballot(1, 2);
-  private static final NodeMessage.Open JOIN =
-      new NodeMessage.Open(
+  private static final PlacementMessage.Open JOIN =
+      new PlacementMessage.Open(
           Partition.whole(GROUP),
           BASE,
           true,
@@ -89,11 +90,11 @@ public class RejoinTest {
   }
 
   private void join() throws InterruptedException {
-    time.await(() -> partition.node().open(JOIN).isEmpty());
+    time.await(() -> partition.node().open(JOIN).equals(Result.CONFIRMED));
   }
 
   private void remove() {
-    assertThat(partition.node().drop(GROUP)).isEmpty();
+    assertThat(partition.node().drop(GROUP)).isEqualTo(Result.CONFIRMED);
   }
 
   private void accept(long slot) throws IOException {

@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.message.Outcome;
 import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageOutcome;
 import dev.evenkeel.cluster.message.PageRead;
+import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.TransactionAction;
@@ -101,7 +102,7 @@ public class SiblingPartitionsTest {
         String key = each.equals(TABLE.partition(0)) ? LOW : HIGH;
         send(node, replica, new Request.Write(each.group(), put(key)));
       }
-      assertThat(node.node().drop(TABLE.group(0))).isEmpty();
+      assertThat(node.node().drop(TABLE.group(0))).isEqualTo(Result.CONFIRMED);
       Partition left = TABLE.partition(1);
       StorageReplica replica = node.open(left);
       Outcome page =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.NotLeader;
 import dev.evenkeel.cluster.message.Outcome;
+import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Total;
@@ -102,11 +103,11 @@ public class SplitReplicaTest {
       send(node, new Request.Split(PARENT, MIDDLE, LEFT));
       serving(node, LEFT);
       serving(node, RIGHT);
-      assertThat(node.node().drop(PARENT)).isEmpty();
+      assertThat(node.node().drop(PARENT)).isEqualTo(Result.CONFIRMED);
       for (String key : KEYS) {
         assertThat(node.store().get(stored(key))).isNotNull();
       }
-      assertThat(node.node().drop(LEFT)).isEmpty();
+      assertThat(node.node().drop(LEFT)).isEqualTo(Result.CONFIRMED);
       long left = 0;
       for (String key : KEYS) {
         left += node.store().get(stored(key)) == null ? 0 : 1;

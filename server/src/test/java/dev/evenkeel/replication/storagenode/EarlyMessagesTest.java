@@ -3,6 +3,9 @@ package dev.evenkeel.replication.storagenode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.PlacementMessage.Result;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Ballot;
@@ -41,8 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// counts as durable, which must not extend to newly accepted entries.
 class EarlyMessagesTest {
   private static final int GROUPS = 500;
-  private static final NodeMessage.Protocol PREPARE =
-      new NodeMessage.Protocol(1, new Message.Prepare(new Ballot(7, 2), 1, null));
+  private static final ReplicaMessage.Protocol PREPARE =
+      new ReplicaMessage.Protocol(1, new Message.Prepare(new Ballot(7, 2), 1, null));
 
   @TempDir private Path directory;
 
@@ -81,7 +84,7 @@ class EarlyMessagesTest {
 
     @Override
     public void send(long node, NodeMessage message) {
-      if (message instanceof NodeMessage.Protocol) {
+      if (message instanceof ReplicaMessage.Protocol) {
         sent.add(message);
       }
     }
@@ -131,17 +134,17 @@ class EarlyMessagesTest {
             StorageOptions.DEFAULT));
   }
 
-  private static NodeMessage.Open request(StorageNode node, long group) {
+  private static PlacementMessage.Open request(StorageNode node, long group) {
     Member local = new Member(node.self(), Member.Kind.STORAGE);
     Member remote = new Member(2, Member.Kind.STORAGE);
-    return new NodeMessage.Open(
+    return new PlacementMessage.Open(
         Partition.whole(group), 0, false, Configuration.first(List.of(local, remote)));
   }
 
   @Test
   void recoveredReplicaStartsBeforeHandlingMessages() throws Exception {
     StorageNode first = node(_ -> {});
-    assertThat(first.open(request(first, 1))).isEmpty();
+    assertThat(first.open(request(first, 1))).isEqualTo(Result.CONFIRMED);
     first.leave();
     first.close();
     sent.clear();
@@ -165,11 +168,11 @@ class EarlyMessagesTest {
                 .start(() -> {
                   Message prepare = new Message.Prepare(new Ballot(7, 2), 1, null);
                   while (current.get() <= GROUPS) {
-                    receiver.message(2, new NodeMessage.Protocol(current.get(), prepare));
+                    receiver.message(2, new ReplicaMessage.Protocol(current.get(), prepare));
                   }
                 }));
     while (current.incrementAndGet() <= GROUPS) {
-      assertThat(node.open(request(node, current.get()))).isEmpty();
+      assertThat(node.open(request(node, current.get()))).isEqualTo(Result.CONFIRMED);
     }
     assertThat(bugs).isEmpty();
     node.leave();

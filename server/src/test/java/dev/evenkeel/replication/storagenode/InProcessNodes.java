@@ -1,6 +1,8 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.PlacementMessage.Declined;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Configuration;
@@ -73,17 +75,16 @@ final class InProcessNodes {
   /// Creates a group on the first `members` nodes.
   void create(long group, int members) {
     List<StorageNode> first = nodes.subList(0, members);
-    NodeMessage.Open open =
-        new NodeMessage.Open(
+    PlacementMessage.Open open =
+        new PlacementMessage.Open(
             Partition.whole(group),
             0,
             false,
             Configuration.first(
                 first.stream().map(node -> new Member(node.self(), Member.Kind.STORAGE)).toList()));
     for (StorageNode node : first) {
-      String problem = node.open(open);
-      if (!problem.isEmpty()) {
-        throw new IllegalStateException(problem);
+      if (node.open(open) instanceof Declined(var reason)) {
+        throw new IllegalStateException(reason);
       }
     }
   }

@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PendingTransaction;
 import dev.evenkeel.cluster.message.ReadFailed;
 import dev.evenkeel.cluster.message.ReadOutcome;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.cluster.message.TransactionAction;
@@ -326,7 +327,7 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
   @Override
   public void call(
       long to, NodeMessage message, Duration deadline, Consumer<CallOutcome<NodeMessage>> done) {
-    if (!(message instanceof NodeMessage.ReplicaRequest(var request))) {
+    if (!(message instanceof ReplicaMessage.ReplicaRequest(var request))) {
       throw new AssertionError("only requests are sent: " + message);
     }
     for (Before before : List.copyOf(hooks)) {
@@ -371,7 +372,7 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
 
   private static NodeMessage unavailable(Request request) {
     String reason = "made to fail";
-    return new NodeMessage.ReplicaResponse(
+    return new ReplicaMessage.ReplicaResponse(
         request instanceof Request.Change
             ? new WriteOutcome.Unavailable(reason)
             : new ReadFailed(reason));
@@ -381,7 +382,7 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
     long deadline = node.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
     replica(request.group())
         .handle(
-            request, deadline, outcome -> done.accept(new NodeMessage.ReplicaResponse(outcome)));
+            request, deadline, outcome -> done.accept(new ReplicaMessage.ReplicaResponse(outcome)));
   }
 
   // Background loops.

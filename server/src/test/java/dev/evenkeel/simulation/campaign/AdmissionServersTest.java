@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.LivenessMessage;
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.replication.storagenode.Peers;
@@ -26,8 +26,8 @@ class AdmissionServersTest {
     region
         .region()
         .whenReceived(message ->
-            message instanceof NodeMessage.Heartbeat(var beat, long time, var disks, var about)
-                ? new NodeMessage.Heartbeat(
+            message instanceof LivenessMessage.Heartbeat(var beat, long time, var disks, var about)
+                ? new LivenessMessage.Heartbeat(
                     beat,
                     time,
                     disks,

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.engine.paxos.Message;
 import dev.evenkeel.engine.paxos.Value;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -69,7 +69,7 @@ class AwayFromSplitTest {
     boolean[] sent = new boolean[1];
     group.region.whenReceived(message -> {
       sent[0] |=
-          message instanceof NodeMessage.Protocol(_, Message.Accept accept)
+          message instanceof ReplicaMessage.Protocol(_, Message.Accept accept)
               && accept.values().stream().anyMatch(Value.Split.class::isInstance);
       return message;
     });

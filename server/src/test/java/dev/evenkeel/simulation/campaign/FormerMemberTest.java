@@ -2,7 +2,8 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.engine.paxos.Configuration;
@@ -111,14 +112,14 @@ class FormerMemberTest {
     StorageNode leader = storage(Objects.requireNonNull(leader()));
     await(() -> leader.peers().stable().size() == 4);
     former.whenReceived(message ->
-        message instanceof NodeMessage.Protocol(long group, _) && group == GROUP
-            ? new NodeMessage.Flush()
+        message instanceof ReplicaMessage.Protocol(long group, _) && group == GROUP
+            ? new ReplicaMessage.Flush()
             : message);
 
     leader
         .peers()
         .requestMove(
-            leader.self(), new NodeMessage.Move(GROUP, 0, identity, storage(spare).self()));
+            leader.self(), new PlacementMessage.Move(GROUP, 0, identity, storage(spare).self()));
     await(() -> !isMember(identity));
     assertThat(Objects.requireNonNull(replica(former)).configuration().contains(identity)).isTrue();
 
@@ -148,7 +149,7 @@ class FormerMemberTest {
     region.network().wire(other.number(), former.number()).cut(false);
     String bound = " of " + NodeIdentity.text(identity);
     await(() -> String.valueOf(replica(other)).contains(bound));
-    storage(other).messenger().send(identity, new NodeMessage.NotMember(GROUP, configuration));
+    storage(other).messenger().send(identity, new PlacementMessage.NotMember(GROUP, configuration));
     await(() -> replica(former) == null);
     assertThat(replica(other)).asString().contains(bound);
     region.network().heal();

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.memds.MemDs;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.cluster.routing.Directory;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -145,14 +148,14 @@ class MemDsTest {
     assertThat(
             received.stream()
                 .flatMap(message ->
-                    message instanceof NodeMessage.GetRoutes(var queries)
+                    message instanceof RoutingMessage.GetRoutes(var queries)
                         ? queries.stream()
                         : Stream.empty()))
         .filteredOn(query -> query.group() == group)
         .hasSize(reads);
     assertThat(received)
         .filteredOn(message ->
-            message instanceof NodeMessage.ReplicaRequest(var request)
+            message instanceof ReplicaMessage.ReplicaRequest(var request)
                 && request.group() == group
                 && request.consistent())
         .as("straight to the leader")
@@ -162,7 +165,7 @@ class MemDsTest {
   @Test
   void requestsSucceedWhenRouteQueriesGetNoResponse() {
     region.whenReceived(message ->
-        message instanceof NodeMessage.GetRoutes ? new NodeMessage.HasReplica(0) : message);
+        message instanceof RoutingMessage.GetRoutes ? new PlacementMessage.HasReplica(0) : message);
     storage(router).routes().forgetAll();
     for (int i = 0; i < 20; i++) {
       storage(router).routes().forgetAll();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.MultiReadOutcome;
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
@@ -43,7 +43,7 @@ class NamesAtRouterTest {
     calls
         .region()
         .whenReceived(message -> {
-          if (message instanceof NodeMessage.CatalogueAt(long position) && since[0] == 0) {
+          if (message instanceof RoutingMessage.CatalogueAt(long position) && since[0] == 0) {
             since[0] = position;
           }
           return message;
@@ -79,7 +79,9 @@ class NamesAtRouterTest {
     calls
         .region()
         .whenReceived(message ->
-            message instanceof NodeMessage.CatalogueAt ? new NodeMessage.CatalogueAt(0) : message);
+            message instanceof RoutingMessage.CatalogueAt
+                ? new RoutingMessage.CatalogueAt(0)
+                : message);
 
     assertFoundAtOnce();
   }

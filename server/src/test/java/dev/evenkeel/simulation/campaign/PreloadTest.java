@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.ItemWrite;
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.L;
@@ -55,9 +56,9 @@ class PreloadTest {
         .region()
         .whenReceived(message ->
             switch (message) {
-              case NodeMessage.Preload(long group) -> {
+              case PlacementMessage.Preload(long group) -> {
                 requested.add(group);
-                yield new NodeMessage.Preload(-1);
+                yield new PlacementMessage.Preload(-1);
               }
               default -> message;
             });
@@ -85,9 +86,9 @@ class PreloadTest {
         .region()
         .whenReceived(message ->
             switch (message) {
-              case NodeMessage.Preload _ -> new NodeMessage.Preload(-1);
-              case NodeMessage.Fetch(_, var from, int bytes) when from.length > 0 ->
-                  new NodeMessage.Fetch(-1, from, bytes);
+              case PlacementMessage.Preload _ -> new PlacementMessage.Preload(-1);
+              case ReplicaMessage.Fetch(_, var from, int bytes) when from.length > 0 ->
+                  new ReplicaMessage.Fetch(-1, from, bytes);
               default -> message;
             });
     scenario.restore();
@@ -118,7 +119,7 @@ class PreloadTest {
             .orElseThrow();
     system.write(emptyPlacement(newest + 1, system.configuration()), Long.MAX_VALUE, _ -> {});
     region.whenReceived(message -> {
-      assertThat(message).isNotInstanceOf(NodeMessage.Preload.class);
+      assertThat(message).isNotInstanceOf(PlacementMessage.Preload.class);
       return message;
     });
 

@@ -260,7 +260,7 @@ class ReplicaBugsTest {
         new BugWithTest(
             new InjectedBug(
                 "says nothing of the ballot of a replica that is gone",
-                "replication/storagenode/NodeReceiver.java",
+                "replication/storagenode/ReplicaHandler.java",
                 "message instanceof Message.LeaderProbe(var ballot)\n        && ballot.node() == context.self()",
                 "message instanceof Message.LeaderProbe(var ballot)\n        && ballot.node() == 0"),
             FormerMemberTest.class),

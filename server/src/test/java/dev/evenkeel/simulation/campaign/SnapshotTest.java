@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
@@ -41,7 +41,7 @@ class SnapshotTest {
   /// The table's chunks in order of arrival, with their times.
   private final List<Arrival> arrivals = new ArrayList<>();
 
-  private record Arrival(NodeMessage.SnapshotChunk chunk, long nanos) {
+  private record Arrival(ReplicaMessage.SnapshotChunk chunk, long nanos) {
     /// Whether both are the same chunk, as identified by the first key of the next chunk.
     boolean isSameChunk(Arrival other) {
       return java.util.Arrays.equals(chunk.next(), other.chunk.next());
@@ -93,11 +93,11 @@ class SnapshotTest {
   private void rebuild(int damaged) {
     loseDisk();
     region.whenReceived(message -> {
-      if (!(message instanceof NodeMessage.SnapshotChunk chunk)
+      if (!(message instanceof ReplicaMessage.SnapshotChunk chunk)
           || chunk.pairs().length < ITEM_BYTES) {
         return message;
       }
-      NodeMessage.SnapshotChunk received =
+      ReplicaMessage.SnapshotChunk received =
           arrivals.size() < damaged ? LostDisk.damaged(chunk) : chunk;
       arrivals.add(new Arrival(received, simulator.nowNanos()));
       return received;

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
@@ -28,7 +29,8 @@ class UnknownTablesTest {
   private final List<Request> requests = new ArrayList<>();
 
   private NodeMessage note(NodeMessage message) {
-    if (message instanceof NodeMessage.ReplicaRequest(var request) && request.group() == SYSTEM) {
+    if (message instanceof ReplicaMessage.ReplicaRequest(var request)
+        && request.group() == SYSTEM) {
       requests.add(request);
     }
     return message;

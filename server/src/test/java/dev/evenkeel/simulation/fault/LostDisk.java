@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import java.util.random.RandomGenerator;
@@ -26,7 +26,7 @@ public final class LostDisk implements RegionFault {
         });
     RandomGenerator damage = region.simulator().stream("damaged pieces");
     region.whenReceived(message -> {
-      if (message instanceof NodeMessage.SnapshotChunk chunk
+      if (message instanceof ReplicaMessage.SnapshotChunk chunk
           && chunk.pairs().length > 0
           && damage.nextInt(DAMAGED_ONE_IN) == 0) {
         region.hit("simulation.piece-damaged");
@@ -37,10 +37,10 @@ public final class LostDisk implements RegionFault {
   }
 
   /// Returns a copy of the chunk with its last byte changed.
-  public static NodeMessage.SnapshotChunk damaged(NodeMessage.SnapshotChunk chunk) {
+  public static ReplicaMessage.SnapshotChunk damaged(ReplicaMessage.SnapshotChunk chunk) {
     byte[] pairs = chunk.pairs().clone();
     pairs[pairs.length - 1] ^= 1;
-    return new NodeMessage.SnapshotChunk(
+    return new ReplicaMessage.SnapshotChunk(
         chunk.problem(), chunk.applied(), chunk.totals(), pairs, chunk.next(), chunk.checksum());
   }
 }

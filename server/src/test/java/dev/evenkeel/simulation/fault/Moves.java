@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -42,7 +42,8 @@ public final class Moves implements RegionFault {
         .peers()
         .requestMove(
             source.self(),
-            new NodeMessage.Move(replica.group(), configuration.generation(), from, target.self()));
+            new PlacementMessage.Move(
+                replica.group(), configuration.generation(), from, target.self()));
     region.hit("simulation.move-asked-for");
   }
 }

@@ -3,6 +3,7 @@ package dev.evenkeel.control.autoadmin.balance;
 import dev.evenkeel.cluster.catalogue.Job;
 import dev.evenkeel.cluster.catalogue.Job.State;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Surveyor;
@@ -86,12 +87,12 @@ final class JobExecutor {
         .messenger()
         .call(
             node,
-            new NodeMessage.Fetching(group),
+            new ReplicaMessage.Fetching(group),
             RPC_TIMEOUT,
             outcome ->
                 bytes.complete(
                     outcome instanceof CallOutcome.Responded<NodeMessage>(var response)
-                            && response instanceof NodeMessage.Fetched(long count)
+                            && response instanceof ReplicaMessage.Fetched(long count)
                         ? count
                         : 0L));
     return bytes.join();

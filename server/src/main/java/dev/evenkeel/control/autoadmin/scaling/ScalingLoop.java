@@ -56,7 +56,9 @@ public final class ScalingLoop implements AutoCloseable {
     since = now;
     Map<Long, Long> consumed = new HashMap<>();
     for (StorageNode node : region.localNodes()) {
-      node.consumed().forEach((meter, halves) -> consumed.merge(meter, halves, Long::sum));
+      node.admission()
+          .consumed()
+          .forEach((meter, halves) -> consumed.merge(meter, halves, Long::sum));
     }
     HashRing ring = new HashRing(region.peers().admissionServers());
     try {

@@ -47,7 +47,7 @@ public final class WarmThroughputRecorder implements AutoCloseable {
 
   private void runOnce() {
     for (StorageNode node : localNodes) {
-      Map<Long, Long> grown = node.grown();
+      Map<Long, Long> grown = node.admission().grown();
       if (!grown.isEmpty()) {
         catalogue.tables().forEach(table -> runOnce(table, grown));
       }

@@ -1,6 +1,7 @@
 package dev.evenkeel.control.autoadmin.table;
 
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Configuration;
@@ -16,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the system partition, which is the first group of a new region.
 ///
@@ -86,8 +88,7 @@ public final class Bootstrap {
   }
 
   private boolean hasNoReplica(long peer) {
-    return call(peer, new NodeMessage.HasReplica(group)) instanceof NodeMessage.Done(var problem)
-        && !problem.isEmpty();
+    return call(peer, new PlacementMessage.HasReplica(group)) instanceof PlacementMessage.Declined;
   }
 
   private void create() {
@@ -100,7 +101,7 @@ public final class Bootstrap {
             Placement.chooseNodes(List.copyOf(byZone.values()), 0).stream()
                 .map(each -> new Member(each, Member.Kind.STORAGE))
                 .toList());
-    NodeMessage.Open open = new NodeMessage.Open(Partition.whole(group), 0, false, first);
+    PlacementMessage.Open open = new PlacementMessage.Open(Partition.whole(group), 0, false, first);
     List<Long> others = first.members().stream().map(Member::node).toList();
     if (first.contains(node.self())) {
       node.open(open);
@@ -108,11 +109,12 @@ public final class Bootstrap {
     others.stream().filter(each -> each != node.self()).forEach(each -> call(each, open));
   }
 
-  private NodeMessage call(long peer, NodeMessage request) {
+  /// Returns the response, or null if there is none.
+  private @Nullable NodeMessage call(long peer, NodeMessage request) {
     CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();
     node.messenger().call(peer, request, RPC_TIMEOUT, outcome::complete);
     return outcome.join() instanceof CallOutcome.Responded<NodeMessage>(var response)
         ? response
-        : new NodeMessage.ShuttingDown();
+        : null;
   }
 }

@@ -4,7 +4,7 @@ import dev.evenkeel.cluster.catalogue.ItemFields;
 import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.L;
 import dev.evenkeel.data.model.AttributeValue.S;
@@ -65,11 +65,11 @@ public record Placement(List<List<Long>> byZone, String attribute) {
   }
 
   /// Returns the request that opens a group on its initial members.
-  NodeMessage.Open openRequest(Partition partition) {
+  PlacementMessage.Open openRequest(Partition partition) {
     Configuration first = initialConfiguration(partition.group());
     return isPreloaded()
-        ? new NodeMessage.Open(partition, Preload.SLOT, true, first, Ballot.NONE, true)
-        : new NodeMessage.Open(partition, 0, false, first);
+        ? new PlacementMessage.Open(partition, Preload.SLOT, true, first, Ballot.NONE, true)
+        : new PlacementMessage.Open(partition, 0, false, first);
   }
 
   /// Chooses one node per zone, rotating by group number to spread the groups. With fewer than

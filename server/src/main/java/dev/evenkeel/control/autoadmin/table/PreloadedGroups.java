@@ -1,6 +1,7 @@
 package dev.evenkeel.control.autoadmin.table;
 
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.control.membership.StorageNodeClient;
 import dev.evenkeel.data.model.Partition;
@@ -37,7 +38,7 @@ final class PreloadedGroups {
   /// Advances the next unfinished groups by one step. Blocks.
   ///
   /// @return the progress of the whole table
-  NodeMessage.Preloaded advance() {
+  PlacementMessage.Preloaded advance() {
     List<Partition> next = remaining.stream().limit(StorageNodeClient.CONCURRENCY).toList();
     List<Responses> opened = next.stream().map(this::open).toList();
     opened.forEach(Responses::await);
@@ -54,13 +55,13 @@ final class PreloadedGroups {
         problem = problem.isEmpty() ? responses.problem() : problem;
       }
     }
-    return new NodeMessage.Preloaded(bytesDone + bytes, remaining.isEmpty(), problem);
+    return new PlacementMessage.Preloaded(bytesDone + bytes, remaining.isEmpty(), problem);
   }
 
   /// Opens the group unless it has had a leader. After that, its members open any missing replicas
   /// themselves.
   private Responses open(Partition partition) {
-    NodeMessage.Open open = placement.openRequest(partition);
+    PlacementMessage.Open open = placement.openRequest(partition);
     return route(partition).isEmpty()
         ? call(open.configuration(), open)
         : new Responses(open.configuration(), Map.of());
@@ -72,7 +73,7 @@ final class PreloadedGroups {
         route(partition)
             .map(Route::configuration)
             .orElseGet(() -> placement.initialConfiguration(group));
-    return call(members, new NodeMessage.Preload(group));
+    return call(members, new PlacementMessage.Preload(group));
   }
 
   private Optional<Route> route(Partition partition) {
@@ -98,20 +99,21 @@ final class PreloadedGroups {
     private NodeMessage of(long node) {
       @Nullable CompletableFuture<NodeMessage> response = byNode.get(node);
       return response == null
-          ? new NodeMessage.Done("unreachable or not yet upgraded")
+          ? new PlacementMessage.Declined("unreachable or not yet upgraded")
           : response.join();
     }
 
     boolean areDurable() {
       return group.isQuorum(node ->
           group.isStorage(node)
-              && of(node) instanceof NodeMessage.Preloaded status
+              && of(node) instanceof PlacementMessage.Preloaded status
               && status.isDurable());
     }
 
     long bytes() {
       return byNode.keySet().stream()
-          .mapToLong(node -> of(node) instanceof NodeMessage.Preloaded status ? status.bytes() : 0)
+          .mapToLong(
+              node -> of(node) instanceof PlacementMessage.Preloaded status ? status.bytes() : 0)
           .max()
           .orElse(0);
     }
@@ -120,10 +122,9 @@ final class PreloadedGroups {
     String problem() {
       List<String> problems = new ArrayList<>();
       for (Member member : group.members()) {
-        String problem = StorageNodeClient.problem(of(member.node()));
-        if (!problem.isEmpty()) {
-          problems.add("node " + NodeIdentity.node(member.node()) + ": " + problem);
-        }
+        StorageNodeClient.problem(of(member.node()))
+            .ifPresent(problem ->
+                problems.add("node " + NodeIdentity.node(member.node()) + ": " + problem));
       }
       return group.members().size() - problems.size() >= group.quorum()
           ? ""

@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.message.WriteOutcome;
@@ -87,7 +88,8 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
   ///
   /// @return see [PreloadedGroups#advance]; null if the groups start empty because an earlier
   ///   version began the restore
-  public @Nullable Supplier<NodeMessage.Preloaded> preload(Partitioning table) throws IOException {
+  public @Nullable Supplier<PlacementMessage.Preloaded> preload(Partitioning table)
+      throws IOException {
     Placement placement = Placement.of(table, items, this::byZone, true);
     return placement.isPreloaded() ? new PreloadedGroups(client, placement, table)::advance : null;
   }
@@ -96,12 +98,9 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
   private record Opening(Configuration first, Map<Long, CompletableFuture<NodeMessage>> responses) {
     void requireQuorum() throws IOException {
       List<String> problems = new ArrayList<>();
-      responses.forEach((node, response) -> {
-        String problem = StorageNodeClient.problem(response.join());
-        if (!problem.isEmpty()) {
-          problems.add(NodeIdentity.text(node) + ": " + problem);
-        }
-      });
+      responses.forEach((node, response) ->
+          StorageNodeClient.problem(response.join())
+              .ifPresent(problem -> problems.add(NodeIdentity.text(node) + ": " + problem)));
       if (first.members().size() - problems.size() < first.quorum()) {
         throw new IOException("a partition has no quorum: " + problems);
       }
@@ -110,7 +109,7 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
 
   private Opening open(Partition partition, Placement placement) {
     Configuration first = placement.initialConfiguration(partition.group());
-    NodeMessage.Open open = placement.openRequest(partition);
+    PlacementMessage.Open open = placement.openRequest(partition);
     return new Opening(
         first, client.send(first.members().stream().map(Member::node).toList(), open));
   }
@@ -157,7 +156,10 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
         route.configuration().members().forEach(member -> members.add(member.node()));
       }
     }
-    client.send(members, new NodeMessage.Drop(group)).values().forEach(CompletableFuture::join);
+    client
+        .send(members, new PlacementMessage.Drop(group))
+        .values()
+        .forEach(CompletableFuture::join);
   }
 
   @Override

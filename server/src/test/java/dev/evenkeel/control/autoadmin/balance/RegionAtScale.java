@@ -1,8 +1,8 @@
 package dev.evenkeel.control.autoadmin.balance;
 
-import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.message.RouteQuery;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.control.autoadmin.balance.RouterAtScale.Request;
 import dev.evenkeel.simulation.Axis;
 import dev.evenkeel.simulation.Chart;
@@ -135,7 +135,7 @@ final class RegionAtScale implements RouterAtScale.Region {
   }
 
   @Override
-  public void where(long server, NodeMessage.GetRoutes where, Consumer<List<Route>> done) {
+  public void where(long server, RoutingMessage.GetRoutes where, Consumer<List<Route>> done) {
     time.after(
         hop(),
         () -> {

@@ -2,6 +2,7 @@ package dev.evenkeel.control.autoadmin.balance;
 
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.cluster.router.NoReplicas;
 import dev.evenkeel.cluster.router.RouteLookups;
 import dev.evenkeel.cluster.routing.RouteMap;
@@ -53,7 +54,7 @@ final class RouterAtScale extends NoReplicas {
 
     List<Long> mapServers();
 
-    void where(long server, NodeMessage.GetRoutes lookups, Consumer<List<Route>> done);
+    void where(long server, RoutingMessage.GetRoutes lookups, Consumer<List<Route>> done);
   }
 
   /// The result of a request's cache lookup.
@@ -114,14 +115,14 @@ final class RouterAtScale extends NoReplicas {
   @Override
   public void call(
       long node, NodeMessage request, Duration deadline, Consumer<CallOutcome<NodeMessage>> done) {
-    if (!(request instanceof NodeMessage.GetRoutes where)) {
+    if (!(request instanceof RoutingMessage.GetRoutes where)) {
       throw new IllegalStateException("nobody asks this here: " + request);
     }
     region.where(
         node,
         where,
         updates -> {
-          done.accept(new CallOutcome.Responded<>(new NodeMessage.Routes(updates)));
+          done.accept(new CallOutcome.Responded<>(new RoutingMessage.Routes(updates)));
           updates.forEach(this::learned);
         });
   }

@@ -1,0 +1,84 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.message.LivenessMessage;
+import dev.evenkeel.cluster.message.MessageHandler;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.engine.paxos.PeerDisks;
+import dev.evenkeel.engine.rpc.PeerListener;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.util.Map;
+
+/// Tracks which peers are alive from their connections, heartbeats and support.
+final class LivenessHandler implements MessageHandler<LivenessMessage>, PeerListener {
+  private final StorageNode node;
+  private final ReplicaContext context;
+  private final Zones zones;
+  private final GossipHandler gossip;
+
+  LivenessHandler(StorageNode node, ReplicaContext context, Zones zones, GossipHandler gossip) {
+    this.node = node;
+    this.context = context;
+    this.zones = zones;
+    this.gossip = gossip;
+  }
+
+  @Override
+  public void onMessage(long from, LivenessMessage message) {
+    switch (message) {
+      case LivenessMessage.Heartbeat(var heartbeat, long wallMicros, var disks, var report) -> {
+        node.healer().failureDetector().onHeartbeat(from, report);
+        node.routeService().routePublisher().onHeartbeat(from, report);
+        context.clocks().record(from, wallMicros);
+        context.support().disks().onReport(from, disks);
+        // A peer with a failing disk must not throttle anyone, because its groups continue without
+        // it.
+        context
+            .limits()
+            .onPeerReport(from, disks.equals(PeerDisks.State.HEALTHY) ? report.shed() : Map.of());
+        context
+            .messenger()
+            .send(
+                from,
+                new LivenessMessage.Supports(
+                    context.support().onHeartbeat(from, heartbeat, now())));
+        context.requestTicks().onPeerReport();
+      }
+      case LivenessMessage.Supports(var supported) -> {
+        if (context.support().received(from, supported, now())) {
+          supportChanged(from);
+        }
+        if (!zones.of(from).isEmpty()) {
+          node.peers().packetLoss().record(from, context.messenger().packets(from), now());
+        }
+      }
+      case LivenessMessage.ShuttingDown _ -> {
+        context.support().withdraw(from);
+        context.requestTicks().onPeerReport();
+      }
+    }
+  }
+
+  @Override
+  public void connected(long identity) {
+    gossip.sendTo(identity);
+    context.messenger().send(identity, context.heartbeat());
+  }
+
+  @Override
+  public void disconnected(long identity) {
+    node.routeService().routePublisher().onDisconnected(identity);
+  }
+
+  private void supportChanged(long from) {
+    for (StorageReplica replica : node.replicas()) {
+      if (replica.leader() == context.self()) {
+        replica.step(now -> replica.participant().supportChanged(from, now));
+      }
+    }
+  }
+
+  private long now() {
+    return context.environment().clock().monotonicNanos();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.message.MessageHandler;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.NotLeader;
+import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.cluster.message.ReplicaMessage;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.engine.paxos.Message;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import dev.evenkeel.replication.replica.SnapshotChunks;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/// Passes Paxos messages, client requests and snapshot requests to this node's replicas.
+final class ReplicaHandler implements MessageHandler<ReplicaMessage> {
+  private final StorageNode node;
+  private final ReplicaContext context;
+
+  ReplicaHandler(StorageNode node, ReplicaContext context) {
+    this.node = node;
+    this.context = context;
+  }
+
+  @Override
+  public void onMessage(long from, ReplicaMessage message) {
+    switch (message) {
+      case ReplicaMessage.Protocol(var group, var inner) -> protocol(from, group, inner);
+      case ReplicaMessage.Flush _ -> node.requestFlush();
+      default -> throw unexpected(message);
+    }
+  }
+
+  @Override
+  public void onRequest(long from, ReplicaMessage request, Consumer<NodeMessage> respond) {
+    switch (request) {
+      case ReplicaMessage.ReplicaRequest(var inner) -> handle(inner, respond);
+      case ReplicaMessage.Fetch fetch ->
+          context.environment().tasks().reads().execute(() -> respond.accept(readChunk(fetch)));
+      case ReplicaMessage.Fetching(var group) -> {
+        StorageReplica replica = node.replica(group);
+        respond.accept(new ReplicaMessage.Fetched(replica == null ? 0 : replica.restoredBytes()));
+      }
+      default -> throw unexpected(request);
+    }
+  }
+
+  private void protocol(long from, long group, Message message) {
+    StorageReplica replica = node.replica(group);
+    if (replica != null) {
+      replica.receive(from, message);
+    } else if (message instanceof Message.Accept
+        || message instanceof Message.Prepare
+        || message instanceof Message.Base) {
+      context.messenger().send(from, new PlacementMessage.NoSuchReplica(group));
+    } else if (message instanceof Message.LeaderProbe(var ballot)
+        && ballot.node() == context.self()
+        && !node.mayLead(group)) {
+      // Resign on behalf of a replica that does not exist. Either it was dropped as a candidate and
+      // its resignation never arrived, or this node proposed the split that created the group and
+      // was unreachable when it was chosen.
+      ReplicaMessage.Protocol resigned =
+          new ReplicaMessage.Protocol(group, new Message.Resign(ballot, 0));
+      context.messenger().send(from, resigned);
+    }
+  }
+
+  private void handle(Request request, Consumer<NodeMessage> respond) {
+    StorageReplica replica = node.replica(request.group());
+    if (replica == null) {
+      respond.accept(new ReplicaMessage.ReplicaResponse(new NotLeader(0)));
+    } else {
+      replica.handle(
+          request,
+          deadline(),
+          outcome -> respond.accept(new ReplicaMessage.ReplicaResponse(outcome)));
+    }
+  }
+
+  private ReplicaMessage.SnapshotChunk readChunk(ReplicaMessage.Fetch fetch) {
+    StorageReplica replica = node.replica(fetch.group());
+    if (replica == null) {
+      return SnapshotChunks.problem("no such replica on this node");
+    }
+    try {
+      return SnapshotChunks.read(context.store(), replica, fetch.from(), fetch.bytesMax());
+    } catch (IOException e) {
+      return SnapshotChunks.problem(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Returns the deadline for a request that arrives now. The sender's own deadline is no later
+  /// than this.
+  private long deadline() {
+    return context.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
+  }
+}
