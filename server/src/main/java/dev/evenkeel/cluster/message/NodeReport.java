@@ -39,21 +39,7 @@ public record NodeReport(
 
   /// The placeholder for a node that has not reported yet.
   public static final NodeReport EMPTY =
-      new NodeReport("", 0, 0, new TreeMap<>(), new TreeMap<>(), Map.TOLD, false, null, 0);
-
-  /// Creates a report for a node without packet loss.
-  public NodeReport(
-      String zone,
-      int replicas,
-      long bytes,
-      SortedMap<Long, Long> busy,
-      SortedMap<Long, Long> shed,
-      Map map,
-      boolean admits,
-      @Nullable ArchiveReport archiveReport,
-      int version) {
-    this(zone, replicas, bytes, busy, shed, map, admits, archiveReport, version, false);
-  }
+      new NodeReport("", 0, 0, new TreeMap<>(), new TreeMap<>(), Map.TOLD, false, null, 0, false);
 
   /// Whether the node understands every message that this release sends.
   public boolean isCurrent() {

@@ -32,12 +32,6 @@ public record Hello(
     }
   }
 
-  /// Creates the hello of a release that does not support relaying.
-  public Hello(
-      String region, long identity, long startCount, long process, int versionMin, int versionMax) {
-    this(region, identity, startCount, process, versionMin, versionMax, false);
-  }
-
   /// Returns the hello of a node running this release.
   ///
   /// @param process a random number chosen at this start

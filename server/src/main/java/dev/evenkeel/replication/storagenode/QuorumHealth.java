@@ -86,11 +86,6 @@ public record QuorumHealth(List<Long> unavailable, SortedMap<String, List<Long>>
                 .toList());
   }
 
-  /// Whether no group is unavailable or at risk.
-  public boolean isHealthy() {
-    return unavailable.isEmpty() && atRisk.isEmpty();
-  }
-
   /// Returns the latest known configuration. A replica that was unreachable may not know yet that
   /// it was removed.
   private static Configuration latestConfiguration(StorageNode node, StorageReplica replica) {

@@ -69,7 +69,8 @@ class NodeMessageCodecTest {
                 NodeReport.Map.KEEPS,
                 true,
                 null,
-                1)));
+                1,
+                false)));
     all.add(
         new LivenessMessage.Heartbeat(
             new Support.Heartbeat(-2, 300),
@@ -84,7 +85,8 @@ class NodeMessageCodecTest {
                 NodeReport.Map.TOLD,
                 false,
                 null,
-                0)));
+                0,
+                false)));
     all.add(
         new LivenessMessage.Heartbeat(
             new Support.Heartbeat(-2, 300),
@@ -99,7 +101,8 @@ class NodeMessageCodecTest {
                 NodeReport.Map.TOLD,
                 false,
                 new ArchiveReport(3, 1L << 40, 300, "it differs"),
-                3)));
+                3,
+                false)));
     all.add(
         new LivenessMessage.Heartbeat(
             new Support.Heartbeat(-2, 300),

@@ -32,8 +32,8 @@ class HandshakeTest {
 
   @Test
   void rejectsPeerWithoutCommonVersion() throws IOException {
-    TestNode one = start(1, new Hello("here", ONE, 1, 1, 1, 1));
-    TestNode two = start(2, new Hello("here", TWO, 1, 2, 2, 3));
+    TestNode one = start(1, new Hello("here", ONE, 1, 1, 1, 1, false));
+    TestNode two = start(2, new Hello("here", TWO, 1, 2, 2, 3, false));
     assertBothReport(
         one, two, Reason.UNKNOWN_VERSION, "protocol version 1", "protocol versions 2 to 3");
   }

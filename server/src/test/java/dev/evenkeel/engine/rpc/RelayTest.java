@@ -187,7 +187,7 @@ class RelayTest {
   @ValueSource(ints = {2, 3})
   void aNodeOfAnOlderReleaseReceivesNoRelayFrames(int older) throws Exception {
     long identity = NodeIdentity.of(older, older);
-    restart(older, new Hello("here", identity, 9, 90, Hello.VERSION, Hello.VERSION));
+    restart(older, new Hello("here", identity, 9, 90, Hello.VERSION, Hello.VERSION, false));
     world.advance(5 * SECOND);
     List<Integer> receivers = new ArrayList<>();
     world.network.observe((_, to, _, frame) -> {

@@ -40,7 +40,8 @@ class AdmissionServersTest {
                         about.map(),
                         about.admits() && zones.contains(about.zone()),
                         about.archiveReport(),
-                        version))
+                        version,
+                        false))
                 : message);
     region.sleep(RegionCalls.SECOND);
     return Objects.requireNonNull(List.copyOf(region.region().nodes()).getLast().storage()).peers();
