@@ -81,7 +81,7 @@ final class LivenessMessageCodec {
     if (report.lossy()) {
       out.flag(LOSSY, true);
     }
-    if (report.map() != NodeReport.Map.TOLD) {
+    if (report.map() != NodeReport.MapRole.LEGACY) {
       out.varint(ROLE, report.map().number());
     }
   }
@@ -135,7 +135,7 @@ final class LivenessMessageCodec {
             bytes,
             pairs(busy),
             pairs(shed),
-            NodeReport.Map.of(role),
+            NodeReport.MapRole.of(role),
             admits,
             archiveReport,
             version,

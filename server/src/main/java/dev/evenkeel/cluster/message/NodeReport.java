@@ -24,7 +24,7 @@ public record NodeReport(
     long bytes,
     SortedMap<Long, Long> busy,
     SortedMap<Long, Long> shed,
-    Map map,
+    MapRole map,
     boolean admits,
     @Nullable ArchiveReport archiveReport,
     int version,
@@ -39,7 +39,8 @@ public record NodeReport(
 
   /// The placeholder for a node that has not reported yet.
   public static final NodeReport EMPTY =
-      new NodeReport("", 0, 0, new TreeMap<>(), new TreeMap<>(), Map.TOLD, false, null, 0, false);
+      new NodeReport(
+          "", 0, 0, new TreeMap<>(), new TreeMap<>(), MapRole.LEGACY, false, null, 0, false);
 
   /// Whether the node understands every message that this release sends.
   public boolean isCurrent() {
@@ -62,18 +63,18 @@ public record NodeReport(
   }
 
   /// How a node learns where partitions are. The numbers are the wire values.
-  public enum Map {
+  public enum MapRole {
     /// Receives routes from leaders but cannot be queried. Nodes of releases before MemDS work this
     /// way.
-    TOLD(0),
+    LEGACY(0),
     /// Receives routes from leaders and serves queries from other nodes.
-    KEEPS(1),
+    SERVER(1),
     /// Queries the nodes that keep the map.
-    ASKS(2);
+    CLIENT(2);
 
     private final int number;
 
-    Map(int number) {
+    MapRole(int number) {
       this.number = number;
     }
 
@@ -81,12 +82,12 @@ public record NodeReport(
       return number;
     }
 
-    /// Decodes a wire value. Unknown values map to [#TOLD].
-    static Map of(int number) {
+    /// Decodes a wire value. Unknown values map to [#LEGACY].
+    static MapRole of(int number) {
       return switch (number) {
-        case 1 -> KEEPS;
-        case 2 -> ASKS;
-        default -> TOLD;
+        case 1 -> SERVER;
+        case 2 -> CLIENT;
+        default -> LEGACY;
       };
     }
   }

@@ -11,6 +11,6 @@ public record PendingTransaction(Transaction transaction, long sinceMicros, Kind
     LOCKS,
     /// A commit marker. The single-group transaction has committed, but the ledger may not have
     /// recorded that yet.
-    MARK
+    COMMIT_MARKER
   }
 }

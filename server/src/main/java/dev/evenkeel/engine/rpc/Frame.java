@@ -21,11 +21,11 @@ record Frame(Kind kind, long id, ByteBuffer body) {
     /// A [Hello], the first frame in each direction.
     HELLO(1),
     /// A handshake rejection, sent instead of a hello. No frames follow it.
-    REFUSAL(2),
+    REJECTION(2),
     /// A one-way message.
     MESSAGE(3),
     REQUEST(4),
-    ANSWER(5),
+    RESPONSE(5),
     /// Sent instead of a response. Carries the code of a [CallOutcome.Reason].
     FAILURE(6),
     /// A keepalive without a body.
@@ -42,10 +42,10 @@ record Frame(Kind kind, long id, ByteBuffer body) {
     static Kind of(byte number) throws IOException {
       return switch (number) {
         case 1 -> HELLO;
-        case 2 -> REFUSAL;
+        case 2 -> REJECTION;
         case 3 -> MESSAGE;
         case 4 -> REQUEST;
-        case 5 -> ANSWER;
+        case 5 -> RESPONSE;
         case 6 -> FAILURE;
         case 7 -> PING;
         case 8 -> RELAY;

@@ -109,7 +109,7 @@ final class Handshake {
     }
     if (theirs.startCount() < known.startCount()) {
       return rejection(
-          Reason.OLDER_LIFE,
+          Reason.STALE_START_COUNT,
           String.format(
                   Locale.ROOT,
                   "%s reports %d starts, but %d starts are known: it runs on an old copy"

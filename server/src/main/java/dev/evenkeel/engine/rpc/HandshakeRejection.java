@@ -17,7 +17,7 @@ public record HandshakeRejection(Reason reason, boolean byPeer, String message) 
     CLONED(3),
     /// The identity is already known with a higher start count, so the node runs on an old copy of
     /// its data directory.
-    OLDER_LIFE(4),
+    STALE_START_COUNT(4),
     /// Another data directory is connected under the same node number.
     NUMBER_TAKEN(5),
     /// The nodes have no protocol version in common.

@@ -86,7 +86,9 @@ final class Link<M> implements Network.ConnectionListener {
   private void endSlowHandshake() {
     if (theirs == null && !ended) {
       messenger.metrics().hit(RpcMetrics.HANDSHAKE_SLOW);
-      end(Kind.NO_ANSWER, "it accepts connections but does not respond; its process may be paused");
+      end(
+          Kind.NO_RESPONSE,
+          "it accepts connections but does not respond; its process may be paused");
     }
   }
 
@@ -187,7 +189,7 @@ final class Link<M> implements Network.ConnectionListener {
       dispatchFrom(peer.identity(), frame);
     } else if (frame.kind() == Frame.Kind.HELLO) {
       onHello(Hello.decode(new MessageInput(frame.body())));
-    } else if (frame.kind() == Frame.Kind.REFUSAL) {
+    } else if (frame.kind() == Frame.Kind.REJECTION) {
       onRejected(Handshake.decode(new MessageInput(frame.body())));
     } else {
       throw new IOException("frame received before the hello");
@@ -213,13 +215,13 @@ final class Link<M> implements Network.ConnectionListener {
   private void reject(HandshakeRejection rejection) {
     MessageOutput out = Frame.begin();
     Handshake.encode(rejection, out);
-    sendFrame(Frame.seal(out, Frame.Kind.REFUSAL, 0));
+    sendFrame(Frame.seal(out, Frame.Kind.REJECTION, 0));
     onRejected(rejection);
   }
 
   private void onRejected(HandshakeRejection rejection) {
     messenger.onRejected(rejection);
-    end(Kind.TURNED_AWAY, rejection.message());
+    end(Kind.HANDSHAKE_REJECTED, rejection.message());
   }
 
   /// Completes the handshake after the peer's hello is accepted. Our hello always precedes any
@@ -237,10 +239,10 @@ final class Link<M> implements Network.ConnectionListener {
       case MESSAGE -> message(from, frame);
       case RELAY -> relayFrame(frame);
       case REQUEST -> request(from, frame);
-      case ANSWER -> onResponse(frame);
+      case RESPONSE -> onResponse(frame);
       case FAILURE -> failure(frame);
       case PING -> {}
-      case REFUSAL -> onRejected(Handshake.decode(new MessageInput(frame.body())));
+      case REJECTION -> onRejected(Handshake.decode(new MessageInput(frame.body())));
       case HELLO -> throw new IOException("duplicate hello");
     }
   }
@@ -289,7 +291,7 @@ final class Link<M> implements Network.ConnectionListener {
         return;
       }
       requests.decrementAndGet();
-      if (!ended && !sendFrame(Frame.seal(body, Frame.Kind.ANSWER, id))) {
+      if (!ended && !sendFrame(Frame.seal(body, Frame.Kind.RESPONSE, id))) {
         messenger.metrics().dropped(RpcMetrics.Drop.FULL);
       }
     }
@@ -401,7 +403,7 @@ final class Link<M> implements Network.ConnectionListener {
     receivedSinceCheck = false;
     if (missedPings > MISSED_PINGS_MAX) {
       messenger.metrics().hit(RpcMetrics.PEER_SILENT);
-      end(Kind.NO_ANSWER, "no data received for 5 s; its process may be paused");
+      end(Kind.NO_RESPONSE, "no data received for 5 s; its process may be paused");
     } else {
       sendFrame(Frame.of(Frame.Kind.PING));
       pingLater();

@@ -108,7 +108,7 @@ public final class LocalMessenger<M> implements Messenger<M> {
   public void send(long node, M message) {
     @Nullable LocalPeer<M> peer = peers.get(node);
     if (peer == null) {
-      metrics.dropped(Drop.AWAY);
+      metrics.dropped(Drop.UNREACHABLE);
     } else if (peer.target.inbox.offer(() -> peer.target.receiver().message(self, message))) {
       metrics.sent.increment();
     } else {

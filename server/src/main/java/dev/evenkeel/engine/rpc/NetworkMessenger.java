@@ -148,7 +148,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   public void send(long node, M message) {
     @Nullable Link<M> link = link(node);
     if (link == null) {
-      metrics.dropped(Drop.AWAY);
+      metrics.dropped(Drop.UNREACHABLE);
     } else if (link.identity() != node) {
       metrics.dropped(Drop.OTHER_INCARNATION);
     } else {
@@ -265,7 +265,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
       peer(node).ended(link);
     } else if (failure != null
         && (node >= Handshake.FIRST_SEED
-            || failure.kind() == ConnectionFailure.Kind.ONE_SIDE_WITHOUT_TLS)) {
+            || failure.kind() == ConnectionFailure.Kind.TLS_MISMATCH)) {
       failureObserver.accept(failure);
     }
   }

@@ -78,7 +78,7 @@ final class Peer<M> {
   private long unreachableSinceNanos;
 
   private ConnectionFailure cause =
-      new ConnectionFailure(Kind.NOT_TRIED, "no connection has been attempted yet");
+      new ConnectionFailure(Kind.NOT_ATTEMPTED, "no connection has been attempted yet");
   private boolean closed;
   private int failures;
   private Tasks.@Nullable Timer retry;
@@ -348,7 +348,8 @@ final class Peer<M> {
     boolean flaps = now() - linkedAtNanos < FLAP_NANOS;
     holdNanos = flaps ? Math.clamp(2 * holdNanos, RETRY_NANOS_MAX, FLAP_NANOS) : 0;
     unreachableSinceNanos = now();
-    cause = new ConnectionFailure(Kind.NO_ANSWER, "the direct connection stopped delivering data");
+    cause =
+        new ConnectionFailure(Kind.NO_RESPONSE, "the direct connection stopped delivering data");
   }
 
   /// Called when a link to this peer has ended.

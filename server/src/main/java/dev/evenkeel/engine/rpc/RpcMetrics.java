@@ -24,7 +24,7 @@ final class RpcMetrics {
 
   /// Why a message was dropped before it was sent.
   enum Drop {
-    AWAY("away"),
+    UNREACHABLE("away"),
     OTHER_INCARNATION("other-incarnation"),
     FULL("full"),
     TOO_LARGE("too-large");

@@ -44,7 +44,7 @@ final class SelfFencing {
   /// Handles a rejected connection. Thread-safe.
   void onRejected(HandshakeRejection rejection) {
     boolean isOldCopy =
-        rejection.reason() == HandshakeRejection.Reason.OLDER_LIFE && rejection.byPeer();
+        rejection.reason() == HandshakeRejection.Reason.STALE_START_COUNT && rejection.byPeer();
     long now = clock.monotonicNanos();
     lock.lock();
     try {

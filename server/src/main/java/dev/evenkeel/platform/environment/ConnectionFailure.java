@@ -15,27 +15,27 @@ public final class ConnectionFailure extends IOException {
     /// The host is reachable, but nothing is listening on the port.
     REFUSED("refused"),
     /// The connection attempt timed out.
-    NO_ANSWER("no answer"),
+    NO_RESPONSE("no answer"),
     /// The host name does not resolve to an address.
-    NAME_UNKNOWN("name unknown"),
+    UNKNOWN_HOST("name unknown"),
     /// No DNS server responded to the lookup.
-    NAME_UNANSWERED("name server silent"),
+    DNS_TIMEOUT("name server silent"),
     /// One side's certificate has expired or is not yet valid.
     CERTIFICATE_EXPIRED("certificate expired"),
     /// A certificate does not permit the usage (client or server) for which it was presented.
-    CERTIFICATE_FOR_ANOTHER_USE("certificate for another use"),
+    WRONG_CERTIFICATE_USAGE("certificate for another use"),
     /// A certificate was issued by a CA that this node does not trust.
     CERTIFICATE_NOT_TRUSTED("certificate not trusted"),
     /// The peer rejected this node's certificate; only the peer knows the reason.
-    CERTIFICATE_NOT_TAKEN("own certificate not taken"),
+    CERTIFICATE_REJECTED("own certificate not taken"),
     /// Only one side uses TLS.
-    ONE_SIDE_WITHOUT_TLS("one side without TLS"),
+    TLS_MISMATCH("one side without TLS"),
     /// One side determined that the two nodes must not communicate.
-    TURNED_AWAY("turned away"),
+    HANDSHAKE_REJECTED("turned away"),
     /// An established connection broke.
     LOST("connection lost"),
     /// No connection has been attempted yet.
-    NOT_TRIED("not tried yet");
+    NOT_ATTEMPTED("not tried yet");
 
     private final String text;
 

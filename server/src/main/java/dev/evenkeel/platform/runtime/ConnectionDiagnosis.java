@@ -56,7 +56,7 @@ final class ConnectionDiagnosis {
   IOException invalidLength(int length) {
     return !hasReceived && length >>> Short.SIZE == TLS_HANDSHAKE
         ? new ConnectionFailure(
-            Kind.ONE_SIDE_WITHOUT_TLS,
+            Kind.TLS_MISMATCH,
             peer
                 + " uses TLS, but this node has no certificates; configure them on all nodes or none")
         : new IOException(
@@ -73,13 +73,13 @@ final class ConnectionDiagnosis {
     }
     if (isInHandshake) {
       return new ConnectionFailure(
-          Kind.ONE_SIDE_WITHOUT_TLS,
+          Kind.TLS_MISMATCH,
           peer + " aborted the TLS handshake; it may have been started without certificates",
           reason);
     }
     return own == null
         ? new ConnectionFailure(
-            Kind.ONE_SIDE_WITHOUT_TLS,
+            Kind.TLS_MISMATCH,
             peer
                 + " closed the connection without responding; it may require TLS, but this node has no certificates",
             reason)
@@ -100,17 +100,17 @@ final class ConnectionDiagnosis {
     return switch (cause) {
       case ConnectTimeoutException _ ->
           new ConnectionFailure(
-              Kind.NO_ANSWER,
+              Kind.NO_RESPONSE,
               peer + " is not responding; check the host, the network and firewalls",
               cause);
       case NoRouteToHostException _ ->
-          new ConnectionFailure(Kind.NO_ANSWER, "no route to " + peer, cause);
+          new ConnectionFailure(Kind.NO_RESPONSE, "no route to " + peer, cause);
       case ConnectException _ ->
           new ConnectionFailure(
               Kind.REFUSED, "connection refused by " + peer + "; start the node", cause);
       case NotSslRecordException _ ->
           new ConnectionFailure(
-              Kind.ONE_SIDE_WITHOUT_TLS,
+              Kind.TLS_MISMATCH,
               peer
                   + " does not use TLS, which this node requires; configure certificates on all nodes or"
                   + " none",
@@ -127,7 +127,7 @@ final class ConnectionDiagnosis {
     return problem != null
         ? problem
         : new ConnectionFailure(
-            Kind.CERTIFICATE_NOT_TAKEN,
+            Kind.CERTIFICATE_REJECTED,
             String.format(
                 Locale.ROOT,
                 "%s rejected this node's certificate (%s); see its log for the reason",

@@ -94,11 +94,11 @@ final class HostResolver implements AutoCloseable {
     throw new CompletionException(
         isTimeout
             ? new ConnectionFailure(
-                Kind.NAME_UNANSWERED,
+                Kind.DNS_TIMEOUT,
                 "DNS lookup of " + host + " timed out; check /etc/resolv.conf",
                 failure)
             : new ConnectionFailure(
-                Kind.NAME_UNKNOWN,
+                Kind.UNKNOWN_HOST,
                 "unknown host " + host + "; check --nodes and your DNS configuration",
                 failure));
   }

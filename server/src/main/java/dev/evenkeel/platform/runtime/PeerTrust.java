@@ -84,7 +84,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     for (Usage usage : usages) {
       if (!allows(certificate, usage)) {
         return failure(
-            Kind.CERTIFICATE_FOR_ANOTHER_USE,
+            Kind.WRONG_CERTIFICATE_USAGE,
             certificate,
             "is not valid for TLS "
                 + usage.text

@@ -110,7 +110,8 @@ public final class LockTable {
           .add(bytes);
     } else if (StoredKeys.isOf(Kind.TRANSACTION_MARK, key)) {
       LockRecord marker = LockRecord.decode(value);
-      markers.put(marker.transaction().id(), toPending(marker, PendingTransaction.Kind.MARK));
+      markers.put(
+          marker.transaction().id(), toPending(marker, PendingTransaction.Kind.COMMIT_MARKER));
     } else if (StoredKeys.isOf(Kind.TRANSACTION_EPOCH, key)) {
       epoch = ByteBuffer.wrap(value).getLong();
     }

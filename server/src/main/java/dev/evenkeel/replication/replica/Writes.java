@@ -116,7 +116,7 @@ final class Writes {
   ///
   /// @param deadline the deadline, on this node's monotonic clock
   record Caller(Consumer<WriteOutcome> done, long deadline) {
-    static final Caller NOBODY = new Caller(_ -> {}, Long.MAX_VALUE);
+    static final Caller NONE = new Caller(_ -> {}, Long.MAX_VALUE);
 
     void accept(WriteOutcome outcome) {
       done.accept(outcome);
@@ -395,7 +395,7 @@ final class Writes {
   private void propose(List<Verdict.Entry> entries, WriteOutcome outcome, Caller done)
       throws IOException {
     for (int i = 0; i < entries.size() - 1; i++) {
-      propose(entries.get(i), Verdict.CHANGED, Caller.NOBODY);
+      propose(entries.get(i), Verdict.CHANGED, Caller.NONE);
     }
     propose(entries.getLast(), outcome, done);
   }

@@ -79,7 +79,8 @@ final class NodeReporter {
               .mapToLong(state -> state.items().bytes())
               .sum();
     }
-    NodeReport.Map map = keepsMap.getAsBoolean() ? NodeReport.Map.KEEPS : NodeReport.Map.ASKS;
+    NodeReport.MapRole map =
+        keepsMap.getAsBoolean() ? NodeReport.MapRole.SERVER : NodeReport.MapRole.CLIENT;
     return new NodeReport(
         zone,
         replicas.size(),

@@ -129,7 +129,7 @@ public final class Peers {
     List<Long> chosen = nodesMatching(NodeReport::admits);
     return chosen.isEmpty()
         ? nodesMatching(
-            report -> report.supportsUsageReports() && report.map() == NodeReport.Map.KEEPS)
+            report -> report.supportsUsageReports() && report.map() == NodeReport.MapRole.SERVER)
         : chosen;
   }
 

@@ -31,7 +31,7 @@ final class RoutePublisher {
   private final FailureDetector failureDetector;
 
   /// The peers that have received all routes, with their map role at that time.
-  private final SortedMap<Long, NodeReport.Map> syncedPeers = new ConcurrentSkipListMap<>();
+  private final SortedMap<Long, NodeReport.MapRole> syncedPeers = new ConcurrentSkipListMap<>();
 
   /// The peers that keep the partition map. Updated together with `syncedPeers`.
   private volatile List<Long> mapServers = List.of();
@@ -79,7 +79,7 @@ final class RoutePublisher {
   }
 
   private boolean receivesAllRoutes(long peer) {
-    return failureDetector.report(peer).map() != NodeReport.Map.ASKS;
+    return failureDetector.report(peer).map() != NodeReport.MapRole.CLIENT;
   }
 
   /// Handles a peer's heartbeat. A peer that is new or has changed its map role receives all routes
@@ -104,7 +104,7 @@ final class RoutePublisher {
   private void updateMapServers() {
     mapServers =
         syncedPeers.entrySet().stream()
-            .filter(peer -> peer.getValue() == NodeReport.Map.KEEPS)
+            .filter(peer -> peer.getValue() == NodeReport.MapRole.SERVER)
             .map(Map.Entry::getKey)
             .toList();
   }

@@ -141,7 +141,7 @@ final class TransactionRecovery implements AutoCloseable {
       return false;
     }
     boolean isSameTransaction = entry != null && entry.isOf(transaction);
-    if (pending.kind() == PendingTransaction.Kind.MARK) {
+    if (pending.kind() == PendingTransaction.Kind.COMMIT_MARKER) {
       if (isSameTransaction && entry.state() == State.BEGUN) {
         resolver.resolve(entry, false);
         return false;

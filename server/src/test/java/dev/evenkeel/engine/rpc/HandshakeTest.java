@@ -70,7 +70,11 @@ class HandshakeTest {
     TestNode old = start(1, hello("here", ONE, 4, 2));
     world.await(() -> !old.rejections.isEmpty());
     assertBothReport(
-        three, old, Reason.OLDER_LIFE, "reports 4 starts, but 5 starts are known", "old copy");
+        three,
+        old,
+        Reason.STALE_START_COUNT,
+        "reports 4 starts, but 5 starts are known",
+        "old copy");
   }
 
   @Test
@@ -86,7 +90,8 @@ class HandshakeTest {
     assertThat(one.messenger.connected()).containsExactly(three.id());
     assertThat(copy.messenger.connected()).isEmpty();
     assertThat(reasons(copy)).isNotEmpty().containsOnly(Reason.CLONED);
-    assertThat(one.rejections).noneMatch(rejection -> rejection.reason() == Reason.OLDER_LIFE);
+    assertThat(one.rejections)
+        .noneMatch(rejection -> rejection.reason() == Reason.STALE_START_COUNT);
   }
 
   @Test

@@ -163,7 +163,7 @@ class RelayTest {
     assertThat(three.messenger.connected()).contains(ONE, TWO);
     assertThat(one.messenger.connected()).containsExactly(THREE);
     assertThat(two.rejections)
-        .anyMatch(each -> each.reason() == HandshakeRejection.Reason.OLDER_LIFE);
+        .anyMatch(each -> each.reason() == HandshakeRejection.Reason.STALE_START_COUNT);
   }
 
   @Test

@@ -80,8 +80,8 @@ class UnreachablePeerTest {
 
   @Test
   void reportsTlsOnOneSideOnly() throws Exception {
-    requireFailures(nodeOne, Kind.ONE_SIDE_WITHOUT_TLS, null, Kind.ONE_SIDE_WITHOUT_TLS);
-    requireFailures(null, Kind.ONE_SIDE_WITHOUT_TLS, nodeTwo, Kind.ONE_SIDE_WITHOUT_TLS);
+    requireFailures(nodeOne, Kind.TLS_MISMATCH, null, Kind.TLS_MISMATCH);
+    requireFailures(null, Kind.TLS_MISMATCH, nodeTwo, Kind.TLS_MISMATCH);
   }
 
   @Test

@@ -45,14 +45,14 @@ class SelfFencingTest {
   @Test
   void oldCopyStopsImmediately() {
     connected.add(2L);
-    reject(Reason.OLDER_LIFE, true);
-    assertThat(stops).containsExactly("because of OLDER_LIFE");
+    reject(Reason.STALE_START_COUNT, true);
+    assertThat(stops).containsExactly("because of STALE_START_COUNT");
   }
 
   @Test
   void nodeRejectingOldCopyKeepsRunning() {
     connected.add(2L);
-    reject(Reason.OLDER_LIFE, false);
+    reject(Reason.STALE_START_COUNT, false);
     assertThat(stops).isEmpty();
   }
 

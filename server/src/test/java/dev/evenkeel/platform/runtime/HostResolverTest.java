@@ -86,7 +86,7 @@ class HostResolverTest {
   @Test
   void distinguishesTimeoutFromUnknownHost() {
     silence = new CountDownLatch(1);
-    requireFailure(Kind.NAME_UNANSWERED);
+    requireFailure(Kind.DNS_TIMEOUT);
   }
 
   @Test

@@ -241,7 +241,7 @@ class TransactionsTest {
         .extracting(PendingTransaction::transaction, PendingTransaction::kind)
         .containsExactlyInAnyOrder(
             tuple(FIRST, PendingTransaction.Kind.LOCKS),
-            tuple(SECOND, PendingTransaction.Kind.MARK));
+            tuple(SECOND, PendingTransaction.Kind.COMMIT_MARKER));
     assertThat(partition.put("a", "3")).isInstanceOf(WriteOutcome.Conflict.class);
     assertThat(partition.put("b", "3")).isInstanceOf(WriteOutcome.Conflict.class);
     finish(FIRST, true);
