@@ -42,6 +42,8 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'evenkeel_task_failing_seconds{instance="b", task="rebalancer"}'
+        values: '0+60x30'
       - series: 'up{job="evenkeel", instance="a"}'
         values: '1x10 0x20'
       - series: 'evenkeel_request_duration_seconds_count{operation="PutItem", instance="b"}'
@@ -103,3 +105,7 @@ tests:
         alertname: EvenkeelArchiveIsWrong
         exp_alerts:
           - exp_labels: {instance: b, kind: gap}
+      - eval_time: 30m
+        alertname: EvenkeelTaskFails
+        exp_alerts:
+          - exp_labels: {instance: b, task: rebalancer}

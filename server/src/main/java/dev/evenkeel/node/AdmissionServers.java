@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.message.Grant;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Usage;
 import dev.evenkeel.engine.rpc.CallOutcome;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.List;
@@ -14,18 +15,18 @@ import java.util.function.Consumer;
 /// Connects this process to the global admission control servers.
 ///
 /// @param nodes the storage nodes in this process
-record AdmissionServers(List<StorageNode> nodes) implements UsageReporter.Servers {
+record AdmissionServers(LocalNodes nodes) implements UsageReporter.Servers {
   /// After this long, the next usage report is already in flight.
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(1);
 
   @Override
   public List<Long> all() {
-    return nodes.getFirst().peers().admissionServers();
+    return nodes.peers().admissionServers();
   }
 
   @Override
   public void report(long server, List<Usage> uses, Consumer<List<Grant>> granted) {
-    StorageNode localNode = nodes.getFirst();
+    StorageNode localNode = nodes.first();
     NodeMessage report = new AdmissionMessage.UsageReport(uses);
     Consumer<NodeMessage> onResponse =
         response -> {

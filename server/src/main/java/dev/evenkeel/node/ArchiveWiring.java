@@ -24,6 +24,7 @@ import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.platform.runtime.S3Bucket;
 import dev.evenkeel.platform.runtime.S3ObjectStore;
 import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
 import dev.evenkeel.replication.storagenode.StorageOptions;
@@ -40,7 +41,6 @@ import dev.evenkeel.service.backup.BackupWriter;
 import dev.evenkeel.service.backup.Preloader;
 import dev.evenkeel.service.backup.RestoreCoordinator;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -147,19 +147,20 @@ final class ArchiveWiring {
         archive.region());
   }
 
-  /// The running archive tasks.
-  ///
-  /// @param tasks the tasks, which the caller must close
-  /// @param status reports the archive's state; thread-safe and non-blocking
-  record Running(List<AutoCloseable> tasks, Supplier<ArchiveReport> status) {}
-
   /// Starts the archive tasks. Called only in processes that store replicas.
-  Running start(Telemetry telemetry, Autoadmin autoadmin, RequestRouter router) {
+  ///
+  /// @return the source of the archive's status; thread-safe and non-blocking
+  Supplier<ArchiveReport> start(
+      TaskRunner runner,
+      Lifecycle lifecycle,
+      Telemetry telemetry,
+      Autoadmin autoadmin,
+      RequestRouter router) {
     ArchiveContext context =
         new ArchiveContext(
             environment,
             telemetry,
-            NodeIdentity.node(region.localNodes().getFirst().self()),
+            NodeIdentity.node(region.localNodes().self()),
             region.localNodes(),
             region.catalogue(),
             autoadmin.backups(),
@@ -169,21 +170,17 @@ final class ArchiveWiring {
             options.stores,
             region::isSystemLeader);
     LogArchiver archiver = new LogArchiver(context);
-    archiver.start();
-    BackupWriter writer = new BackupWriter(context);
-    writer.start();
-    Preloader preloader = new Preloader(context);
-    preloader.start();
-    RestoreCoordinator restores =
-        new RestoreCoordinator(context, router, new GroupFactory(autoadmin.partitions()));
-    restores.start();
-    ArchiveCleaner cleaner = new ArchiveCleaner(context);
-    cleaner.start();
+    archiver.start(runner);
+    runner.start(new BackupWriter(context).task());
+    lifecycle.add(new Preloader(context)).start();
+    runner.start(
+        new RestoreCoordinator(context, router, new GroupFactory(autoadmin.partitions())).task());
+    runner.start(new ArchiveCleaner(context).task());
     RestoreVerifier verifier = new RestoreVerifier(context);
-    verifier.start();
-    return new Running(
-        List.of(archiver, writer, preloader, restores, cleaner, verifier),
-        () -> status(archiver, verifier.lastResult()));
+    if (!options.log.timing().verifyInterval().isZero()) {
+      runner.start(verifier.task());
+    }
+    return () -> status(archiver, verifier.lastResult());
   }
 
   private static ArchiveReport status(LogArchiver archiver, RestoreVerifier.Result last) {

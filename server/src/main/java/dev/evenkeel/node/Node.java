@@ -30,8 +30,9 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.EndpointTls;
 import dev.evenkeel.platform.runtime.MallocTrimmer;
 import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Lifecycle;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -166,7 +167,8 @@ final class Node implements Launcher.Running {
     AccessKeys accessKeys =
         AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
     keys = accessKeys;
-    topology.shareKeys(accessKeys, environment.tasks());
+    TaskRunner runner = lifecycle.add(new TaskRunner(environment, telemetry));
+    topology.shareKeys(accessKeys, runner);
     if (isMissingKeys) {
       requireKeys(awaitKeys(topology, accessKeys, environment));
     }
@@ -177,26 +179,20 @@ final class Node implements Launcher.Running {
             () -> status.health().report(database.verdicts().recent()),
             problem -> LOGGER.log(System.Logger.Level.WARNING, problem),
             recovery -> LOGGER.log(System.Logger.Level.INFO, recovery));
-    Routine monitorTask =
-        lifecycle.add(
-            new Routine(
-                environment.tasks(),
-                "region-watch",
-                HealthMonitor.POLL_INTERVAL,
-                monitor::runOnce));
+
     environment
         .tasks()
         .fork(
             "first-health-check",
             () -> {
               monitor.runOnce();
-              monitorTask.start();
+              runner.start(
+                  BackgroundTask.every(
+                      "health-monitor", HealthMonitor.POLL_INTERVAL, monitor::runOnce));
             });
     MallocTrimmer memory =
         MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
-    repeat(
-        new Routine(
-            environment.tasks(), "spare-memory", MallocTrimmer.POLL_INTERVAL, memory::poll));
+    runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
     Authenticator authenticator =
         bind.getAddress().isLoopbackAddress()
             ? Authenticator.whenConfigured(accessKeys, settings.region(), environment.clock())
@@ -218,17 +214,19 @@ final class Node implements Launcher.Running {
     }
     // An early endpoint is added a second time, so that it closes before the database.
     endpoint = lifecycle.add(early == null ? HttpEndpoint.open(httpOptions(bind), backend) : early);
-    accessKeys.watch(environment.tasks(), KEY_RELOAD_INTERVAL, () -> publishKeys(topology));
+    runner.start(
+        BackgroundTask.every(
+            "access-key-reloader", KEY_RELOAD_INTERVAL, () -> reloadKeys(accessKeys, topology)));
     if (archive != null && settings.isArchiveConfigured()) {
       ArchivedKeys archived = new ArchivedKeys(accessKeys, archive);
-      repeat(
-          new Routine(environment.tasks(), "archived-keys", KEY_RELOAD_INTERVAL, archived::save));
+      runner.start(
+          BackgroundTask.every("access-key-archiver", KEY_RELOAD_INTERVAL, archived::save));
     }
     @Nullable EndpointTls certificates = tls;
     if (certificates != null) {
-      repeat(
-          new Routine(
-              environment.tasks(), "certificates", EndpointTls.POLL_INTERVAL, certificates::poll));
+      runner.start(
+          BackgroundTask.every(
+              "certificate-reloader", EndpointTls.POLL_INTERVAL, certificates::poll));
     }
     if (archive != null && settings.archive() instanceof ArchiveLocation.Bucket) {
       environment.tasks().fork("archive-check", () -> check(archive));
@@ -236,10 +234,6 @@ final class Node implements Launcher.Running {
     // Added last so that it runs first on shutdown, while the node still serves requests.
     AutoCloseable drainLeadership = database::drainLeadership;
     lifecycle.add(drainLeadership);
-  }
-
-  private void repeat(Routine routine) {
-    lifecycle.add(routine).start();
   }
 
   private Topology topology(Path directory) throws IOException {
@@ -284,12 +278,10 @@ final class Node implements Launcher.Running {
         : lifecycle.add(DataDirectory.open(settings.dataDirectory())).path();
   }
 
-  private static void publishKeys(Topology topology) {
-    try {
+  private static void reloadKeys(AccessKeys keys, Topology topology) throws IOException {
+    if (keys.refresh()) {
+      LOGGER.log(System.Logger.Level.INFO, "access keys reloaded; {0} active", keys.list().size());
       topology.keysChanged();
-    } catch (IOException e) {
-      LOGGER.log(
-          System.Logger.Level.WARNING, "cannot send access keys to peers: " + e.getMessage());
     }
   }
 

@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.Tombstones;
+import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.KeyUsage;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
@@ -47,10 +48,13 @@ import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.node.Database.Options;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.LogThrottle;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.ChangeRetention;
 import dev.evenkeel.replication.storagenode.HotKeyCollector;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StreamRetention;
 import dev.evenkeel.service.backup.RestoreJobs;
@@ -70,6 +74,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +84,7 @@ final class Wiring {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Environment environment;
-  private final List<StorageNode> nodes;
+  private final LocalNodes nodes;
   private final Zones zones;
   private final Options options;
   private final Arns arns;
@@ -97,11 +102,14 @@ final class Wiring {
   private final @Nullable ArchiveWiring archiving;
   private final Autoadmin autoadmin;
 
-  /// The started components, in closing order.
-  private final List<AutoCloseable> components = new ArrayList<>();
+  private final Lifecycle lifecycle;
+  private final TaskRunner runner;
 
   /// Blocks until the system partition responds.
-  Wiring(Environment environment, List<StorageNode> nodes, Zones zones, Options options)
+  ///
+  /// @param lifecycle takes ownership of everything that is started
+  Wiring(
+      Environment environment, LocalNodes nodes, Zones zones, Options options, Lifecycle lifecycle)
       throws IOException {
     this.environment = environment;
     this.nodes = nodes;
@@ -111,10 +119,13 @@ final class Wiring {
     this.isMultiProcess = zones.mayGrow() || nodes.size() < zones.zones().size();
     this.replicas = new RegionReplicas(nodes, zones);
     this.router = new RequestRouter(environment, options.telemetry(), replicas);
-    this.system = new SystemPartition(router, nodes.getFirst().routeService()::catalogueUpdates);
+    this.system = new SystemPartition(router, nodes.routeService()::catalogueUpdates);
     this.startupState = awaitStartupState();
     this.catalogue = startupState.catalogue;
     this.region = new RegionView(nodes, zones, catalogue);
+    this.lifecycle = lifecycle;
+    this.runner =
+        lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
     this.refresher = new CatalogueRefresher(environment, catalogue);
     this.archiving =
         options.archive() == null
@@ -132,32 +143,28 @@ final class Wiring {
                 startupState.ledger,
                 options.partitionBytesMax(),
                 isMultiProcess,
-                archiving == null ? null : archiving::awaitEnd,
-                Wiring::stepFailed));
+                archiving == null ? null : archiving::awaitEnd));
   }
 
   Database start() {
     TransactionService transactions =
-        register(
-            TransactionService.of(
-                environment,
-                options.telemetry(),
-                () -> nodes.stream().flatMap(node -> node.needingMaintenance().stream()),
-                router,
-                startupState.ledger,
-                refresher::isGroup));
-    transactions.start();
-    components.add(autoadmin);
+        TransactionService.of(
+            environment,
+            options.telemetry(),
+            () -> nodes.stream().flatMap(node -> node.needingMaintenance().stream()),
+            router,
+            startupState.ledger,
+            refresher::isGroup);
+    transactions.start(runner);
     NodeRegistry nodeRegistry = followRegion();
     Propagator propagator =
-        register(
-            new Propagator(
-                environment,
-                nodes,
-                router,
-                catalogue,
-                IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
-                options.telemetry()));
+        new Propagator(
+            environment,
+            nodes,
+            router,
+            catalogue,
+            IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
+            options.telemetry());
     IndexReadBarrier readBarrier =
         new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait());
     startPartitionTasks(propagator);
@@ -176,7 +183,7 @@ final class Wiring {
                 autoadmin.splits(),
                 autoadmin.backups()),
             archiving == null ? null : archiving.restorer(autoadmin, arns));
-    nodes.getFirst().peers().serveVerdicts(fleet.verdicts()::respond);
+    nodes.peers().serveVerdicts(fleet.verdicts()::respond);
     ItemService items =
         new ItemService(
             catalogue,
@@ -186,7 +193,7 @@ final class Wiring {
     Dispatcher dispatcher = operations(items, transactions, fleet, admission);
     ArchiveStatus archive = startArchive();
     return new Database(
-        components,
+        lifecycle,
         nodes,
         dispatcher,
         new TableSweep(catalogue, router, environment),
@@ -196,58 +203,46 @@ final class Wiring {
         new Readiness(environment, catalogue, router));
   }
 
-  private <P extends AutoCloseable> P register(P component) {
-    components.add(component);
-    return component;
-  }
-
   /// Starts tracking catalogue changes made by other processes and the region's node list.
   private NodeRegistry followRegion() {
-    nodes.getFirst().routeService().setCataloguePositionSource(refresher::latestPosition);
+    nodes.routeService().setCataloguePositionSource(refresher::latestPosition);
     if (isMultiProcess) {
-      register(new CatalogueWatch(environment.tasks(), () -> applied(nodes.getFirst()), catalogue))
-          .start();
+      runner.start(new CatalogueWatch(() -> applied(nodes.first()), catalogue).task());
     }
-    int number = NodeIdentity.node(nodes.getFirst().self());
-    NodeRegistry nodeRegistry =
-        register(
-            new NodeRegistry(system, zones, number, autoadmin.jobs()::all, environment.tasks()));
+    int number = NodeIdentity.node(nodes.self());
+    NodeRegistry nodeRegistry = new NodeRegistry(system, zones, number, autoadmin.jobs()::all);
     if (zones.mayGrow()) {
-      nodeRegistry.start();
+      runner.start(nodeRegistry.task());
     }
     return nodeRegistry;
   }
 
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
   private void startPartitionTasks(Propagator propagator) {
-    ChangeRetention retention = register(new ChangeRetention(nodes, environment));
-    propagator.start();
+    ChangeRetention retention = new ChangeRetention(nodes, environment);
+    propagator.start(runner);
     retention.add(propagator);
     StreamRetention streams = new StreamRetention(environment.clock(), TableStreams.RETENTION);
     retention.add(streams);
-    retention.start();
+    runner.start(retention.task());
     if (storesReplicas()) {
       autoadmin.start(
+          runner,
           List.of(
               propagator::isDoneWith,
               streams::isDoneWith,
               replica -> !replica.progress().archived().isBehind()));
     }
-    register(
-            new ExpirySweeper(
-                environment, options.telemetry(), nodes, catalogue, ExpiryOptions.DEFAULT))
-        .start();
-    register(new ExpiryBackfiller(environment, nodes, router, catalogue, ExpiryOptions.DEFAULT))
-        .start();
+    runner.start(
+        new ExpirySweeper(environment, options.telemetry(), nodes, catalogue, ExpiryOptions.DEFAULT)
+            .task());
+    runner.start(
+        new ExpiryBackfiller(environment, nodes, router, catalogue, ExpiryOptions.DEFAULT).task());
   }
 
   private TableAdmission startAdmission() {
     RouterBuckets buckets = new RouterBuckets();
-    UsageReporter usageReporter =
-        new UsageReporter(
-            buckets, new AdmissionServers(nodes), this::ageSeconds, environment.tasks());
-    components.addFirst(usageReporter);
-    usageReporter.start();
+    runner.start(new UsageReporter(buckets, new AdmissionServers(nodes), this::ageSeconds).task());
     nodes.forEach(node ->
         node.limits()
             .enable(table -> !ReservedGroups.has(table), this::owner, startupState.enforces));
@@ -255,7 +250,7 @@ final class Wiring {
         buckets,
         environment.clock(),
         startupState.enforces,
-        () -> nodes.getFirst().limits(),
+        () -> nodes.limits(),
         options.telemetry());
   }
 
@@ -299,7 +294,7 @@ final class Wiring {
     if (!isMultiProcess) {
       return table -> KeyUsage.top(admission.hot().of(table));
     }
-    HotKeyCollector collector = nodes.getFirst().peers().hotKeyCollector();
+    HotKeyCollector collector = nodes.peers().hotKeyCollector();
     collector.setLocalUsage(admission.hot()::of);
     return collector::collect;
   }
@@ -308,12 +303,12 @@ final class Wiring {
     if (archiving == null || !storesReplicas()) {
       return new ArchiveStatus(nodes, null);
     }
-    ArchiveWiring.Running running = archiving.start(options.telemetry(), autoadmin, router);
-    components.addAll(0, running.tasks());
+    Supplier<ArchiveReport> report =
+        archiving.start(runner, lifecycle, options.telemetry(), autoadmin, router);
     if (isMultiProcess) {
-      nodes.getFirst().peers().setArchiveReportSource(running.status());
+      nodes.peers().setArchiveReportSource(report);
     }
-    return new ArchiveStatus(nodes, running.status());
+    return new ArchiveStatus(nodes, report);
   }
 
   private long owner(long number) {
@@ -373,7 +368,7 @@ final class Wiring {
   /// Waits until the system partition exists and has a leader, then reads the startup state.
   private StartupState awaitStartupState() throws IOException {
     try {
-      new Bootstrap(nodes.getFirst(), zones, SystemPartition.ID).run(environment.tasks()::pause);
+      new Bootstrap(nodes.first(), zones, SystemPartition.ID).run(environment.tasks()::pause);
       LogThrottle logThrottle = new LogThrottle();
       RandomGenerator random = environment.entropy().stream("region-id");
       while (true) {
@@ -395,7 +390,7 @@ final class Wiring {
   }
 
   /// Fails if the log of every local node has failed, because none of them could ever vote.
-  private static void requireLog(List<StorageNode> nodes) throws IOException {
+  private static void requireLog(LocalNodes nodes) throws IOException {
     IOException failure = null;
     for (StorageNode node : nodes) {
       failure = node.log().failure();
@@ -404,12 +399,6 @@ final class Wiring {
       }
     }
     throw new IOException("the log failed", failure);
-  }
-
-  private static void stepFailed(String table, String status, Exception cause) {
-    LOGGER.log(
-        System.Logger.Level.WARNING,
-        "table " + table + " is still " + status + ", will retry: " + cause.getMessage());
   }
 
   private static void unexpected(String operation, Throwable cause) {

@@ -38,7 +38,8 @@ final class Blueprint {
     allowOnly("platform.environment");
     allowOnly("platform.telemetry");
     allowOnly("platform.text");
-    allowOnly("platform.task", "platform.environment", "platform.telemetry");
+    // The failure policy of background tasks needs ApiException.
+    allowOnly("platform.task", "platform.environment", "platform.telemetry", "data.model");
     allowOnly("platform.pem", "platform.text");
     allowOnly("platform.runtime", "platform.environment", "platform.pem");
 
@@ -51,7 +52,7 @@ final class Blueprint {
     allowOnly("engine.paxos");
     allowOnly("engine.storage");
     allowOnly("engine.wal", "platform.environment", "platform.telemetry");
-    allowOnly("engine.rpc", "platform.environment", "platform.telemetry");
+    allowOnly("engine.rpc", "platform.environment", "platform.telemetry", "platform.task");
 
     allow("cluster.message", "engine.paxos", "engine.rpc", "data.expression");
     allow("cluster.admission", "cluster.message");

@@ -10,6 +10,7 @@ import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.ServiceModel;
 import dev.evenkeel.node.Database;
+import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.node.TestPartitions;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.platform.runtime.RealEnvironment;
@@ -118,11 +119,11 @@ final class FuzzedDatabase implements AutoCloseable {
   }
 
   private Database newDatabase() throws IOException {
-    return Database.open(
+    return DatabaseBuilder.open(
         environment,
         MemoryItemStore.create(),
         TestPartitions.of(
-            new Database.Options(
+            new DatabaseBuilder(
                     "local",
                     () -> "localhost:8000",
                     new Telemetry(),

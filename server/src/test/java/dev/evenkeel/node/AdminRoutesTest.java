@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class AdminRoutesTest extends NodeCommands {
   @Test
   void everyAdminOperationHasAPath() throws Exception {
-    Database.Options options =
-        new Database.Options(
+    DatabaseBuilder options =
+        new DatabaseBuilder(
             "local",
             () -> "localhost:8000",
             new Telemetry(),
@@ -32,7 +32,7 @@ class AdminRoutesTest extends NodeCommands {
                 bug -> {
                   throw new AssertionError(bug);
                 });
-        Database database = Database.open(environment, MemoryItemStore.create(), options)) {
+        Database database = DatabaseBuilder.open(environment, MemoryItemStore.create(), options)) {
       assertThat(((Operations) database.dispatcher()).targets())
           .filteredOn(target -> target.startsWith("Evenkeel"))
           .containsExactlyInAnyOrderElementsOf(AdminOperations.PATHS.values());

@@ -35,11 +35,11 @@ class DatabaseTest {
               throw new AssertionError(bug);
             });
     database =
-        Database.open(
+        DatabaseBuilder.open(
             environment,
             MemoryItemStore.create(),
             TestPartitions.of(
-                new Database.Options(
+                new DatabaseBuilder(
                     "local",
                     () -> "localhost:8000",
                     new Telemetry(),

@@ -15,6 +15,7 @@ import dev.evenkeel.node.topology.SingleProcessTopology;
 import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +44,8 @@ class NodeGaugesTest {
                 lifecycle)
             .open()
             .nodes();
-    RegionStatus.registerGauges(telemetry, nodes, new Zones(Map.of(1, "a", 2, "b", 3, "c")));
+    RegionStatus.registerGauges(
+        telemetry, new LocalNodes(nodes), new Zones(Map.of(1, "a", 2, "b", 3, "c")));
   }
 
   @AfterEach

@@ -58,11 +58,11 @@ class RecoveryTest {
 
   private static Database open(RealEnvironment environment, MemoryItemStore store)
       throws Exception {
-    return Database.open(
+    return DatabaseBuilder.open(
         environment,
         store,
         TestPartitions.of(
-            new Database.Options(
+            new DatabaseBuilder(
                 "local",
                 () -> "localhost:8000",
                 new Telemetry(),

@@ -82,12 +82,13 @@ class ReopeningUnderLoadTest {
             nodes,
             zones,
             TestPartitions.of(
-                new Database.Options(
-                    "local",
-                    () -> "localhost:8000",
-                    telemetry,
-                    LogOptions.DEFAULT,
-                    StorageOptions.DEFAULT)));
+                    new DatabaseBuilder(
+                        "local",
+                        () -> "localhost:8000",
+                        telemetry,
+                        LogOptions.DEFAULT,
+                        StorageOptions.DEFAULT))
+                .options());
   }
 
   @AfterEach

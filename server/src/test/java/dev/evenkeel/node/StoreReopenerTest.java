@@ -31,6 +31,7 @@ import dev.evenkeel.node.topology.StoreReopener;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.Preload;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.io.IOException;
@@ -94,7 +95,7 @@ public class StoreReopenerTest {
     local = new EmbeddedNode(shared, 1, new Quarantine(directory, 1, stopReasons::add));
     reopener = new StoreReopener(nodes, 0, local::reopen, stopReasons::add);
     nodes.add(local.open(reopener::onStoreStopped));
-    RegionStatus.registerGauges(telemetry, nodes, new Zones(Map.of(1, "a")));
+    RegionStatus.registerGauges(telemetry, new LocalNodes(nodes), new Zones(Map.of(1, "a")));
   }
 
   @AfterEach

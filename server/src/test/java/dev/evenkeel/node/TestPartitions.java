@@ -11,7 +11,7 @@ public final class TestPartitions {
   private TestPartitions() {}
 
   /// Applies the configured partition count to database options.
-  public static Database.Options of(Database.Options options) {
+  public static DatabaseBuilder of(DatabaseBuilder options) {
     return options.withPartitions(Math.max(1, COUNT));
   }
 

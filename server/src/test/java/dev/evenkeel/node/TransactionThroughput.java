@@ -42,10 +42,10 @@ final class TransactionThroughput {
                   throw new AssertionError(bug);
                 });
         Database database =
-            Database.open(
+            DatabaseBuilder.open(
                 environment,
                 MemoryItemStore.create(),
-                new Database.Options(
+                new DatabaseBuilder(
                     "local",
                     () -> "localhost",
                     new Telemetry(),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
-import dev.evenkeel.node.Database;
+import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.NodeFile;
@@ -49,10 +49,10 @@ class FirstStartTest {
             environment, ZonedRegion.LOG, (group, kind, ballot, slot, payload) -> records[0]++);
         return records[0];
       }
-      Database.open(
+      DatabaseBuilder.open(
           environment,
           store,
-          new Database.Options(
+          new DatabaseBuilder(
               "local", () -> "localhost", new Telemetry(), ZonedRegion.LOG, STORAGE));
       return -1L;
     }

@@ -7,6 +7,7 @@ import dev.evenkeel.engine.wal.CorruptLogException;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.node.Database;
+import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
@@ -85,10 +86,10 @@ public final class Region implements FaultTarget {
             "node",
             (environment, store) -> {
               try {
-                return Database.open(
+                return DatabaseBuilder.open(
                     environment,
                     store,
-                    new Database.Options("local", () -> "localhost", telemetry, log, STORAGE)
+                    new DatabaseBuilder("local", () -> "localhost", telemetry, log, STORAGE)
                         .withPartitions(partitions));
               } catch (ApiException e) {
                 throw new IOException(e.getMessage(), e);

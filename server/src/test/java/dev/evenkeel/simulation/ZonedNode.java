@@ -13,6 +13,7 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.node.Database;
+import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -161,7 +162,7 @@ public final class ZonedNode {
           environment,
           List.of(opened),
           zones,
-          new Database.Options(
+          new DatabaseBuilder(
                   ZonedRegion.NAME,
                   new TableOperations.Endpoint(() -> "localhost", () -> false),
                   region.telemetry(),
@@ -171,7 +172,8 @@ public final class ZonedNode {
                   region.partitions(),
                   region.partitionBytesMax())
               .withCapacity(region.capacity())
-              .withArchive(region.archive(), region.archived(), ScratchStore::inMemory));
+              .withArchive(region.archive(), region.archived(), ScratchStore::inMemory)
+              .options());
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -2,8 +2,7 @@ package dev.evenkeel.cluster.admission;
 
 import dev.evenkeel.cluster.message.Grant;
 import dev.evenkeel.cluster.message.Usage;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reports a router's table usage to global admission control every second, and applies the grants
 /// that come back.
-public final class UsageReporter implements AutoCloseable {
+public final class UsageReporter {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /// A router's connection to the global admission control servers.
@@ -32,7 +31,7 @@ public final class UsageReporter implements AutoCloseable {
   private final RouterBuckets buckets;
   private final Servers servers;
   private final LongUnaryOperator ages;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// The current ring and the servers it was built from. Accessed only by the reporting task.
   private HashRing ring = new HashRing(List.of());
@@ -40,21 +39,15 @@ public final class UsageReporter implements AutoCloseable {
   private List<Long> onRing = List.of();
 
   /// @param ages see [RouterBuckets#collectUsage]
-  public UsageReporter(
-      RouterBuckets buckets, Servers servers, LongUnaryOperator ages, Tasks tasks) {
+  public UsageReporter(RouterBuckets buckets, Servers servers, LongUnaryOperator ages) {
     this.ages = ages;
     this.buckets = buckets;
     this.servers = servers;
-    this.routine = new Routine(tasks, "reports-of-use", INTERVAL, this::report);
+    this.task = BackgroundTask.every("usage-reporter", INTERVAL, this::report);
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void report() {

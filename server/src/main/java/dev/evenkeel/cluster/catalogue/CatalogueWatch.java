@@ -1,13 +1,11 @@
 package dev.evenkeel.cluster.catalogue;
 
-import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /// Refreshes the catalogue's view when another node has changed the catalogue.
-public final class CatalogueWatch implements AutoCloseable {
+public final class CatalogueWatch {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /// A node without a replica of the system partition refreshes once per this many polls.
@@ -15,7 +13,7 @@ public final class CatalogueWatch implements AutoCloseable {
 
   private final LongSupplier applied;
   private final Catalogue catalogue;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// The slot that the view reflects. This field and the next are accessed only by the background
   /// task.
@@ -26,37 +24,22 @@ public final class CatalogueWatch implements AutoCloseable {
   /// Creates the watcher.
   ///
   /// @param applied the applied slot of the local system partition replica, or −1 if there is none
-  public CatalogueWatch(Tasks tasks, LongSupplier applied, Catalogue catalogue) {
+  public CatalogueWatch(LongSupplier applied, Catalogue catalogue) {
     this.applied = applied;
     this.catalogue = catalogue;
-    this.routine = new Routine(tasks, "catalogue-watch", POLL_INTERVAL, this::runOnce);
+    this.task = BackgroundTask.every("catalogue-watch", POLL_INTERVAL, this::runOnce);
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() {
     long now = applied.getAsLong();
-    boolean due = now >= 0 ? now != seen : polls % POLLS_WITHOUT_REPLICA == 0;
-    polls++;
-    if (due && refresh()) {
+    if (now >= 0 ? now != seen : polls % POLLS_WITHOUT_REPLICA == 0) {
+      catalogue.refresh();
       seen = now;
     }
-  }
-
-  private boolean refresh() {
-    try {
-      catalogue.refresh();
-      return true;
-    } catch (ApiException _) {
-      // The system partition has no leader. Retry on the next poll.
-      return false;
-    }
+    polls++;
   }
 }

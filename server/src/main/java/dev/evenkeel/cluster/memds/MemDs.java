@@ -12,7 +12,7 @@ import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.Messenger;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// A MemDS server. Leaders publish their routes to it. It recovers missed updates by comparing its
 /// map with each of the other servers in turn, and resolves disagreements by querying the group's
 /// own nodes. A newly started server fills its map the same way.
-public final class MemDs implements AutoCloseable {
+public final class MemDs {
   /// Interval between map comparisons with another server.
   public static final Duration COMPARE_INTERVAL = Duration.ofSeconds(10);
 
@@ -49,7 +49,7 @@ public final class MemDs implements AutoCloseable {
   private final BooleanSupplier isServer;
   private final Probes probes;
   private final Counter lookups;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// Round-robin counter that selects the next server to compare with.
   private int nextServer;
@@ -73,20 +73,15 @@ public final class MemDs implements AutoCloseable {
     this.others = others;
     this.ledRoute = ledRoute;
     this.isServer = isServer;
-    this.routine = new Routine(environment.tasks(), "memds", COMPARE_INTERVAL, this::compare);
+    this.task = BackgroundTask.every("memds", COMPARE_INTERVAL, this::compare);
   }
 
   public PartitionMap map() {
     return map;
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void compare() {
@@ -151,7 +146,7 @@ public final class MemDs implements AutoCloseable {
   /// Only pulls. The other server fetches the routes it is missing in its own comparison.
   private void pullFrom(long server, byte[] prefix) {
     long own = map.tree().part(prefix).hash();
-    if (routine.isClosed()
+    if (task.isStopped()
         || !(call(server, new RoutingMessage.Compare(prefix, own))
             instanceof RoutingMessage.Compared(var parts, var routes))) {
       return;

@@ -11,6 +11,7 @@ import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,8 +23,7 @@ import java.util.function.Consumer;
 final class RetryingCall<O extends Outcome> {
   static final String NO_REPLICA_RESPONDS = "no replica of the table's partition is responding";
 
-  private static final Duration BACKOFF_INITIAL = Duration.ofMillis(2);
-  private static final Duration BACKOFF_MAX = Duration.ofMillis(50);
+  private static final Backoff BACKOFF = Backoff.ofMillis(2, 50);
 
   /// Maximum number of leader hints followed without backing off.
   private static final int HOPS_MAX = 2;
@@ -37,7 +37,7 @@ final class RetryingCall<O extends Outcome> {
   /// The current form of the request. It is retargeted if its partition has been split.
   private Request request;
 
-  private Duration backoff = BACKOFF_INITIAL;
+  private int backoffs;
   private int hops;
   private int tried;
 
@@ -168,13 +168,12 @@ final class RetryingCall<O extends Outcome> {
   }
 
   private void retryLater() {
+    Duration backoff = BACKOFF.delay(backoffs++);
     if (environment.clock().monotonicNanos() + backoff.toNanos() - deadline >= 0) {
       fail(false, NO_REPLICA_RESPONDS);
       return;
     }
     hops = 0;
     environment.tasks().after(backoff, () -> send(0));
-    backoff =
-        backoff.multipliedBy(2).compareTo(BACKOFF_MAX) > 0 ? BACKOFF_MAX : backoff.multipliedBy(2);
   }
 }

@@ -1,6 +1,7 @@
 package dev.evenkeel.control.autoadmin;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
+import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.catalogue.JobStore;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
@@ -18,7 +19,6 @@ import dev.evenkeel.control.autoadmin.split.SplitParentCleaner;
 import dev.evenkeel.control.autoadmin.table.DeletedTableCleaner;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.control.autoadmin.table.OrphanReplicaCleaner;
-import dev.evenkeel.control.autoadmin.table.Problems;
 import dev.evenkeel.control.autoadmin.table.RegionPartitionAdmin;
 import dev.evenkeel.control.autoadmin.table.TableLifecycle;
 import dev.evenkeel.control.membership.RegionView;
@@ -26,9 +26,11 @@ import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.replica.StorageReplica;
-import java.util.ArrayList;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
@@ -37,7 +39,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Assembles and starts the autoadmin loops. They run only in processes that store replicas.
-public final class Autoadmin implements AutoCloseable {
+public final class Autoadmin {
   private final Setup setup;
   private final DeletedTables deleted;
   private final BackupStore backups;
@@ -46,9 +48,6 @@ public final class Autoadmin implements AutoCloseable {
   private final SplitCoordinator splits;
   private final JobStore jobs;
   private final Surveyor surveyor;
-
-  /// Actions that stop the started loops.
-  private final List<Runnable> closers = new ArrayList<>();
 
   /// The dependencies of the loops.
   ///
@@ -66,8 +65,7 @@ public final class Autoadmin implements AutoCloseable {
       Partitioning ledger,
       long partitionBytesMax,
       boolean rebalances,
-      @Nullable BiPredicate<Table, Long> archive,
-      Problems problems) {}
+      @Nullable BiPredicate<Table, Long> archive) {}
 
   public Autoadmin(Setup setup) {
     this.setup = setup;
@@ -84,12 +82,7 @@ public final class Autoadmin implements AutoCloseable {
             setup.environment.tasks());
     this.splits =
         new SplitCoordinator(
-            setup.environment.tasks(),
-            setup.region.peers().time(),
-            setup.region.catalogue(),
-            partitions,
-            setup.tombstones,
-            setup.problems);
+            setup.region.peers().time(), setup.region.catalogue(), partitions, setup.tombstones);
     this.jobs = new JobStore(setup.items, setup.environment.clock());
     this.surveyor = new Surveyor(setup.region, deleted, setup.tombstones, setup.ledger);
   }
@@ -156,75 +149,28 @@ public final class Autoadmin implements AutoCloseable {
   /// Starts the loops.
   ///
   /// @param dropConditions conditions that must all hold before a split parent is dropped
-  public void start(List<Predicate<StorageReplica>> dropConditions) {
-    Environment environment = setup.environment;
+  public void start(TaskRunner runner, List<Predicate<StorageReplica>> dropConditions) {
     RegionView region = setup.region;
-    closers.add(
-        TableLifecycle.start(
-                environment.tasks(),
-                region.peers().time(),
-                region.catalogue(),
-                deleted,
-                partitions,
-                setup.problems,
-                this::isBeingBackedUp)
-            ::close);
-    DeletedTableCleaner deletedTableCleaner =
-        new DeletedTableCleaner(environment.tasks(), region.peers().time(), deleted, partitions);
-    closers.add(deletedTableCleaner::close);
-    deletedTableCleaner.start();
-    LedgerBootstrap ledger =
-        new LedgerBootstrap(region, partitions, setup.ledger, environment.tasks());
-    closers.add(ledger::close);
-    ledger.start();
-    OrphanReplicaCleaner orphanCleaner =
-        new OrphanReplicaCleaner(region.localNodes(), setup.tombstones, environment.tasks());
-    closers.add(orphanCleaner::close);
-    orphanCleaner.start();
-    closers.add(splits::close);
-    splits.start();
-    SizeSplitter sizeSplitter =
-        new SizeSplitter(
-            region.localNodes(),
-            region.catalogue(),
-            setup.router,
-            splits,
-            setup.partitionBytesMax,
-            environment.tasks());
-    closers.add(sizeSplitter::close);
-    sizeSplitter.start();
-    LoadSplitter loadSplitter =
-        new LoadSplitter(
-            region.localNodes(),
-            region.catalogue(),
-            splits,
-            environment.clock(),
-            environment.tasks());
-    closers.add(loadSplitter::close);
-    loadSplitter.start();
-    PreSplitter preSplitter = new PreSplitter(region, splits, environment.tasks());
-    closers.add(preSplitter::close);
-    preSplitter.start();
-    WarmThroughputRecorder warmRecorder =
-        new WarmThroughputRecorder(region.localNodes(), region.catalogue(), environment.tasks());
-    closers.add(warmRecorder::close);
-    warmRecorder.start();
-    ScalingLoop scaling = new ScalingLoop(environment, region, scalingStore, setup.tombstones);
-    closers.add(scaling::close);
-    scaling.start();
-    SplitParentCleaner parentCleaner =
-        new SplitParentCleaner(region.localNodes(), splits, dropConditions, environment.tasks());
-    closers.add(parentCleaner::close);
-    parentCleaner.start();
-    Rebalancer rebalancer =
-        new Rebalancer(environment, region, setup.router, jobs, surveyor, setup.rebalances);
-    closers.add(rebalancer::close);
-    rebalancer.start();
-  }
-
-  /// Stops the loops after their current steps.
-  @Override
-  public void close() {
-    closers.forEach(Runnable::run);
+    LocalNodes nodes = region.localNodes();
+    Catalogue catalogue = region.catalogue();
+    Clock clock = setup.environment.clock();
+    Clock regionTime = region.peers().time();
+    new TableLifecycle(regionTime, catalogue, deleted, partitions, this::isBeingBackedUp)
+        .start(runner);
+    runner.start(new DeletedTableCleaner(regionTime, deleted, partitions).task());
+    runner.start(new LedgerBootstrap(region, partitions, setup.ledger).task());
+    runner.start(new OrphanReplicaCleaner(nodes, setup.tombstones).task());
+    splits.start(runner);
+    if (setup.partitionBytesMax > 0) {
+      runner.start(
+          new SizeSplitter(nodes, catalogue, setup.router, splits, setup.partitionBytesMax).task());
+    }
+    runner.start(new LoadSplitter(nodes, catalogue, splits, clock).task());
+    runner.start(new PreSplitter(region, splits).task());
+    runner.start(new WarmThroughputRecorder(nodes, catalogue).task());
+    runner.start(new ScalingLoop(clock, region, scalingStore, setup.tombstones).task());
+    runner.start(new SplitParentCleaner(nodes, splits, dropConditions).task());
+    runner.start(
+        new Rebalancer(clock, region, setup.router, jobs, surveyor, setup.rebalances).task());
   }
 }

@@ -98,12 +98,12 @@ public final class RegionFleet implements Fleet {
 
   /// Whether this process is a router that stores no replicas.
   public boolean isRouterOnly() {
-    return region.zones().of(region.localNodes().getFirst().self()).isEmpty();
+    return region.zones().of(region.localNodes().self()).isEmpty();
   }
 
   /// Returns the number of groups led by each node that this process cannot reach, by node number.
   public SortedMap<Integer, Integer> unreached() {
-    StorageNode localNode = region.localNodes().getFirst();
+    StorageNode localNode = region.localNodes().first();
     Set<Integer> reachable = new HashSet<>();
     region.connected().stream()
         .filter(localNode::isReachable)
@@ -124,14 +124,14 @@ public final class RegionFleet implements Fleet {
 
   /// Returns the number of groups in the region.
   public int groups() {
-    return region.localNodes().getFirst().routeService().distribution().groups();
+    return region.localNodes().routeService().distribution().groups();
   }
 
   @Override
   public List<Fleet.Node> nodes() {
     Map<Integer, Long> connected = new TreeMap<>();
     region.connected().forEach(identity -> connected.put(NodeIdentity.node(identity), identity));
-    ReplicaDistribution distribution = region.localNodes().getFirst().routeService().distribution();
+    ReplicaDistribution distribution = region.localNodes().routeService().distribution();
     List<Fleet.Node> nodes = new ArrayList<>();
     SortedMap<Integer, Roster.Location> places = region.zones().places();
     places.forEach((number, place) -> {
@@ -300,7 +300,7 @@ public final class RegionFleet implements Fleet {
 
   @Override
   public Plan forgetRoutes(boolean isDryRun) {
-    RouteMap routes = region.localNodes().getFirst().routes();
+    RouteMap routes = region.localNodes().routes();
     int known = routes.cachedCount();
     if (!isDryRun) {
       routes.forgetAll();

@@ -120,7 +120,7 @@ public final class VerdictService {
     if (region.isSystemLeader()) {
       return computed(isFresh);
     }
-    StorageNode self = region.localNodes().getFirst();
+    StorageNode self = region.localNodes().first();
     Optional<Long> likelyLeader =
         replicas.nodes(SystemPartition.ID, true).stream()
             .filter(node -> node != self.self() && self.isReachable(node))

@@ -36,12 +36,7 @@ final class LegacyInventories {
     this.region = region;
     this.client = new StorageNodeClient(region.localNodes());
     this.tables = tables;
-    region
-        .localNodes()
-        .getFirst()
-        .routeService()
-        .all()
-        .forEach(route -> routes.put(route.group(), route));
+    region.localNodes().routeService().all().forEach(route -> routes.put(route.group(), route));
   }
 
   /// The pending responses of one node about one group.

@@ -6,16 +6,14 @@ import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
-import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Maintains the list of the region's nodes in the system item `nodes`. Each node registers itself,
 /// and polls the list to discover new nodes and changed addresses.
-public final class NodeRegistry implements AutoCloseable {
+public final class NodeRegistry {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int POLLS_PER_JOB_REFRESH = 3;
 
@@ -23,50 +21,39 @@ public final class NodeRegistry implements AutoCloseable {
   private final Zones zones;
   private final int node;
   private final Runnable readJobs;
-  private final Routine routine;
+  private final BackgroundTask task;
   private int polls;
 
   /// Creates the registry for one node.
   ///
   /// @param node this node's number
   /// @param readJobs refreshes the cached job list for callers that cannot block
-  public NodeRegistry(SystemTable items, Zones zones, int node, Runnable readJobs, Tasks tasks) {
+  public NodeRegistry(SystemTable items, Zones zones, int node, Runnable readJobs) {
     this.readJobs = readJobs;
     this.record = new SystemRecord<>(items, "nodes", Codec.text("list", Roster::parse));
     this.zones = zones;
     this.node = node;
-    this.routine = new Routine(tasks, "enrolment", POLL_INTERVAL, this::runOnce);
+    this.task = BackgroundTask.every("node-registry", POLL_INTERVAL, this::runOnce);
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() {
-    try {
-      @Nullable Stored<Roster> seen = record.read();
-      Roster listed = seen == null ? Roster.NONE : seen.value();
-      Roster.@Nullable Location place = zones.configured().location(node);
-      if (place != null
-          && !place.equals(listed.location(node))
-          && !listed.removed().contains(node)) {
-        listed = listed.with(node, place);
-        if (record.replace(seen, listed) == null) {
-          // Another node updated the item first. Retry on the next poll.
-          return;
-        }
+    @Nullable Stored<Roster> seen = record.read();
+    Roster listed = seen == null ? Roster.NONE : seen.value();
+    Roster.@Nullable Location place = zones.configured().location(node);
+    if (place != null && !place.equals(listed.location(node)) && !listed.removed().contains(node)) {
+      listed = listed.with(node, place);
+      if (record.replace(seen, listed) == null) {
+        // Another node updated the item first. Retry on the next poll.
+        return;
       }
-      zones.learn(listed);
-      if (polls++ % POLLS_PER_JOB_REFRESH == 0) {
-        readJobs.run();
-      }
-    } catch (ApiException _) {
-      // The system partition has no leader. Retry on the next poll.
+    }
+    zones.learn(listed);
+    if (polls++ % POLLS_PER_JOB_REFRESH == 0) {
+      readJobs.run();
     }
   }
 

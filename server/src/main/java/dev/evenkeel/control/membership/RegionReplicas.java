@@ -21,6 +21,7 @@ import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
   private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(1);
 
   /// Nearest first.
-  private final List<StorageNode> nodes;
+  private final LocalNodes nodes;
 
   private final Zones zones;
 
@@ -49,12 +50,12 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
   /// Creates a locator that ignores zones.
   ///
   /// @param nodes the storage nodes in this process, nearest first; not empty
-  public RegionReplicas(List<StorageNode> nodes) {
+  public RegionReplicas(LocalNodes nodes) {
     this(nodes, new Zones(Map.of()));
   }
 
   /// Creates a locator that sends eventually consistent reads to the local zone first.
-  public RegionReplicas(List<StorageNode> nodes, Zones zones) {
+  public RegionReplicas(LocalNodes nodes, Zones zones) {
     this.nodes = nodes;
     this.zones = zones;
   }
@@ -77,16 +78,16 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
 
   @Override
   public RouteMap routes() {
-    return nodes.getFirst().routes();
+    return nodes.routes();
   }
 
   private void locate(long group, Runnable done) {
-    nodes.getFirst().routeService().locate(group, done);
+    nodes.routeService().locate(group, done);
   }
 
   @Override
   public List<Long> mapServers() {
-    return nodes.getFirst().routeService().servers();
+    return nodes.routeService().servers();
   }
 
   @Override
@@ -128,13 +129,13 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
       }
     }
     order.addAll(members);
-    nodes.getFirst().messenger().connected().forEach(order::add);
+    nodes.messenger().connected().forEach(order::add);
     return List.copyOf(order);
   }
 
   private List<Long> inThisZone(long group) {
     String home = zones.home();
-    Route route = home.isEmpty() ? null : nodes.getFirst().routes().find(group);
+    Route route = home.isEmpty() ? null : nodes.routes().find(group);
     return route == null
         ? List.of()
         : route.configuration().members().stream()
@@ -173,7 +174,7 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
   @Override
   public void call(
       long node, NodeMessage request, Duration deadline, Consumer<CallOutcome<NodeMessage>> done) {
-    StorageNode localNode = nodes.getFirst();
+    StorageNode localNode = nodes.first();
     if (localNode.isReachable(node)) {
       localNode.messenger().call(node, request, deadline, done);
     } else {

@@ -11,9 +11,8 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
-import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.Peers;
-import dev.evenkeel.replication.storagenode.StorageNode;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -26,21 +25,15 @@ import org.jspecify.annotations.Nullable;
 /// This process's view of the region: where the replicas are and which nodes are connected.
 ///
 /// @param localNodes the storage nodes in this process
-public record RegionView(List<StorageNode> localNodes, Zones zones, Catalogue catalogue) {
+public record RegionView(LocalNodes localNodes, Zones zones, Catalogue catalogue) {
   /// Whether this process leads the system partition, and therefore runs the region's singleton
   /// tasks.
   public boolean isSystemLeader() {
-    for (StorageNode node : localNodes) {
-      StorageReplica system = node.replica(SystemPartition.ID);
-      if (system != null && system.serves()) {
-        return true;
-      }
-    }
-    return false;
+    return localNodes.leader(SystemPartition.ID) != null;
   }
 
   public Peers peers() {
-    return localNodes.getFirst().peers();
+    return localNodes.peers();
   }
 
   /// Returns the routes of the region's current groups. Blocks if this process does not hold the
@@ -52,7 +45,7 @@ public record RegionView(List<StorageNode> localNodes, Zones zones, Catalogue ca
         .forEach(table ->
             table.partitionings().stream().map(Partitioning::groups).forEach(groups::addAll));
     SortedMap<Long, Route> routes = new TreeMap<>();
-    for (Route route : localNodes.getFirst().routeService().all()) {
+    for (Route route : localNodes.routeService().all()) {
       if (ReservedGroups.has(route.group()) || groups.contains(route.group())) {
         routes.put(route.group(), route);
       }
@@ -81,7 +74,7 @@ public record RegionView(List<StorageNode> localNodes, Zones zones, Catalogue ca
 
   /// Returns the connected nodes, including those in this process.
   public Set<Long> connected() {
-    Set<Long> connected = new HashSet<>(localNodes.getFirst().messenger().connected());
+    Set<Long> connected = new HashSet<>(localNodes.messenger().connected());
     localNodes.forEach(node -> connected.add(node.self()));
     return connected;
   }

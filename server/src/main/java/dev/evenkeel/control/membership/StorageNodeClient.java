@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.replication.storagenode.Inventories;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.Collection;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Sends replica management requests to storage nodes, whether local or remote.
 ///
 /// @param localNodes the storage nodes in this process
-public record StorageNodeClient(List<StorageNode> localNodes) {
+public record StorageNodeClient(LocalNodes localNodes) {
   /// Number of partitions whose members are contacted concurrently.
   public static final int CONCURRENCY = 100;
 
@@ -36,7 +37,6 @@ public record StorageNodeClient(List<StorageNode> localNodes) {
       responses.put(node, response);
       if (local(node) == null) {
         localNodes
-            .getFirst()
             .messenger()
             .call(node, request, RPC_TIMEOUT, outcome -> response.complete(response(outcome)));
       }

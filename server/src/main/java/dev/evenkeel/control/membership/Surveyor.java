@@ -88,7 +88,7 @@ public final class Surveyor {
   }
 
   private Map<Long, Inventory> inventories(List<Listed> listed) {
-    StorageNode self = region.localNodes().getFirst();
+    StorageNode self = region.localNodes().first();
     List<Long> current = new ArrayList<>();
     List<Long> older = new ArrayList<>();
     for (long node : new TreeSet<>(region.connected())) {

@@ -3,10 +3,9 @@ package dev.evenkeel.control.status;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.wire.JsonOut;
-import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -16,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param nodes the storage nodes in this process
 /// @param own this process's report; null if it does not archive
-public record ArchiveStatus(List<StorageNode> nodes, @Nullable Supplier<ArchiveReport> own) {
+public record ArchiveStatus(LocalNodes nodes, @Nullable Supplier<ArchiveReport> own) {
   /// Writes the status into the current object. Writes nothing if no node archives.
   void write(JsonOut out) {
-    SortedMap<Long, ArchiveReport> all = nodes.getFirst().peers().archiveReports();
+    SortedMap<Long, ArchiveReport> all = nodes.peers().archiveReports();
     if (own != null) {
-      all.put(nodes.getFirst().self(), own.get());
+      all.put(nodes.self(), own.get());
     }
     if (all.isEmpty()) {
       return;

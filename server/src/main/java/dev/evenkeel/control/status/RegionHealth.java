@@ -10,8 +10,8 @@ import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.health.HealthProblems;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.rpc.UnreachablePeer;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.Peers;
-import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ public final class RegionHealth {
   private static final Duration CLOCK_OFFSET_MAX = Duration.ofSeconds(10);
 
   private final Zones zones;
-  private final List<StorageNode> nodes;
+  private final LocalNodes nodes;
   private final RegionFleet fleet;
 
   /// The region's health at one point in time.
@@ -55,7 +55,7 @@ public final class RegionHealth {
     }
   }
 
-  RegionHealth(Zones zones, List<StorageNode> nodes, RegionFleet fleet) {
+  RegionHealth(Zones zones, LocalNodes nodes, RegionFleet fleet) {
     this.fleet = fleet;
     this.zones = zones;
     this.nodes = nodes;
@@ -105,7 +105,7 @@ public final class RegionHealth {
     List<Problem> problems = new ArrayList<>();
     nodes.forEach(node ->
         node.messenger().unreachablePeers().forEach(each -> problems.add(unreachable(each))));
-    SortedMap<Long, Peers.NodeStatus> steady = nodes.getFirst().peers().stable();
+    SortedMap<Long, Peers.NodeStatus> steady = nodes.peers().stable();
     steady.forEach((node, status) -> addNodeProblems(node, status, problems));
     problems.addAll(withoutArchive(steady));
     problems.addAll(zoneMismatches());
@@ -138,7 +138,7 @@ public final class RegionHealth {
               node + " has slow log writes, so other nodes lead where possible: check its disk",
               "node " + number + " no longer has slow log writes"));
     }
-    Duration ahead = nodes.getFirst().peers().clockAhead(identity);
+    Duration ahead = nodes.peers().clockAhead(identity);
     if (ahead.abs().compareTo(CLOCK_OFFSET_MAX) > 0) {
       problems.add(
           new Problem(

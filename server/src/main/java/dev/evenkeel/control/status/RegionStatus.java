@@ -12,6 +12,7 @@ import dev.evenkeel.frontend.api.admin.Fleet;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.QuorumHealth;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.index.Propagator;
@@ -63,7 +64,7 @@ public final class RegionStatus {
 
   private final String region;
   private final Zones zones;
-  private final List<StorageNode> nodes;
+  private final LocalNodes nodes;
   private final RegionHealth health;
   private final Supplier<List<Propagator.IndexProgress>> indexes;
   private final RegionFleet fleet;
@@ -72,7 +73,7 @@ public final class RegionStatus {
   public RegionStatus(
       String region,
       Zones zones,
-      List<StorageNode> nodes,
+      LocalNodes nodes,
       Supplier<List<Propagator.IndexProgress>> indexes,
       RegionFleet fleet,
       ArchiveStatus archive) {
@@ -93,7 +94,7 @@ public final class RegionStatus {
     registerGauges(telemetry, nodes, zones);
   }
 
-  public static void registerGauges(Telemetry telemetry, List<StorageNode> nodes, Zones zones) {
+  public static void registerGauges(Telemetry telemetry, LocalNodes nodes, Zones zones) {
     for (int index = 0; index < nodes.size(); index++) {
       int nodeIndex = index;
       // Look the node up on each use, because a reopened node replaces its predecessor in the list.

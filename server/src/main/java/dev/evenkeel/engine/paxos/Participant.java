@@ -47,9 +47,7 @@ public final class Participant {
   private boolean started;
   private final LeaderEligibility eligibility = new LeaderEligibility(this);
 
-  /// Identifies a participant by its group and node.
-  ///
-  /// @param node identity of the node
+  /// Identifies a participant by its group and its node's identity.
   public record Identity(long group, long node) {}
 
   public Participant(
@@ -249,17 +247,14 @@ public final class Participant {
     }
   }
 
-  /// Returns the number of slots by which a member or joining node lags, or −1 if it has not
-  /// responded.
+  /// Returns how many slots a member or joining node lags, or −1 if it has not responded.
   public long lag(long node) {
     Progress progress = role instanceof Leader leader ? leader.progress(node) : null;
     return progress == null || !progress.responded ? -1 : log.last() - progress.match;
   }
 
-  /// Transfers leadership to a member once it has caught up. The transfer is abandoned after one
-  /// lease duration.
-  ///
-  /// @return whether the transfer has started
+  /// Starts transferring leadership to a member, and returns false if that is not possible. The
+  /// transfer waits for the member to catch up, and is abandoned after one lease duration.
   public boolean transfer(long node, long now) {
     boolean begun = role instanceof Leader leader && leader.transferTo(node, now);
     flush(now);
@@ -287,8 +282,7 @@ public final class Participant {
   /// Reports the state of the local disks. A leader that is no longer able to lead resigns if
   /// another member can take over. Otherwise it stays leader so that it can serve reads.
   ///
-  /// @param mayLead whether this node is able to lead; false, for example, when it is out of disk
-  ///   space
+  /// @param mayLead false if this node is unable to lead, for example because its disk is full
   public void updateDiskState(boolean mayLead, boolean logHasSpace, long now) {
     eligibility.update(mayLead, logHasSpace, now);
     if (role instanceof Leader && eligibility.shouldResign(now)) {
@@ -314,8 +308,7 @@ public final class Participant {
     log.truncate(Math.min(slot, learner.chosen()));
   }
 
-  /// Reports that the store has been restored to the latest base or beyond, and notifies the
-  /// leader.
+  /// Reports that the store has been restored to at least the latest base, and notifies the leader.
   public void restored(long now) {
     restoring = false;
     effects.changed();
@@ -344,15 +337,13 @@ public final class Participant {
     return role instanceof Leader leader && leader.isSettled();
   }
 
-  /// Returns the slot that a member has reported as durable in its store, or 0 if it has no store
-  /// or has not responded.
+  /// Returns the slot that a member has reported as durable in its store, or 0 if there is none.
   public long storedBy(long node) {
     Progress progress = role instanceof Leader leader ? leader.progress(node) : null;
     return progress == null ? 0 : progress.stored;
   }
 
-  /// Returns this node's lease, or null if it has none. Callers must check that the lease holds on
-  /// every use.
+  /// Returns this node's lease, if any. Callers must check that it holds on every use.
   public @Nullable Lease lease() {
     return lease;
   }
@@ -366,7 +357,6 @@ public final class Participant {
     return role instanceof Leader;
   }
 
-  /// Whether this node can propose a command now.
   public boolean mayPropose() {
     return role instanceof Leader leader && leader.mayPropose();
   }

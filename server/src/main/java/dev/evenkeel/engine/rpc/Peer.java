@@ -3,6 +3,7 @@ package dev.evenkeel.engine.rpc;
 import dev.evenkeel.platform.environment.ConnectionFailure;
 import dev.evenkeel.platform.environment.ConnectionFailure.Kind;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Backoff;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -27,8 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class Peer<M> {
   private static final long RETRY_NANOS_MIN = 50_000_000;
   private static final long RETRY_NANOS_MAX = 2_000_000_000;
+  private static final Backoff BACKOFF =
+      new Backoff(Duration.ofNanos(RETRY_NANOS_MIN), Duration.ofNanos(RETRY_NANOS_MAX));
   private static final long GRACE_NANOS = 500_000_000;
-  private static final int DOUBLINGS_MAX = 6;
 
   /// How long a process must be silent before a later start of the same node may replace it. This
   /// is at least the lease duration, so any support granted to the silent process has lapsed even
@@ -147,13 +149,9 @@ final class Peer<M> {
     }
     long grace = messenger.hello().node() < node ? 0 : GRACE_NANOS;
     long held = link == null ? 0 : Math.max(0, linkedAtNanos + holdNanos - now());
-    long maxDelay = failures == 0 ? RETRY_NANOS_MIN / 10 : backoffNanos(failures);
+    long maxDelay = failures == 0 ? RETRY_NANOS_MIN / 10 : BACKOFF.delay(failures).toNanos();
     long delay = held + grace + maxDelay / 2 + random.nextLong(maxDelay / 2);
     retry = messenger.environment().tasks().after(Duration.ofNanos(delay), this::connect);
-  }
-
-  private static long backoffNanos(int failures) {
-    return Math.min(RETRY_NANOS_MAX, RETRY_NANOS_MIN << Math.min(failures, DOUBLINGS_MAX));
   }
 
   private void cancelRetry() {
@@ -372,7 +370,7 @@ final class Peer<M> {
         tunnelLater(endedLink.isRelayed() ? RETRY_NANOS_MIN : TUNNEL_AFTER_NANOS);
       } else if (endedLink.equals(tunnelAttempt)) {
         tunnelAttempt = null;
-        tunnelLater(backoffNanos(++tunnelFailures));
+        tunnelLater(BACKOFF.delay(++tunnelFailures).toNanos());
       } else if (endedLink.equals(attempt)) {
         attempt = null;
         failures++;

@@ -1,11 +1,9 @@
 package dev.evenkeel.frontend.auth;
 
 import dev.evenkeel.platform.environment.Clock;
-import dev.evenkeel.platform.environment.Tasks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A server's access keys, stored in files shared by the running server and the CLI.
 public final class AccessKeys {
-  private static final System.Logger LOG = System.getLogger(AccessKeys.class.getName());
   private static final Pattern ID = Pattern.compile("\\w{4,128}");
   private static final Pattern SECRET = Pattern.compile("[\\x21-\\x7E]{16,128}");
   private static final String ID_PREFIX = "AKIA";
@@ -156,46 +153,6 @@ public final class AccessKeys {
       return true;
     } finally {
       lock.unlock();
-    }
-  }
-
-  /// Reloads the keys periodically on a virtual thread until the environment shuts down.
-  ///
-  /// @param changed called after a changed key file has been loaded
-  public void watch(Tasks tasks, Duration interval, Runnable changed) {
-    tasks.fork(
-        "access-keys",
-        () -> {
-          while (sleep(tasks, interval)) {
-            if (refreshOrLog()) {
-              changed.run();
-            }
-          }
-        });
-  }
-
-  /// Sleeps for the given time. Returns false if the environment is shutting down.
-  private static boolean sleep(Tasks tasks, Duration time) {
-    try {
-      tasks.pause(time);
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
-  }
-
-  private boolean refreshOrLog() {
-    try {
-      boolean isNew = refresh();
-      if (isNew) {
-        LOG.log(System.Logger.Level.INFO, "access keys reloaded; {0} active", keys.size());
-      }
-      return isNew;
-    } catch (IOException e) {
-      LOG.log(
-          System.Logger.Level.ERROR, "failed to reload access keys; keeping the current keys", e);
-      return false;
     }
   }
 

@@ -22,10 +22,8 @@ public final class ArchivedKeys {
   private final AccessKeys keys;
   private final ObjectStore archive;
 
-  /// The keys last archived, and whether the last attempt failed. Accessed only by [#save].
+  /// The keys last archived. Accessed only by [#save].
   private KeyRing saved = KeyRing.NONE;
-
-  private boolean hasFailed;
 
   public ArchivedKeys(AccessKeys keys, ObjectStore archive) {
     this.keys = keys;
@@ -33,31 +31,21 @@ public final class ArchivedKeys {
   }
 
   /// Archives the keys if they have changed. Call this periodically.
-  public void save() {
+  public void save() throws IOException {
     KeyRing ring = keys.ring();
     if (ring.equals(saved)) {
       return;
     }
-    try {
-      byte[] master = keys.masterKey();
-      SecretBox.Sealed sealed =
-          box(master).seal(ring.merge(readArchived(master)).toString(), objectName(master));
-      archive.put(
-          objectName(master),
-          ByteBuffer.allocate(sealed.nonce().length + sealed.text().length)
-              .put(sealed.nonce())
-              .put(sealed.text())
-              .array());
-      saved = ring;
-      hasFailed = false;
-    } catch (IOException e) {
-      if (!hasFailed) {
-        LOG.log(
-            System.Logger.Level.WARNING,
-            "failed to archive access keys, will retry: " + e.getMessage());
-      }
-      hasFailed = true;
-    }
+    byte[] master = keys.masterKey();
+    SecretBox.Sealed sealed =
+        box(master).seal(ring.merge(readArchived(master)).toString(), objectName(master));
+    archive.put(
+        objectName(master),
+        ByteBuffer.allocate(sealed.nonce().length + sealed.text().length)
+            .put(sealed.nonce())
+            .put(sealed.text())
+            .array());
+    saved = ring;
   }
 
   /// Imports the keys that another node archived.

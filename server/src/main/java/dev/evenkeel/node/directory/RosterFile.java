@@ -27,13 +27,9 @@ public record RosterFile(Path directory) {
     }
   }
 
-  public void write(Roster roster) {
+  public void write(Roster roster) throws IOException {
     Path next = directory.resolve(NAME + ".new");
-    try {
-      Files.writeString(next, roster.toString());
-      Files.move(next, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.WARNING, "cannot save the node list: " + e.getMessage());
-    }
+    Files.writeString(next, roster.toString());
+    Files.move(next, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -19,12 +19,12 @@ import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.node.directory.Quarantine;
 import dev.evenkeel.node.directory.RosterFile;
 import dev.evenkeel.node.directory.StoreDirectory;
-import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.runtime.NetworkOptions;
 import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.LogThrottle;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.Peers;
@@ -161,9 +161,7 @@ public final class MultiProcessTopology implements Topology {
       }
     });
     discovery =
-        lifecycle.add(
-            new PeerDiscovery(
-                member, zones, rosterFile, environment, messenger, stopHandlers.stop()));
+        new PeerDiscovery(member, zones, rosterFile, environment, messenger, stopHandlers.stop());
     return StorageNode.open(
         new StorageNode.Setup(
             environment,
@@ -181,7 +179,8 @@ public final class MultiProcessTopology implements Topology {
     if (!member.joins().isEmpty()) {
       node.disableBootstrap();
     }
-    Objects.requireNonNull(discovery).start();
+    Objects.requireNonNull(discovery)
+        .start(lifecycle.add(new TaskRunner(environment, setup.telemetry)));
     return new Opened(environment, List.of(node));
   }
 
@@ -202,23 +201,10 @@ public final class MultiProcessTopology implements Topology {
   /// Starts exchanging access keys with peers. A joining node has none yet and receives them
   /// immediately.
   @Override
-  public void shareKeys(AccessKeys keys, Tasks tasks) throws IOException {
+  public void shareKeys(AccessKeys keys, TaskRunner runner) throws IOException {
     Peers peers = Objects.requireNonNull(storage).peers();
     peers.exchangeKeys(keys::merge);
-    lifecycle
-        .add(
-            new Routine(
-                tasks, "access-keys-of-the-region", KEY_RESEND_INTERVAL, () -> resendKeys(peers)))
-        .start();
-  }
-
-  private static void resendKeys(Peers peers) {
-    try {
-      peers.resendKeys();
-    } catch (IOException e) {
-      LOGGER.log(
-          System.Logger.Level.WARNING, "cannot send access keys to peers: " + e.getMessage());
-    }
+    runner.start(BackgroundTask.every("access-key-sender", KEY_RESEND_INTERVAL, peers::resendKeys));
   }
 
   @Override

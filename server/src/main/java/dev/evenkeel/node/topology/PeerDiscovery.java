@@ -9,7 +9,8 @@ import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.node.directory.RosterFile;
 import dev.evenkeel.platform.runtime.RealEnvironment;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Discovers the region's other nodes and keeps a connection to each. Stops this node if the
 /// region's node list rejects it.
-final class PeerDiscovery implements AutoCloseable {
+final class PeerDiscovery {
   private static final System.Logger LOGGER = System.getLogger(PeerDiscovery.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
@@ -33,7 +34,7 @@ final class PeerDiscovery implements AutoCloseable {
   private final RealEnvironment environment;
   private final NetworkMessenger<NodeMessage> messenger;
   private final Consumer<String> stop;
-  private final Routine rosterWriter;
+  private final BackgroundTask rosterWriter;
 
   /// The nodes to which a connection is maintained.
   private final Set<Integer> peers = ConcurrentHashMap.newKeySet();
@@ -57,24 +58,19 @@ final class PeerDiscovery implements AutoCloseable {
     this.messenger = messenger;
     this.stop = stop;
     this.rosterWriter =
-        Routine.onDemand(environment.tasks(), "nodes-file", () -> file.write(zones.published()));
+        BackgroundTask.onDemand("roster-writer", () -> file.write(zones.published()));
   }
 
   /// Starts connecting to peers. If this node is joining a cluster, blocks until it has found the
   /// cluster.
-  void start() throws IOException {
-    rosterWriter.start();
+  void start(TaskRunner runner) throws IOException {
+    runner.start(rosterWriter);
     zones.onChange(this::onRosterChanged);
     onRosterChanged();
     if (!member.joins().isEmpty()) {
       join();
     }
     environment.tasks().after(POLL_INTERVAL, () -> logStartupProgress(""));
-  }
-
-  @Override
-  public void close() {
-    rosterWriter.close();
   }
 
   /// Signals that the region has responded, which ends the startup progress messages.

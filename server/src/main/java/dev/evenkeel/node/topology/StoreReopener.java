@@ -1,9 +1,9 @@
 package dev.evenkeel.node.topology;
 
 import dev.evenkeel.engine.storage.StoppedStoreException;
+import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// nodes lead. If the disk failed, the process exits, because the disk's contents are unknown.
 public final class StoreReopener implements AutoCloseable {
   private static final System.Logger LOGGER = System.getLogger(StoreReopener.class.getName());
-  private static final Duration RETRY_DELAY_MIN = Duration.ofMillis(500);
-  private static final Duration RETRY_DELAY_MAX = Duration.ofSeconds(10);
+  private static final Backoff BACKOFF = Backoff.ofMillis(500, 10_000);
 
   private final List<StorageNode> nodes;
   private final int index;
@@ -84,8 +83,8 @@ public final class StoreReopener implements AutoCloseable {
   private void reopen() throws IOException, InterruptedException {
     StorageNode previous = nodes.get(index);
     previous.abandon();
-    Duration pause = RETRY_DELAY_MIN;
-    while (!closing.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+    int retries = 0;
+    while (!closing.await(BACKOFF.delay(retries++).toNanos(), TimeUnit.NANOSECONDS)) {
       try {
         StorageNode node = opener.open(this::onStoreStopped);
         node.takeOverFrom(previous);
@@ -97,7 +96,6 @@ public final class StoreReopener implements AutoCloseable {
           throw e;
         }
         LOGGER.log(System.Logger.Level.WARNING, "cannot reopen the node yet: " + e.getMessage());
-        pause = pause.compareTo(RETRY_DELAY_MAX) < 0 ? pause.multipliedBy(2) : pause;
       }
     }
   }

@@ -3,8 +3,8 @@ package dev.evenkeel.node.topology;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.frontend.auth.AccessKeys;
-import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
 import java.util.List;
@@ -25,7 +25,7 @@ public interface Topology extends AutoCloseable {
   record StopHandlers(Consumer<Throwable> fatal, Consumer<String> stop) {}
 
   /// Starts synchronizing the access keys with the region's other nodes. Blocks.
-  default void shareKeys(AccessKeys keys, Tasks tasks) throws IOException {}
+  default void shareKeys(AccessKeys keys, TaskRunner runner) throws IOException {}
 
   /// Notifies the other nodes that the access keys changed locally. Blocks.
   default void keysChanged() throws IOException {}

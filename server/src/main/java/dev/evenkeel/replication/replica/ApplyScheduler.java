@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.engine.storage.StalledStoreException;
+import dev.evenkeel.platform.task.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -16,8 +17,7 @@ final class ApplyScheduler {
   /// The delay before retrying a write that the store failed.
   private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
-  private static final Duration STALL_MIN = Duration.ofMillis(1);
-  private static final Duration STALL_MAX = Duration.ofSeconds(1);
+  private static final Backoff STALL_BACKOFF = Backoff.ofMillis(1, 1_000);
 
   /// A follower within this lag counts as caught up. It exceeds the clock skew between nodes.
   private static final long CAUGHT_UP_MICROS = 2_000_000;
@@ -29,8 +29,8 @@ final class ApplyScheduler {
   private @Nullable String problem;
   private boolean isRetryScheduled;
 
-  /// The delay to use after the next stall.
-  private Duration stallDelay = STALL_MIN;
+  /// The number of consecutive attempts that found the store stalled.
+  private int stalls;
 
   ApplyScheduler(StorageReplica replica, ReplicaContext node, Applier applier, Executor serial) {
     this.replica = replica;
@@ -46,7 +46,7 @@ final class ApplyScheduler {
     try {
       applier.apply();
       problem(null);
-      stallDelay = STALL_MIN;
+      stalls = 0;
       long halves = applier.takeHalves();
       if (halves > 0 && !replica.participant().leads() && isCaughtUp()) {
         replica.limiter().recordFollowerWrite(halves);
@@ -56,11 +56,12 @@ final class ApplyScheduler {
       }
     } catch (StalledStoreException e) {
       node.probes().hit("replica.store-stalled");
-      if (stallDelay.compareTo(STALL_MAX) >= 0) {
+      Duration stallDelay = STALL_BACKOFF.delay(stalls++);
+      if (stallDelay.equals(STALL_BACKOFF.max())) {
         problem("the store is stalled: " + e.getMessage());
       }
       retry(stallDelay);
-      stallDelay = stallDelay.compareTo(STALL_MAX) < 0 ? stallDelay.multipliedBy(2) : stallDelay;
+
     } catch (IOException e) {
       problem("the store rejects writes: " + e.getMessage());
       retry(RETRY_DELAY);

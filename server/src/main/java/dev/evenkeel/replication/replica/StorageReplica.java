@@ -169,8 +169,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     });
   }
 
-  /// Appends the first record of a new replica to the log, before any other. The store already has
-  /// the replica's state.
+  /// Appends a new replica's first log record. The store already has the replica's state.
   public void begin() {
     ReplicaState.Membership membership = state().membership();
     records.begin(
@@ -249,8 +248,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     });
   }
 
-  /// Whether this replica is eligible to lead. During shutdown, a leader stays eligible until it
-  /// has transferred leadership.
+  /// Whether this replica may lead. During shutdown, a leader may until it has handed over.
   private boolean mayLead() {
     return quiescence.isWritable() && (!isShuttingDown || participant.leads());
   }
@@ -529,7 +527,6 @@ public final class StorageReplica implements LocalReplica, LogListener {
         problem() == null ? "healthy" : problem());
   }
 
-  /// Returns the store's progress, for checkpoints.
   public StoreProgress progress() {
     return progress;
   }

@@ -6,7 +6,7 @@ import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
 /// Trims change records that are no longer needed, for the partitions led by this process. All
 /// trimming happens here, because an index may still need records that a stream does not, and vice
 /// versa.
-public final class ChangeRetention implements AutoCloseable {
+public final class ChangeRetention {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration TRIM_TIMEOUT = Duration.ofSeconds(1);
 
-  private final List<StorageNode> localNodes;
+  private final LocalNodes localNodes;
   private final Environment environment;
   private final List<ChangeConsumer> consumers = new CopyOnWriteArrayList<>();
 
   /// The position up to which this process has trimmed each partition since it started.
   private final Map<Long, ChangePosition> trimmed = new ConcurrentHashMap<>();
 
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// A consumer of change records.
   @FunctionalInterface
@@ -45,10 +45,10 @@ public final class ChangeRetention implements AutoCloseable {
   }
 
   /// @param localNodes the storage nodes of this process
-  public ChangeRetention(List<StorageNode> localNodes, Environment environment) {
+  public ChangeRetention(LocalNodes localNodes, Environment environment) {
     this.localNodes = localNodes;
     this.environment = environment;
-    this.routine = new Routine(environment.tasks(), "retention", POLL_INTERVAL, this::poll);
+    this.task = BackgroundTask.every("change-retention", POLL_INTERVAL, this::poll);
   }
 
   /// Registers a consumer whose records must be retained. All consumers must be registered before
@@ -57,19 +57,14 @@ public final class ChangeRetention implements AutoCloseable {
     consumers.add(consumer);
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void poll() {
     for (StorageNode node : localNodes) {
       for (StorageReplica replica : node.needingMaintenance()) {
-        if (!routine.isClosed() && replica.schema().generation() > 0 && replica.serves()) {
+        if (!task.isStopped() && replica.schema().generation() > 0 && replica.serves()) {
           poll(replica);
         }
       }

@@ -7,7 +7,7 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.engine.wal.LogPins;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.replica.StoreProgress;
@@ -48,7 +48,7 @@ final class Checkpointer implements AutoCloseable {
   /// no further checkpoint until it grows.
   private int keptSegments;
 
-  private final Routine routine;
+  private final BackgroundTask task;
   private volatile boolean requested;
   private volatile boolean waitsForArchive;
 
@@ -68,12 +68,11 @@ final class Checkpointer implements AutoCloseable {
     this.dropped = dropped;
     this.options = options;
     this.flushes = environment.tasks().dedicated("store-flush");
-    this.routine =
-        new Routine(environment.tasks(), "checkpoints", options.checkpointInterval(), this::poll);
+    this.task = BackgroundTask.every("checkpointer", options.checkpointInterval(), this::poll);
   }
 
-  void start() {
-    routine.start();
+  BackgroundTask task() {
+    return task;
   }
 
   /// Requests a checkpoint soon, regardless of the log's length.
@@ -91,7 +90,7 @@ final class Checkpointer implements AutoCloseable {
   public void close() {
     checkpointLock.lock();
     try {
-      routine.close();
+      task.stop();
     } finally {
       checkpointLock.unlock();
     }
@@ -115,7 +114,7 @@ final class Checkpointer implements AutoCloseable {
   void checkpointUnlessClosed() {
     checkpointLock.lock();
     try {
-      if (!routine.isClosed()) {
+      if (!task.isStopped()) {
         checkpoint();
       }
     } finally {
@@ -127,7 +126,7 @@ final class Checkpointer implements AutoCloseable {
   boolean flushUnlessClosed() {
     checkpointLock.lock();
     try {
-      return !routine.isClosed() && flush();
+      return !task.isStopped() && flush();
     } finally {
       checkpointLock.unlock();
     }

@@ -11,6 +11,7 @@ import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.message.RouteQuery;
 import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.cluster.routing.RouteMap;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Locates the region's partitions. A MemDS server keeps the whole partition map, and other nodes
 /// query one. Thread-safe.
-public final class RouteService implements MessageHandler<RoutingMessage>, AutoCloseable {
+public final class RouteService implements MessageHandler<RoutingMessage> {
   /// The maximum number of queries per message.
   private static final int QUERIES_MAX = 1_000;
 
@@ -66,13 +67,8 @@ public final class RouteService implements MessageHandler<RoutingMessage>, AutoC
     return routes.directory() != null;
   }
 
-  void start() {
-    memds.start();
-  }
-
-  @Override
-  public void close() {
-    memds.close();
+  BackgroundTask task() {
+    return memds.task();
   }
 
   RoutePublisher routePublisher() {

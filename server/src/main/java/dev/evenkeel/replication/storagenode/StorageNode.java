@@ -16,6 +16,7 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.ClockOffsets;
 import dev.evenkeel.replication.replica.GroupRecovery;
@@ -54,6 +55,7 @@ public final class StorageNode implements AutoCloseable {
   private final ReplicaRegistry replicas = new ReplicaRegistry();
   private final RouteMap routes = new RouteMap();
   private final Checkpointer checkpointer;
+  private final TaskRunner runner;
   private final Preloading preloading;
   private final Ticker ticker;
   private final ReplicaRemover replicaRemover;
@@ -231,6 +233,7 @@ public final class StorageNode implements AutoCloseable {
         "network.lossy",
         "1 while this node avoids leadership because of packet loss, otherwise 0.",
         () -> reporter.isLossy() ? 1 : 0);
+    this.runner = new TaskRunner(setup.environment, setup.telemetry);
     this.checkpointer = new Checkpointer(context, replicas.all(), dropped, setup.storage);
     this.preloading = new Preloading(setup.environment.tasks(), replicas, checkpointer);
     this.splitChildOpener = new SplitChildOpener(context, this::register);
@@ -339,8 +342,8 @@ public final class StorageNode implements AutoCloseable {
     context.messenger().start();
     replicas.all().forEach(StorageReplica::start);
     ticker.start();
-    checkpointer.start();
-    routeService.start();
+    runner.start(checkpointer.task());
+    runner.start(routeService.task());
   }
 
   /// Returns this node's ID.
@@ -553,7 +556,7 @@ public final class StorageNode implements AutoCloseable {
     }
     leave();
     checkpointer.close();
-    routeService.close();
+    runner.close();
     context.messenger().close();
     // The messenger is closed, so clearing the replicas cannot make peers think that they are
     // missing.

@@ -4,7 +4,7 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSettings;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,15 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Deletes log batches and snapshots that no restorable time depends on, and expires system-created
 /// backups. Runs on the system leader.
-public final class ArchiveCleaner implements AutoCloseable {
-  private static final System.Logger LOGGER = System.getLogger(ArchiveCleaner.class.getName());
+public final class ArchiveCleaner {
 
   /// Grace period for a point-in-time backup, whose target table is created right after it.
   private static final Duration TARGET_TABLE_GRACE = Duration.ofMinutes(1);
 
   private final ArchiveContext context;
   private final RegionArchive archive;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// A table and the earliest time to which it must remain restorable.
   ///
@@ -38,27 +37,18 @@ public final class ArchiveCleaner implements AutoCloseable {
   public ArchiveCleaner(ArchiveContext context) {
     this.context = context;
     this.archive = context.archive();
-    this.routine =
-        new Routine(
-            context.environment().tasks(),
-            "archive-cleaner",
-            context.options().timing().cleanupInterval(),
-            this::runOnce);
+    this.task =
+        BackgroundTask.every(
+                "archive-cleaner", context.options().timing().cleanupInterval(), this::runOnce)
+            .onSystemLeader();
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() {
-    if (!context.isSystemLeader().getAsBoolean()) {
-      return;
-    }
+
     try {
       context.backups().all().stream()
           .filter(this::isObsolete)
@@ -66,8 +56,7 @@ public final class ArchiveCleaner implements AutoCloseable {
               context.backups().change(backup.id(), now -> now.with(Backup.State.DELETED)));
       clean();
     } catch (IOException | RuntimeException e) {
-      LOGGER.log(
-          System.Logger.Level.WARNING, "archive cleanup failed, will retry: " + e.getMessage());
+      task.failed("cannot clean up the archive", e);
     }
   }
 
@@ -94,7 +83,7 @@ public final class ArchiveCleaner implements AutoCloseable {
         unneeded(
             groups.stream().filter(group -> !retentions.containsKey(group)).toList(), now, cutoff);
     for (long group : groups) {
-      if (routine.isClosed()) {
+      if (task.isStopped()) {
         return;
       }
       @Nullable Retention retention = retentions.get(group);

@@ -10,8 +10,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.replication.replica.StorageReplica;
-import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -30,7 +29,7 @@ public record ArchiveContext(
     Environment environment,
     Telemetry telemetry,
     int node,
-    List<StorageNode> localNodes,
+    LocalNodes localNodes,
     Catalogue catalogue,
     BackupStore backups,
     Partitioning ledger,
@@ -43,7 +42,7 @@ public record ArchiveContext(
   /// Returns the region clock, so that a single wrong clock cannot cause false watermarks or
   /// premature deletion.
   public Clock time() {
-    return localNodes.getFirst().peers().time();
+    return localNodes.peers().time();
   }
 
   /// Returns the sink for items and log batches. Uses gzip until all nodes are upgraded, so that
@@ -51,7 +50,7 @@ public record ArchiveContext(
   public ObjectSink sink() {
     return new ObjectSink(
         archive.objects(),
-        localNodes.getFirst().peers().allKnownSupport(NodeReport::supportsPreloads)
+        localNodes.peers().allKnownSupport(NodeReport::supportsPreloads)
             ? ObjectCodec.ZSTANDARD
             : ObjectCodec.GZIP);
   }
@@ -69,10 +68,5 @@ public record ArchiveContext(
     return catalogue.tables().stream()
         .filter(table -> options.covers(table) || restoreSources.contains(table.arn()))
         .toList();
-  }
-
-  /// Returns the replicas of all local nodes.
-  List<StorageReplica> replicas() {
-    return localNodes.stream().flatMap(each -> each.replicas().stream()).toList();
   }
 }

@@ -3,9 +3,9 @@ package dev.evenkeel.service.archive;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
-import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Parallel;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Archives the logs of partitions that have replicas in this process. Also takes snapshots of
 /// locally led partitions, in a separate loop because snapshots are slow.
-public final class LogArchiver implements AutoCloseable {
-  private static final System.Logger LOGGER = System.getLogger(LogArchiver.class.getName());
+public final class LogArchiver {
 
   /// Maximum number of groups archived concurrently.
   private static final int CONCURRENCY = 8;
@@ -37,17 +36,14 @@ public final class LogArchiver implements AutoCloseable {
   private final ArchiveFaults faults;
   private final ArchivedTables tables;
   private final Map<Long, GroupArchiver> groups = new ConcurrentHashMap<>();
-  private final Routine logs;
-  private final Routine snapshots;
+  private final BackgroundTask logs;
+  private final BackgroundTask snapshots;
 
   /// Watermarks of the groups that this process leads or has led.
   private final ArchiveWatermarks watermarks = new ArchiveWatermarks();
 
   /// Whether the next iteration should archive immediately because something may be waiting for it.
   private final AtomicBoolean isUrgent = new AtomicBoolean(true);
-
-  /// The last logged failure of each activity, used to suppress repeated log lines.
-  private final Map<String, String> lastLogged = new ConcurrentHashMap<>();
 
   /// The archived tables by table ID, as of the last iteration.
   private volatile Map<Long, ArchiveRequirement> requirements = Map.of();
@@ -68,10 +64,8 @@ public final class LogArchiver implements AutoCloseable {
     this.caughtUpAt = clock.monotonicNanos();
     this.followedAt = caughtUpAt;
     this.archivedAt = caughtUpAt;
-    Tasks tasks = context.environment().tasks();
-    this.logs = Routine.onDemand(tasks, "archive", this::runOnce);
-    this.snapshots =
-        Routine.onDemand(tasks, "snapshots", () -> attempt("a snapshot", this::takeSnapshots));
+    this.logs = BackgroundTask.onDemand("log-archiver", this::runOnce);
+    this.snapshots = BackgroundTask.onDemand("snapshot-archiver", this::archiveSnapshots);
     context.catalogue().onChange(this::archiveNow);
     context
         .telemetry()
@@ -81,15 +75,9 @@ public final class LogArchiver implements AutoCloseable {
             this::lagSeconds);
   }
 
-  public void start() {
-    logs.start();
-    snapshots.start();
-  }
-
-  @Override
-  public void close() {
-    logs.close();
-    snapshots.close();
+  public void start(TaskRunner runner) {
+    runner.start(logs);
+    runner.start(snapshots);
   }
 
   /// Returns the seconds since the archive was last caught up with all locally led groups.
@@ -110,21 +98,25 @@ public final class LogArchiver implements AutoCloseable {
         || isRestoreWaiting()
         || hasNewLeader()) {
       archivedAt = now;
-      attempt("the log", this::archive);
+      try {
+        archive();
+      } catch (IOException | RuntimeException e) {
+        isUrgent.set(true);
+        logs.failed("cannot archive the log", e);
+        return;
+      }
     }
-    if (!logs.isClosed()) {
-      logs.wakeAfter(
-          !requirements.isEmpty() && interval.compareTo(POLL_INTERVAL) < 0
-              ? interval
-              : POLL_INTERVAL);
-    }
+    logs.wakeAfter(
+        !requirements.isEmpty() && interval.compareTo(POLL_INTERVAL) < 0
+            ? interval
+            : POLL_INTERVAL);
   }
 
   /// Whether a group has gained a local leader since the last iteration. Its table cannot be
   /// restored until the group has a watermark.
   private boolean hasNewLeader() {
     return !requirements.isEmpty()
-        && context.replicas().stream()
+        && context.localNodes().replicas().stream()
             .anyMatch(each ->
                 requirements.containsKey(each.partition().table())
                     && each.serves()
@@ -142,16 +134,11 @@ public final class LogArchiver implements AutoCloseable {
                 && !each.isStalled());
   }
 
-  private void attempt(String activity, Parallel.Job job) {
+  private void archiveSnapshots() {
     try {
-      job.run();
-      lastLogged.remove(activity);
+      takeSnapshots();
     } catch (IOException | RuntimeException e) {
-      String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
-      if (!reason.equals(lastLogged.put(activity, reason)) && !logs.isClosed()) {
-        LOGGER.log(
-            System.Logger.Level.WARNING, "cannot archive " + activity + ", will retry: " + reason);
-      }
+      snapshots.failed("cannot archive a snapshot", e);
     }
   }
 
@@ -190,7 +177,7 @@ public final class LogArchiver implements AutoCloseable {
   /// groups retain their log from now on.
   private SortedMap<Long, StorageReplica> archivingReplicas() {
     SortedMap<Long, StorageReplica> archivingReplicas = new TreeMap<>();
-    for (StorageReplica replica : context.replicas()) {
+    for (StorageReplica replica : context.localNodes().replicas()) {
       if (requirements.containsKey(replica.partition().table()) && replica.state().isServing()) {
         replica.progress().archived().retain();
         archivingReplicas.merge(
@@ -203,7 +190,7 @@ public final class LogArchiver implements AutoCloseable {
   }
 
   private void release() {
-    for (StorageReplica replica : context.replicas()) {
+    for (StorageReplica replica : context.localNodes().replicas()) {
       @Nullable GroupArchiver group = groups.get(replica.group());
       if (group != null) {
         replica.progress().archived().release(group.slot());
@@ -248,7 +235,7 @@ public final class LogArchiver implements AutoCloseable {
 
   private void takeSnapshots() throws IOException {
     List<Parallel.Job> jobs = new ArrayList<>();
-    for (StorageReplica replica : context.replicas()) {
+    for (StorageReplica replica : context.localNodes().replicas()) {
       @Nullable GroupArchiver group = groups.get(replica.group());
       @Nullable ArchiveRequirement table = requirements.get(replica.partition().table());
       if (group != null && table != null && group.needsSnapshot() && replica.serves()) {

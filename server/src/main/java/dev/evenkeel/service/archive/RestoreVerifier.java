@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Periodically verifies that the archive can be restored. Rebuilds the locally led partitions of
 /// the smallest table, the largest table and a random table, and compares them with the live data.
-public final class RestoreVerifier implements AutoCloseable {
-  private static final System.Logger LOGGER = System.getLogger(RestoreVerifier.class.getName());
+public final class RestoreVerifier {
   private static final Duration POLL_INTERVAL_MAX = Duration.ofMinutes(1);
   private static final int ATTEMPTS_MAX = 15;
   private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
@@ -31,7 +30,7 @@ public final class RestoreVerifier implements AutoCloseable {
   private final Duration interval;
   private final ArchiveFaults faults;
   private final ReplicaComparison comparison;
-  private final Routine routine;
+  private final BackgroundTask task;
   private volatile Result last = Result.NEVER;
 
   /// The result of the latest verification.
@@ -65,18 +64,11 @@ public final class RestoreVerifier implements AutoCloseable {
     this.comparison = new ReplicaComparison(context.archive(), context.stores());
     Duration pollInterval =
         interval.compareTo(POLL_INTERVAL_MAX) < 0 ? interval : POLL_INTERVAL_MAX;
-    this.routine = new Routine(environment.tasks(), "rehearsals", pollInterval, this::runOnce);
+    this.task = BackgroundTask.every("restore-verifier", pollInterval, this::runOnce);
   }
 
-  public void start() {
-    if (!interval.isZero()) {
-      routine.start();
-    }
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   /// Returns this node's latest verification result. Thread-safe.
@@ -88,25 +80,18 @@ public final class RestoreVerifier implements AutoCloseable {
     return context.archive().layout().verifications() + context.node();
   }
 
-  private void runOnce() throws InterruptedException {
-    try {
-      if (last.millis == 0) {
-        byte[] known = context.archive().objects().get(name());
-        last =
-            known == null
-                ? new Result(environment.clock().wallMillis(), 0, "")
-                : Result.decode(known);
-        context.archive().objects().put(name(), last.encode());
-      }
-      if (environment.clock().wallMillis() - last.millis >= interval.toMillis()) {
-        last = verify();
-        context.archive().objects().put(name(), last.encode());
-      }
-    } catch (IOException e) {
-      if (!routine.isClosed()) {
-        LOGGER.log(
-            System.Logger.Level.WARNING, "archive verification postponed: " + e.getMessage());
-      }
+  private void runOnce() throws IOException, InterruptedException {
+    if (last.millis == 0) {
+      byte[] known = context.archive().objects().get(name());
+      last =
+          known == null
+              ? new Result(environment.clock().wallMillis(), 0, "")
+              : Result.decode(known);
+      context.archive().objects().put(name(), last.encode());
+    }
+    if (environment.clock().wallMillis() - last.millis >= interval.toMillis()) {
+      last = verify();
+      context.archive().objects().put(name(), last.encode());
     }
   }
 
@@ -114,14 +99,12 @@ public final class RestoreVerifier implements AutoCloseable {
     Set<Long> chosen = chooseTables();
     int compared = 0;
     String problem = "";
-    for (StorageNode node : context.localNodes()) {
-      for (StorageReplica replica : node.replicas()) {
-        if (chosen.contains(replica.partition().table()) && replica.serves()) {
-          String found = difference(replica);
-          compared++;
-          context.telemetry().probes().hit("archive.rehearsed");
-          problem = problem.isEmpty() ? found : problem;
-        }
+    for (StorageReplica replica : context.localNodes().replicas()) {
+      if (chosen.contains(replica.partition().table()) && replica.serves()) {
+        String found = difference(replica);
+        compared++;
+        context.telemetry().probes().hit("archive.rehearsed");
+        problem = problem.isEmpty() ? found : problem;
       }
     }
     if (!problem.isEmpty()) {
@@ -166,7 +149,7 @@ public final class RestoreVerifier implements AutoCloseable {
     try (ArchivedLog.Snapshot snapshot = replica.progress().archived().snapshot()) {
       @Nullable String problem = null;
       for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-        if (routine.isClosed()) {
+        if (task.isStopped()) {
           throw new IOException("the node is shutting down");
         }
         if (replica.progress().archived().released() >= snapshot.state().appliedSlot()) {

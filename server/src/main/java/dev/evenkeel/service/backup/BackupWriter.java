@@ -3,13 +3,12 @@ package dev.evenkeel.service.backup;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.RetryCooldown;
-import dev.evenkeel.platform.task.Routine;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.archive.ArchiveContext;
@@ -21,8 +20,7 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /// Writes locally led partitions to the backups that are being created.
-public final class BackupWriter implements AutoCloseable {
-  private static final System.Logger LOGGER = System.getLogger(BackupWriter.class.getName());
+public final class BackupWriter {
 
   /// Poll interval while a backup is in progress, because leadership of a missing partition may
   /// move.
@@ -31,7 +29,7 @@ public final class BackupWriter implements AutoCloseable {
   private final ArchiveContext context;
   private final BackupStore backups;
   private final RandomGenerator random;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// Retry cooldowns by backup ID. Accessed only by the background task.
   private final RetryCooldown<String> cooldown;
@@ -45,41 +43,30 @@ public final class BackupWriter implements AutoCloseable {
     this.backups = context.backups();
     this.cooldown = new RetryCooldown<>(context.time());
     this.random = environment.entropy().stream("backups");
-    this.routine = Routine.onDemand(environment.tasks(), "backups", this::runOnce);
-    context.catalogue().onChange(routine::wake);
-    backups.onChange(routine::wake);
+    this.task = BackgroundTask.onDemand("backup-writer", this::runOnce);
+    context.catalogue().onChange(task::wake);
+    backups.onChange(task::wake);
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() {
     boolean isDone = true;
-    try {
-      for (Backup backup : backups.all()) {
-        if (backup.moment() == null
-            && backup.state() == Backup.State.CREATING
-            && !routine.isClosed()) {
-          isDone = false;
-          if (isOrphaned(backup)) {
-            backups.change(backup.id(), BackupWriter::abandoned);
-          } else {
-            attempt(backup);
-          }
+    for (Backup backup : backups.all()) {
+      if (backup.moment() == null && backup.state() == Backup.State.CREATING && !task.isStopped()) {
+        isDone = false;
+        if (isOrphaned(backup)) {
+          backups.change(backup.id(), BackupWriter::abandoned);
+        } else {
+          attempt(backup);
         }
       }
-    } catch (ApiException _) {
-      // The catalogue is temporarily unavailable.
-      isDone = false;
     }
-    if (!isDone && !routine.isClosed()) {
-      routine.wakeAfter(RETRY_DELAY);
+
+    if (!isDone) {
+      task.wakeAfter(RETRY_DELAY);
     }
   }
 
@@ -104,15 +91,16 @@ public final class BackupWriter implements AutoCloseable {
         save(backup);
       }
     } catch (IOException e) {
-      cooldown.failed(backup.id(), startedAt);
+      cooldown.failed(backup.id(), startedAt, e);
       String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
-      if (!backup.isStalled() && !routine.isClosed()) {
-        LOGGER.log(
-            System.Logger.Level.WARNING,
-            "backup of table " + backup.table().name() + " is stalled: " + reason);
+      if (!backup.isStalled() && !task.isStopped()) {
+
         backups.change(backup.id(), now -> now.stalled(reason));
       }
     }
+    cooldown
+        .failure(backup.id())
+        .ifPresent(e -> task.failed("backup of table " + backup.table().name() + " is stalled", e));
   }
 
   /// Takes all snapshots before writing any, so that they are as close together in time as
@@ -132,8 +120,7 @@ public final class BackupWriter implements AutoCloseable {
       while (!snapshots.isEmpty()) {
         try (Cursor cursor = snapshots.getFirst().cursor) {
           Partition partition = snapshots.removeFirst().replica.partition();
-          BackupChunks.save(
-              context, backup, partition, cursor, random.nextInt(), routine::isClosed);
+          BackupChunks.save(context, backup, partition, cursor, random.nextInt(), task::isStopped);
         }
       }
     } finally {

@@ -10,8 +10,8 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.RestoreState.Phase;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.RetryCooldown;
-import dev.evenkeel.platform.task.Routine;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Coverage;
 import java.io.IOException;
@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Drives the loading of backups into tables that are being restored, and deletes the objects of
 /// deleted backups. Runs on the system leader.
-public final class RestoreCoordinator implements AutoCloseable {
-  private static final System.Logger LOGGER = System.getLogger(RestoreCoordinator.class.getName());
+public final class RestoreCoordinator {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   /// A restore time this recent may not be archived yet, so failures are not reported.
@@ -49,16 +48,13 @@ public final class RestoreCoordinator implements AutoCloseable {
   private final LogBasedRestore logBasedRestore;
   private final Groups groups;
   private final RandomGenerator random;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// Retry cooldowns by table ID. Accessed only by the background task.
   private final RetryCooldown<Long> cooldown;
 
   /// Tables being preloaded, by table ID. Accessed only by the background task.
   private final Map<Long, Preloading> preloading = new HashMap<>();
-
-  /// The last logged message. Accessed only by the background task.
-  private String lastLogged = "";
 
   /// Creates the replication groups of a table. Methods block.
   public interface Groups {
@@ -93,41 +89,33 @@ public final class RestoreCoordinator implements AutoCloseable {
     this.groups = groups;
     this.cooldown = new RetryCooldown<>(context.time());
     this.random = context.environment().entropy().stream("restores");
-    this.routine = Routine.onDemand(context.environment().tasks(), "restores", this::runOnce);
-    context.catalogue().onChange(routine::wake);
-    context.backups().onChange(routine::wake);
+    this.task = BackgroundTask.onDemand("restore-coordinator", this::runOnce);
+    context.catalogue().onChange(task::wake);
+    context.backups().onChange(task::wake);
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() throws InterruptedException {
     boolean isDone = true;
     for (Table table : context.catalogue().tables()) {
       if (isLoading(table)) {
-        isDone &=
-            context.isSystemLeader().getAsBoolean()
-                && cooldown.isOver(table.id())
-                && tryLoad(table);
+        isDone &= context.isSystemLeader().getAsBoolean() && tryLoad(table);
       }
     }
     isDone &= purgeDeletedBackups();
     preloading.keySet().removeIf(number -> !isLoading(context.catalogue().owner(number)));
-    if (isDone || routine.isClosed()) {
+    if (isDone || task.isStopped()) {
       return;
     }
     Duration delay = pollDelay();
     if (delay.compareTo(RETRY_DELAY) < 0) {
       context.environment().tasks().pause(delay);
-      routine.wake();
+      task.wake();
     } else {
-      routine.wakeAfter(RETRY_DELAY);
+      task.wakeAfter(RETRY_DELAY);
     }
   }
 
@@ -161,9 +149,7 @@ public final class RestoreCoordinator implements AutoCloseable {
       }
       return true;
     } catch (ApiException | IOException e) {
-      LOGGER.log(
-          System.Logger.Level.WARNING,
-          "cannot remove a deleted backup, will retry: " + e.getMessage());
+      task.failed("cannot remove a deleted backup", e);
       return false;
     }
   }
@@ -171,27 +157,29 @@ public final class RestoreCoordinator implements AutoCloseable {
   private boolean tryLoad(Table table) throws InterruptedException {
     long startedAt = context.time().monotonicNanos();
     try {
-      return load(table);
+      if (cooldown.isOver(table.id())) {
+        return load(table);
+      }
     } catch (IOException | RuntimeException e) {
-      cooldown.failed(table.id(), startedAt);
-      reportStall(table, Objects.requireNonNullElse(e.getMessage(), e.toString()));
-      return false;
+      cooldown.failed(table.id(), startedAt, e);
     }
+    cooldown.failure(table.id()).ifPresent(cause -> reportStall(table, cause));
+    return false;
   }
 
   /// Reports why a restore is stalled, in the log and in the table's job.
-  private void reportStall(Table table, String problem) {
+  private void reportStall(Table table, Exception cause) {
     RestoreState restore = Objects.requireNonNull(table.restoreState());
     boolean isRecent =
         restore.backupArn().isEmpty()
             && Math.abs(context.time().wallMillis() - restore.restoreMillis()) < RECENT.toMillis();
-    if (isRecent || problem.equals(restore.problem()) || routine.isClosed()) {
+    if (isRecent || task.isStopped()) {
       return;
     }
-    String line = "restore of table " + table.name() + " is stalled: " + problem;
-    if (!line.equals(lastLogged)) {
-      LOGGER.log(System.Logger.Level.WARNING, line);
-      lastLogged = line;
+    task.failed("restore of table " + table.name() + " is stalled", cause);
+    String problem = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    if (problem.equals(restore.problem())) {
+      return;
     }
     try {
       context.catalogue().replace(table, table.withRestoreState(restore.stalled(problem)));
@@ -213,13 +201,13 @@ public final class RestoreCoordinator implements AutoCloseable {
     if (backup.state() != Backup.State.AVAILABLE) {
       if (backup.moment() != null) {
         try (PointInTimeBackupBuilder builder =
-            new PointInTimeBackupBuilder(context, backup, random.nextInt(), routine::isClosed)) {
+            new PointInTimeBackupBuilder(context, backup, random.nextInt(), task::isStopped)) {
           builder.run();
         }
       }
       return false;
     }
-    if (!context.localNodes().getFirst().peers().allSupport(NodeReport::supportsPreloads)) {
+    if (!context.localNodes().peers().allSupport(NodeReport::supportsPreloads)) {
       throw new IOException("not all nodes are upgraded yet");
     }
     @Nullable Preloading preload = preloading(table);

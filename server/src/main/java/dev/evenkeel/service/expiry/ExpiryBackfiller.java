@@ -10,39 +10,39 @@ import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.partition.ExpiryBackfill;
 import dev.evenkeel.replication.replica.StorageReplica;
-import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// Backfills expiry entries in locally led partitions for items that predate the table's TTL
 /// attribute. Marks TTL as ENABLED when all partitions are done.
-public final class ExpiryBackfiller implements AutoCloseable {
+public final class ExpiryBackfiller {
   /// Number of items scanned per step.
   private static final int ITEMS_PER_STEP = 500;
 
-  private static final System.Logger LOGGER = System.getLogger(ExpiryBackfiller.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private final Environment environment;
-  private final List<StorageNode> nodes;
+  private final LocalNodes nodes;
   private final RequestRouter router;
   private final Catalogue catalogue;
   private final ExpiryOptions options;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// Split children whose backfill is known to be complete. Accessed only by the background task.
   private final Set<Long> backfilled = new HashSet<>();
 
   public ExpiryBackfiller(
       Environment environment,
-      List<StorageNode> nodes,
+      LocalNodes nodes,
       RequestRouter router,
       Catalogue catalogue,
       ExpiryOptions options) {
@@ -51,18 +51,11 @@ public final class ExpiryBackfiller implements AutoCloseable {
     this.router = router;
     this.catalogue = catalogue;
     this.options = options;
-    this.routine = new Routine(environment.tasks(), "expiry-filler", POLL_INTERVAL, this::runOnce);
+    this.task = BackgroundTask.every("expiry-backfiller", POLL_INTERVAL, this::runOnce);
   }
 
-  /// Starts the loop without blocking.
-  public void start() {
-    routine.start();
-  }
-
-  /// Stops the loop after its current step.
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() throws InterruptedException {
@@ -90,27 +83,24 @@ public final class ExpiryBackfiller implements AutoCloseable {
 
   /// Backfills the group if it is led locally, and returns whether the backfill is complete.
   private boolean backfillIfLeader(long group, Expiry expiry) throws InterruptedException {
-    for (StorageNode node : nodes) {
-      StorageReplica replica = node.replica(group);
-      if (replica != null
-          && replica.serves()
-          && expiry.attribute().equals(replica.schema().expiryAttribute())) {
-        return backfillReplica(replica, expiry.attribute());
-      }
-    }
-    return false;
+    StorageReplica replica = leaderWith(expiry, group);
+    return replica != null && backfillReplica(replica, expiry.attribute());
+  }
+
+  /// Returns the group's local leader if its schema already has the TTL attribute.
+  private @Nullable StorageReplica leaderWith(Expiry expiry, long group) {
+    StorageReplica replica = nodes.leader(group);
+    return replica != null && expiry.attribute().equals(replica.schema().expiryAttribute())
+        ? replica
+        : null;
   }
 
   private void backfill(Table table, Expiry expiry) throws InterruptedException {
     boolean isBackfilled = true;
     for (long group : table.schema().partitioning().groups()) {
-      for (StorageNode node : nodes) {
-        StorageReplica replica = node.replica(group);
-        if (replica != null
-            && replica.serves()
-            && expiry.attribute().equals(replica.schema().expiryAttribute())) {
-          isBackfilled &= backfillReplica(replica, expiry.attribute());
-        }
+      StorageReplica replica = leaderWith(expiry, group);
+      if (replica != null) {
+        isBackfilled &= backfillReplica(replica, expiry.attribute());
       }
     }
     // Only the leader of the first partition updates the catalogue.
@@ -142,7 +132,7 @@ public final class ExpiryBackfiller implements AutoCloseable {
   private boolean backfillReplica(StorageReplica replica, String attribute)
       throws InterruptedException {
     try {
-      while (!routine.isClosed() && replica.serves()) {
+      while (!task.isStopped() && replica.serves()) {
         Request.BackfillExpiry step =
             ExpiryBackfill.next(replica.store(), replica.partition(), attribute, ITEMS_PER_STEP);
         if (step == null) {
@@ -160,9 +150,7 @@ public final class ExpiryBackfiller implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      LOGGER.log(
-          System.Logger.Level.WARNING,
-          "items of group " + replica.group() + " cannot be read: " + e.getMessage());
+      task.failed("cannot read the items of partition " + replica.group(), e);
     }
     return false;
   }
@@ -179,10 +167,7 @@ public final class ExpiryBackfiller implements AutoCloseable {
                   ? now.withDerivedState(derivation -> derivation.expiryEnabled())
                   : now);
     } catch (ApiException e) {
-      // The system partition has no leader, or the table was deleted. Retry on the next poll.
-      LOGGER.log(
-          System.Logger.Level.DEBUG,
-          "cannot mark TTL as enabled on table " + table.name() + ": " + e.getMessage());
+      task.failed("cannot mark TTL as enabled on table " + table.name(), e);
     }
   }
 }

@@ -9,12 +9,13 @@ import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.partition.ItemExpiry;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,15 +26,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Deletes expired items from locally led partitions. Pauses while the node's wall clock appears to
 /// be ahead; see [dev.evenkeel.replication.replica.ClockOffsets].
-public final class ExpirySweeper implements AutoCloseable {
+public final class ExpirySweeper {
   /// Number of expiry entries read per page, which also bounds the deletions in flight.
   private static final int PAGE = 100;
 
-  private static final System.Logger LOGGER = System.getLogger(ExpirySweeper.class.getName());
   private static final long MICROS_PER_SECOND = 1_000_000L;
 
   private final Environment environment;
-  private final List<StorageNode> nodes;
+  private final LocalNodes nodes;
   private final Catalogue catalogue;
   private final ExpiryOptions options;
   private final Probes probes;
@@ -42,21 +42,20 @@ public final class ExpirySweeper implements AutoCloseable {
   /// How many seconds overdue the oldest expired item was at the last sweep.
   private volatile long lagSeconds;
 
-  private final Routine routine;
+  private final BackgroundTask task;
 
   public ExpirySweeper(
       Environment environment,
       Telemetry telemetry,
-      List<StorageNode> nodes,
+      LocalNodes nodes,
       Catalogue catalogue,
       ExpiryOptions options) {
     this.environment = environment;
     this.nodes = nodes;
     this.catalogue = catalogue;
     this.options = options;
-    this.routine =
-        new Routine(
-            environment.tasks(), "expiry-sweeper", options.pollInterval(), this::sweepAndRecordLag);
+    this.task =
+        BackgroundTask.every("expiry-sweeper", options.pollInterval(), this::sweepAndRecordLag);
     this.probes = telemetry.probes();
     this.deleted = telemetry.counter("expiry.deleted.items", "Items deleted because they expired.");
     telemetry.gauge(
@@ -65,15 +64,8 @@ public final class ExpirySweeper implements AutoCloseable {
         () -> lagSeconds);
   }
 
-  /// Starts the loop without blocking.
-  public void start() {
-    routine.start();
-  }
-
-  /// Stops the loop after its current page.
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void sweepAndRecordLag() throws InterruptedException {
@@ -115,11 +107,9 @@ public final class ExpirySweeper implements AutoCloseable {
         oldest = oldest < 0 ? page.oldestSecond() : oldest;
         next = page.next();
         delete(replica, table.schema(), page.items(), now);
-      } while (next.length > 0 && !routine.isClosed() && replica.serves());
+      } while (next.length > 0 && !task.isStopped() && replica.serves());
     } catch (IOException e) {
-      LOGGER.log(
-          System.Logger.Level.WARNING,
-          "cannot read the expiry entries of table " + table.name() + ": " + e.getMessage());
+      task.failed("cannot read the expiry entries of table " + table.name(), e);
     }
     return oldest < 0 ? 0 : Math.max(0, now() - oldest);
   }

@@ -3,6 +3,7 @@ package dev.evenkeel.service.index;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safe and non-blocking.
 public final class IndexReadBarrier {
-  private final List<StorageNode> localNodes;
+  private final LocalNodes localNodes;
   private final Propagator propagator;
   private final Tasks tasks;
   private final Duration maxWait;
@@ -31,7 +32,7 @@ public final class IndexReadBarrier {
   /// @param localNodes a live view of all storage nodes in the region
   /// @param maxWait the maximum time a read waits; zero disables waiting
   public IndexReadBarrier(
-      List<StorageNode> localNodes, Propagator propagator, Tasks tasks, Duration maxWait) {
+      LocalNodes localNodes, Propagator propagator, Tasks tasks, Duration maxWait) {
     this.localNodes = localNodes;
     this.propagator = propagator;
     this.tasks = tasks;

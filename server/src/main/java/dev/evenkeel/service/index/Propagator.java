@@ -13,12 +13,14 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.LatencyHistogram;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.ChangeRetention;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Propagates changes from locally led partitions to their global indexes. A single loop wakes when
 /// change records are applied and sends each index its next batch. Idle partitions cost nothing.
-public final class Propagator implements AutoCloseable, ChangeRetention.ChangeConsumer {
+public final class Propagator implements ChangeRetention.ChangeConsumer {
   /// Interval at which all partitions are polled even without a wake-up.
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -71,7 +73,7 @@ public final class Propagator implements AutoCloseable, ChangeRetention.ChangeCo
   }
 
   private final Environment environment;
-  private final List<StorageNode> localNodes;
+  private final LocalNodes localNodes;
   private final RequestRouter router;
   private final Catalogue catalogue;
   private final IndexActivator activator;
@@ -88,15 +90,15 @@ public final class Propagator implements AutoCloseable, ChangeRetention.ChangeCo
   private final Map<Long, StorageReplica> pending = new ConcurrentSkipListMap<>();
 
   private volatile ProgressListener progressListener = (_, _) -> {};
-  private final Routine propagation;
-  private final Routine fullPoll;
+  private final BackgroundTask propagation;
+  private final BackgroundTask fullPoll;
 
   /// Whether a poll of all partitions is due.
   private volatile boolean allDue = true;
 
   public Propagator(
       Environment environment,
-      List<StorageNode> localNodes,
+      LocalNodes localNodes,
       RequestRouter router,
       Catalogue catalogue,
       IndexOptions options,
@@ -108,9 +110,8 @@ public final class Propagator implements AutoCloseable, ChangeRetention.ChangeCo
     this.activator = new IndexActivator(catalogue, router);
     this.backPressure = new BackPressure(catalogue);
     this.options = options;
-    this.propagation = Routine.onDemand(environment.tasks(), "index-propagator", this::propagate);
-    this.fullPoll =
-        new Routine(environment.tasks(), "index-look", POLL_INTERVAL, this::requestFullPoll);
+    this.propagation = BackgroundTask.onDemand("index-propagator", this::propagate);
+    this.fullPoll = BackgroundTask.every("index-poller", POLL_INTERVAL, this::requestFullPoll);
     this.telemetry = telemetry;
     this.lag =
         telemetry.latency(
@@ -150,16 +151,10 @@ public final class Propagator implements AutoCloseable, ChangeRetention.ChangeCo
         all.stream().mapToLong(IndexFollower::backlog).max().orElse(0));
   }
 
-  public void start() {
+  public void start(TaskRunner runner) {
     localNodes.forEach(node -> node.addChangeListener(this::onRecords));
-    propagation.start();
-    fullPoll.start();
-  }
-
-  @Override
-  public void close() {
-    fullPoll.close();
-    propagation.close();
+    runner.start(propagation);
+    runner.start(fullPoll);
   }
 
   @Override
@@ -337,7 +332,7 @@ public final class Propagator implements AutoCloseable, ChangeRetention.ChangeCo
             "index-filled-" + follower.indexPartition().group(),
             () -> {
               try {
-                while (!propagation.isClosed() && follower.base().serves()) {
+                while (!propagation.isStopped() && follower.base().serves()) {
                   if (activator.activate(follower)) {
                     return;
                   }

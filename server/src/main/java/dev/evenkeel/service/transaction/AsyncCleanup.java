@@ -4,7 +4,7 @@ import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.cluster.message.TransactionId;
 import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Performs batched cleanup after the caller has its response: marks transactions as done in the
 /// ledger and removes their commit markers. [TransactionRecovery] redoes any cleanup lost in a
 /// crash.
-final class AsyncCleanup implements AutoCloseable {
+final class AsyncCleanup {
   /// Maximum number of transactions per batch.
   private static final int BATCH_MAX = 100;
 
@@ -38,7 +38,7 @@ final class AsyncCleanup implements AutoCloseable {
   /// Guarded by the lock.
   private final Deque<Finished> queue = new ArrayDeque<>();
 
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// A transaction awaiting cleanup.
   ///
@@ -49,16 +49,11 @@ final class AsyncCleanup implements AutoCloseable {
     this.tasks = tasks;
     this.partitions = partitions;
     this.ledger = ledger;
-    this.routine = Routine.onDemand(tasks, "transaction-bookkeeping", this::writeAll);
+    this.task = BackgroundTask.onDemand("transaction-cleanup", this::writeAll);
   }
 
-  void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  BackgroundTask task() {
+    return task;
   }
 
   /// Queues the cleanup of a transaction that has been applied in all its groups.
@@ -73,13 +68,13 @@ final class AsyncCleanup implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    routine.wake();
+    task.wake();
   }
 
   private void writeAll() throws InterruptedException {
     tasks.pause(BATCH_DELAY);
     List<Finished> batch = take();
-    while (!batch.isEmpty() && !routine.isClosed()) {
+    while (!batch.isEmpty() && !task.isStopped()) {
       write(batch);
       batch = take();
     }

@@ -15,11 +15,11 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -41,7 +41,7 @@ public final class Coordinator {
   /// Maximum number of attempts for a read that conflicts with concurrent writes.
   private static final int READ_ATTEMPTS_MAX = 7;
 
-  private static final Duration READ_BACKOFF_INITIAL = Duration.ofMillis(1);
+  private static final Backoff READ_BACKOFF = Backoff.ofMillis(1, 32);
 
   private final Environment environment;
   private final PartitionClient partitions;
@@ -372,18 +372,18 @@ public final class Coordinator {
   /// @param keys at most [Limits#TRANSACTION_ACTIONS_MAX]
   public ReadResult read(List<ItemKey> keys) {
     ReadResult result = tryRead(keys);
-    Duration pause = READ_BACKOFF_INITIAL;
+
     for (int attempts = 1;
         attempts < READ_ATTEMPTS_MAX && result instanceof ReadResult.Conflict;
         attempts++) {
       probes.hit("transaction.read-again");
       try {
-        environment.tasks().pause(pause);
+        environment.tasks().pause(READ_BACKOFF.delay(attempts - 1));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return new ReadResult.Failed("the node is shutting down");
       }
-      pause = pause.multipliedBy(2);
+
       result = tryRead(keys);
     }
     return result;

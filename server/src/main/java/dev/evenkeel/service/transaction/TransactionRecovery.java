@@ -8,7 +8,7 @@ import dev.evenkeel.cluster.message.TransactionId;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Resolves transactions abandoned by their coordinators. One loop per node checks the locks of
 /// locally led partitions, and the ledger if that is led locally. It costs nothing while no
 /// transaction is pending.
-final class TransactionRecovery implements AutoCloseable {
+final class TransactionRecovery {
   /// Any node that finds a transaction older than this finishes or aborts it.
   static final Duration AGE_MAX = Duration.ofSeconds(2);
 
@@ -42,7 +42,7 @@ final class TransactionRecovery implements AutoCloseable {
   private final Ledger ledger;
   private final TransactionResolver resolver;
   private final Probes probes;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   // The following fields are accessed only by the background task.
 
@@ -77,17 +77,11 @@ final class TransactionRecovery implements AutoCloseable {
     this.probes = probes;
     this.unfinished = new FirstSeenTimes(environment.clock());
     this.clockGuard = new ClockJumpGuard(environment.clock());
-    this.routine =
-        new Routine(environment.tasks(), "transaction-recovery", POLL_INTERVAL, this::runOnce);
+    this.task = BackgroundTask.every("transaction-recovery", POLL_INTERVAL, this::runOnce);
   }
 
-  void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() throws InterruptedException {
@@ -95,20 +89,20 @@ final class TransactionRecovery implements AutoCloseable {
       scanLedger();
     }
     for (LocalReplica replica : localReplicas.get().toList()) {
-      if (!routine.isClosed() && replica.serves()) {
-        runOnce(replica);
+      if (!task.isStopped() && replica.serves()) {
+        resolveAbandoned(replica);
       }
     }
   }
 
-  private void runOnce(LocalReplica replica) throws InterruptedException {
+  private void resolveAbandoned(LocalReplica replica) throws InterruptedException {
     List<TransactionId> markers = new ArrayList<>();
     List<PendingTransaction> all = pendingTransactions(replica);
     FirstSeenTimes seen =
         locks.computeIfAbsent(replica.group(), _ -> new FirstSeenTimes(environment.clock()));
     seen.trackOnly(all.stream().map(pending -> pending.transaction().id()).toList());
     for (PendingTransaction pending : all) {
-      if (routine.isClosed()) {
+      if (task.isStopped()) {
         return;
       }
       if (seen.isOlderThan(pending.transaction().id(), AGE_MAX)
@@ -165,15 +159,15 @@ final class TransactionRecovery implements AutoCloseable {
     if (next == null && ++polls < POLLS_PER_SCAN) {
       return;
     }
-    polls = 0;
     Ledger.CleanupPage page;
     try {
       page =
           ledger.scanForCleanup(next, clockGuard.cutoffMillis(Ledger.RETENTION), ENTRIES_PER_PAGE);
-    } catch (ApiException _) {
-      // The ledger is unavailable. Retry on the next poll.
+    } catch (ApiException e) {
+      task.failed("cannot scan the transaction ledger", e);
       return;
     }
+    polls = 0;
     List<Transaction> ended = new ArrayList<>();
     for (LedgerEntry entry : page.entries()) {
       switch (entry.state()) {

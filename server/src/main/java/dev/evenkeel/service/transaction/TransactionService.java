@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.LocalReplica;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 
 /// A node's transaction machinery: the coordinator and the background loops for cleanup and
 /// recovery.
-public final class TransactionService implements AutoCloseable {
+public final class TransactionService {
   private final Coordinator coordinator;
   private final AsyncCleanup cleanup;
   private final TransactionRecovery recovery;
@@ -49,20 +50,12 @@ public final class TransactionService implements AutoCloseable {
     return new TransactionService(coordinator, cleanup, recovery);
   }
 
-  /// Starts the loops without blocking.
-  public void start() {
-    cleanup.start();
-    recovery.start();
+  public void start(TaskRunner runner) {
+    runner.start(cleanup.task());
+    runner.start(recovery.task());
   }
 
   public Coordinator coordinator() {
     return coordinator;
-  }
-
-  /// Stops the loops after their current work.
-  @Override
-  public void close() {
-    cleanup.close();
-    recovery.close();
   }
 }

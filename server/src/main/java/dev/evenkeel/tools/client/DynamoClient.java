@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.client;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.task.Backoff;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
@@ -20,8 +21,7 @@ import javax.net.ssl.SSLException;
 public final class DynamoClient {
   private static final String SERVICE = "DynamoDB_20120810.";
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
-  private static final long WAIT_MILLIS_MIN = 25;
-  private static final long WAIT_MILLIS_MAX = 5_000;
+  private static final Backoff BACKOFF = Backoff.ofMillis(25, 5_000);
   private static final int OK = 200;
   private static final int SERVER_ERROR = 500;
   private static final Set<String> THROTTLES =
@@ -88,11 +88,12 @@ public final class DynamoClient {
   private Map<String, AttributeValue> call(String operation, byte[] body, boolean isIdempotent)
       throws ClientException, InterruptedException {
     long deadline = System.nanoTime() + retryTimeout.toNanos();
-    for (long wait = WAIT_MILLIS_MIN; ; wait = Math.min(2 * wait, WAIT_MILLIS_MAX)) {
+    for (int retries = 0; ; retries++) {
       try {
         return exchange(operation, body);
       } catch (TransientFailure transientFailure) {
         boolean mayRetry = transientFailure.wasRejected || isIdempotent;
+        long wait = BACKOFF.delay(retries).toMillis();
         if (!mayRetry || System.nanoTime() + wait * 1_000_000 - deadline > 0) {
           throw transientFailure.failure;
         }

@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.DynamoJson;
@@ -34,8 +35,7 @@ final class BatchWriter implements AutoCloseable {
 
   private static final int REQUESTS = 8;
   private static final int KEYS_MAX = 50_000;
-  private static final long WAIT_MILLIS_MIN = 50;
-  private static final long WAIT_MILLIS_MAX = 5_000;
+  private static final Backoff BACKOFF = Backoff.ofMillis(50, 5_000);
 
   private static final String UNPARSABLE = "SerializationException";
 
@@ -172,7 +172,7 @@ final class BatchWriter implements AutoCloseable {
     byte[] remaining = request;
     long deadline = System.nanoTime() + retryTimeout.toNanos();
     int before = Integer.MAX_VALUE;
-    for (long wait = WAIT_MILLIS_MIN; ; wait = Math.min(2 * wait, WAIT_MILLIS_MAX)) {
+    for (int retries = 0; ; retries++) {
       Map<String, AttributeValue> response = client.call("BatchWriteItem", remaining);
       AttributeValue unprocessed =
           response.getOrDefault("UnprocessedItems", AttributeValue.Null.INSTANCE);
@@ -188,7 +188,7 @@ final class BatchWriter implements AutoCloseable {
             "ThrottlingException", "the table is still throttling writes; retry later");
       }
       remaining = JsonText.bytes(AttributeValue.M.of(Map.of("RequestItems", unprocessed)));
-      Thread.sleep(wait);
+      Thread.sleep(BACKOFF.delay(retries));
     }
   }
 

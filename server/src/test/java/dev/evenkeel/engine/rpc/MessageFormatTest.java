@@ -184,7 +184,8 @@ class MessageFormatTest {
     assertThatThrownBy(() -> first(0x09, 1, 2, 3).fixed64()).hasMessageContaining("truncated");
     assertThatThrownBy(() -> first(0x08, 1).bytes()).hasMessageContaining("wire type 0");
     assertThatThrownBy(() -> first(0x0b)).hasNoCause();
-    assertThatThrownBy(() -> first(0x00)).hasMessageContaining("number 0");
+    assertThatThrownBy(() -> first(0x00))
+        .hasMessageContaining("invalid field number in message: 0");
     assertThatThrownBy(() -> first(0x0a, 1, 0xff).text()).hasMessageContaining("UTF-8");
     assertThatThrownBy(
             () -> first(0x08, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 1).varint())

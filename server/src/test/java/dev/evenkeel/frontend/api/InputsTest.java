@@ -19,6 +19,7 @@ import dev.evenkeel.frontend.api.wire.ServiceModel;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.util.ArrayList;
@@ -40,7 +41,8 @@ final class InputsTest {
   static List<Operation> operations() {
     TestTables tables = new TestTables();
     List<Operation> operations = new ArrayList<>(tables.all);
-    RequestRouter router = new RequestRouter(tables.environment, new RegionReplicas(List.of()));
+    RequestRouter router =
+        new RequestRouter(tables.environment, new RegionReplicas(new LocalNodes(List.of())));
     TransactionService transactions =
         TransactionService.of(
             tables.environment,

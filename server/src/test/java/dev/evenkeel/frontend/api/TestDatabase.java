@@ -10,6 +10,7 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.node.Database;
+import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.node.TestPartitions;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.platform.runtime.RealEnvironment;
@@ -51,7 +52,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
 
   private final Telemetry telemetry = new Telemetry();
   private final String region;
-  private final UnaryOperator<Database.Options> options;
+  private final UnaryOperator<DatabaseBuilder> options;
   private @Nullable RealEnvironment environment;
   private @Nullable Database database;
   private ResponseBudget budget = ResponseBudget.UNBOUNDED;
@@ -64,7 +65,7 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
     this(region, TestPartitions::of);
   }
 
-  private TestDatabase(String region, UnaryOperator<Database.Options> options) {
+  private TestDatabase(String region, UnaryOperator<DatabaseBuilder> options) {
     this.region = region;
     this.options = options;
   }
@@ -88,11 +89,11 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
               throw new AssertionError(bug);
             });
     database =
-        Database.open(
+        DatabaseBuilder.open(
             environment,
             MemoryItemStore.create(),
             options.apply(
-                new Database.Options(
+                new DatabaseBuilder(
                         region,
                         new TableOperations.Endpoint(() -> "localhost:8000", () -> false),
                         telemetry,

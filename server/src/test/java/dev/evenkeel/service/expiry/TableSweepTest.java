@@ -21,6 +21,7 @@ import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.OnePartition;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -127,7 +128,7 @@ final class TableSweepTest {
         new ExpirySweeper(
             partition.environment(),
             telemetry,
-            List.of(partition.node()),
+            new LocalNodes(List.of(partition.node())),
             catalogue,
             ExpiryOptions.DEFAULT);
     put("past", AttributeValue.N.of(now - 1), 1);

@@ -33,6 +33,7 @@ import dev.evenkeel.platform.environment.Entropy;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.OnePartition;
@@ -396,27 +397,29 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
             ledger,
             resolver,
             probes);
-    recovery.start();
-    loops.add(recovery::close);
+    runner().start(recovery.task());
   }
 
   void startCleanup() {
-    cleanup.start();
-    loops.add(cleanup::close);
+    runner().start(cleanup.task());
+  }
+
+  /// Returns a runner whose tasks are stopped when the test ends.
+  TaskRunner runner() {
+    TaskRunner runner = new TaskRunner(environment, new Telemetry());
+    loops.add(runner::close);
+    return runner;
   }
 
   /// Creates a service on this node. The test must start it.
   TransactionService service(Telemetry telemetry) {
-    TransactionService service =
-        TransactionService.of(
-            environment,
-            telemetry,
-            () -> node.node().needingMaintenance().stream(),
-            router,
-            WHOLE_LEDGER,
-            group -> exists.test(group));
-    loops.add(service::close);
-    return service;
+    return TransactionService.of(
+        environment,
+        telemetry,
+        () -> node.node().needingMaintenance().stream(),
+        router,
+        WHOLE_LEDGER,
+        group -> exists.test(group));
   }
 
   /// Returns the names of all loops that were started, including those that have ended.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Transaction;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +47,7 @@ class TransactionServiceTest {
   void cleanupMarksCommittedTransactionDone() {
     write();
     CompletableFuture<Request> unmarked = groups.completed(Request.RemoveMarkers.class::isInstance);
-    service.start();
+    service.start(groups.runner());
     unmarked.join();
     assertThat(groups.state(KEY)).isEqualTo(State.DONE);
     assertThat(groups.pending()).isEmpty();
@@ -59,7 +60,7 @@ class TransactionServiceTest {
         groups.completed(request -> TransactionFixture.isFinishOf(request, A));
     CompletableFuture<Request> inB =
         groups.completed(request -> TransactionFixture.isFinishOf(request, B));
-    service.start();
+    service.start(groups.runner());
     inA.join();
     inB.join();
     assertThat(groups.state(dead)).isEqualTo(State.CANCELED);
@@ -77,7 +78,7 @@ class TransactionServiceTest {
         TransactionFixture.Fault.REQUEST_LOST);
     groups.drop(B);
     CompletableFuture<Request> done = groups.completed(Request.Transact.class::isInstance);
-    service.start();
+    service.start(groups.runner());
     done.join();
     assertThat(groups.state(dead)).isEqualTo(State.DONE);
     assertThat(groups.value(TransactionFixture.A, "a")).isEqualTo("new");
@@ -95,7 +96,7 @@ class TransactionServiceTest {
     CompletableFuture<Request> ofUnknown =
         groups.completed(request ->
             request instanceof Request.Finish finish && finish.transaction().equals(unknown.id()));
-    service.start();
+    service.start(groups.runner());
     ofDead.join();
     ofUnknown.join();
     assertThat(telemetry.probes().counts())
@@ -104,10 +105,11 @@ class TransactionServiceTest {
 
   @Test
   void closeStopsAllLoops() {
-    service.start();
+    TaskRunner runner = groups.runner();
+    service.start(runner);
     assertThat(groups.loops())
-        .containsExactlyInAnyOrder("transaction-bookkeeping", "transaction-recovery");
-    service.close();
+        .containsExactlyInAnyOrder("transaction-cleanup", "transaction-recovery");
+    runner.close();
     groups.awaitLoops();
   }
 }

@@ -58,8 +58,8 @@ class ControlPlaneBugsTest {
             new InjectedBug(
                 "returns all items of a read transaction",
                 "replication/replica/MultiReads.java",
-                "bytes += BinaryItem.sizeOf(items.getLast());\n      if (bytes > Limits",
-                "if (bytes > Limits"),
+                "} bytes += BinaryItem.sizeOf(items.getLast());\n      if (bytes > Limits",
+                "} if (bytes > Limits"),
             FATAL_MESSAGE),
         new Fault(
             ControlPlaneScenario.LARGE_TRANSACTIONS_SEED,

@@ -9,6 +9,7 @@ import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
@@ -87,7 +88,7 @@ class FormerMemberTest {
   void readsAvoidAReplicaKnownToBeRemoved() {
     ZonedNode former = followers().getFirst();
     StorageNode storage = storage(former);
-    RegionReplicas seen = new RegionReplicas(List.of(storage));
+    RegionReplicas seen = new RegionReplicas(new LocalNodes(List.of(storage)));
     assertThat(seen.nodes(GROUP, false)).startsWith(storage.self());
 
     region.network().isolate(former.number());

@@ -11,6 +11,7 @@ import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.cluster.routing.Directory;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
@@ -206,7 +207,10 @@ class MemDsTest {
     for (int i = 0; i < 100; i++) {
       assertThat(call("GetItem", KEY + "}").isOk()).isTrue();
     }
-    long first = new RegionReplicas(List.of(storage(router))).nodes(groupOfKey(), false).getFirst();
+    long first =
+        new RegionReplicas(new LocalNodes(List.of(storage(router))))
+            .nodes(groupOfKey(), false)
+            .getFirst();
     region.network().isolate(NodeIdentity.node(first));
     long startNanos = simulator.nowNanos();
     assertThat(call("GetItem", KEY + "}").isOk()).isTrue();

@@ -119,7 +119,7 @@ class ReplicaBugsTest {
             "releases the log before the store is flushed",
             "replication/storagenode/Checkpointer.java",
             "      store.flush();",
-            "      store.gauges();\n      if (routine.isClosed()) {\n        throw new IOException();\n      }"),
+            "      store.gauges();\n      if (task.isStopped()) {\n        throw new IOException();\n      }"),
         withFaults(
             "LostDisk",
             "comes back with an empty disk under its old identity",
@@ -231,7 +231,7 @@ class ReplicaBugsTest {
                 "lays a snapshot over what was there",
                 "replication/replica/SnapshotInstaller.java",
                 "      if (first) {\n        preload",
-                "      if (first && at.ended()) {\n        preload"),
+                "      if (first && at.isComplete()) {\n        preload"),
             LaggingReplicaTest.class),
         new BugWithTest(
             new InjectedBug(

@@ -2,6 +2,7 @@ package dev.evenkeel.simulation.workload;
 
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -162,7 +163,7 @@ public final class EventualReads implements Workload {
       }
       long group = replica.group();
       // A node that has only a log replica, or is not a member, forwards reads to other nodes.
-      List<Long> nodes = new RegionReplicas(List.of(storage)).nodes(group, false);
+      List<Long> nodes = new RegionReplicas(new LocalNodes(List.of(storage))).nodes(group, false);
       return !nodes.isEmpty() && nodes.getFirst() == storage.self()
           ? new ServingReplica(replica, replica.restoredBytes())
           : null;

@@ -83,7 +83,6 @@ final class JobExecutor {
     CompletableFuture<Long> bytes = new CompletableFuture<>();
     region
         .localNodes()
-        .getFirst()
         .messenger()
         .call(
             node,

@@ -10,7 +10,6 @@ import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Surveyor;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.paxos.Configuration;
@@ -18,8 +17,7 @@ import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.PeerDisks;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Clock;
-import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.storagenode.Peers;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,7 +32,7 @@ import java.util.function.LongUnaryOperator;
 
 /// Runs region-wide maintenance on the system leader: advances jobs, creates repair jobs for lost
 /// nodes and rebalances the remaining nodes. Holds no state that the next system leader would need.
-public final class Rebalancer implements AutoCloseable {
+public final class Rebalancer {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /// Maximum number of concurrent rebalancing moves.
@@ -56,7 +54,7 @@ public final class Rebalancer implements AutoCloseable {
   private final RequestRouter router;
   private final boolean rebalances;
   private final Clock clock;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// When each unreachable group member was first missed, by node number. Accessed only by the
   /// background task.
@@ -75,7 +73,7 @@ public final class Rebalancer implements AutoCloseable {
   private record Seen(long changes, Set<Long> steady) {}
 
   public Rebalancer(
-      Environment environment,
+      Clock clock,
       RegionView region,
       RequestRouter router,
       JobStore jobs,
@@ -86,44 +84,37 @@ public final class Rebalancer implements AutoCloseable {
     this.jobs = jobs;
     this.surveyor = surveyor;
     this.router = router;
-    this.clock = environment.clock();
-    this.routine = new Routine(environment.tasks(), "upkeep", POLL_INTERVAL, this::runOnce);
+    this.clock = clock;
+    this.task =
+        BackgroundTask.every("rebalancer", POLL_INTERVAL, this::runOnce)
+            .onSystemLeader(this::reset);
   }
 
-  public void start() {
-    routine.start();
+  public BackgroundTask task() {
+    return task;
   }
 
-  @Override
-  public void close() {
-    routine.close();
+  private void reset() {
+    missingSince.clear();
+    seen = new Seen(-1, new TreeSet<>());
   }
 
   private void runOnce() {
-    if (!region.isSystemLeader()) {
-      missingSince.clear();
-      seen = new Seen(-1, new TreeSet<>());
-      return;
-    }
-    if (region.localNodes().getFirst().routeService().keepMap()) {
+    if (region.localNodes().routeService().keepMap()) {
       // This node has just started keeping the partition map. Wait for the other nodes to report
       // their groups.
       return;
     }
-    try {
-      List<Job> now = jobs.all();
-      if (hasChanged() || now.stream().anyMatch(job -> job.state().isOpen())) {
-        reconcile();
-      }
-    } catch (ApiException _) {
-      // The system partition has no leader. Retry on the next poll.
+    List<Job> now = jobs.all();
+    if (hasChanged() || now.stream().anyMatch(job -> job.state().isOpen())) {
+      reconcile();
     }
   }
 
   private boolean hasChanged() {
     Seen now =
         new Seen(
-            region.localNodes().getFirst().routes().changes(),
+            region.localNodes().routes().changes(),
             new TreeSet<>(region.peers().stable().keySet()));
     boolean isSame = now.equals(seen) && missingSince.isEmpty();
     seen = now;

@@ -7,66 +7,52 @@ import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity.Warm;
 import dev.evenkeel.data.model.TableIndex;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /// Records the capacity that on-demand tables have grown to as their warm throughput in the
 /// catalogue. This keeps that capacity instantly available even if a node loses its in-memory
 /// state.
-public final class WarmThroughputRecorder implements AutoCloseable {
-  private static final System.Logger LOGGER =
-      System.getLogger(WarmThroughputRecorder.class.getName());
+public final class WarmThroughputRecorder {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
-  private final List<StorageNode> localNodes;
+  private final LocalNodes localNodes;
   private final Catalogue catalogue;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// Creates the recorder.
   ///
   /// @param localNodes the storage nodes in this process, which act as global admission control
   ///   servers
-  public WarmThroughputRecorder(List<StorageNode> localNodes, Catalogue catalogue, Tasks tasks) {
+  public WarmThroughputRecorder(LocalNodes localNodes, Catalogue catalogue) {
     this.localNodes = localNodes;
     this.catalogue = catalogue;
-    this.routine = new Routine(tasks, "warming", POLL_INTERVAL, this::runOnce);
+    this.task = BackgroundTask.every("warm-throughput", POLL_INTERVAL, this::runOnce);
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() {
     for (StorageNode node : localNodes) {
       Map<Long, Long> grown = node.admission().grown();
       if (!grown.isEmpty()) {
-        catalogue.tables().forEach(table -> runOnce(table, grown));
+        catalogue.tables().forEach(table -> record(table, grown));
       }
     }
   }
 
-  private void runOnce(Table table, Map<Long, Long> grown) {
+  private void record(Table table, Map<Long, Long> grown) {
     Table next = warmed(table, grown);
-    if (!next.equals(table) && !routine.isClosed()) {
+    if (!next.equals(table) && !task.isStopped()) {
       try {
         catalogue.change(table.name(), now -> now.id() == table.id() ? warmed(now, grown) : now);
       } catch (ApiException e) {
-        // Retried on the next poll.
-        LOGGER.log(
-            System.Logger.Level.INFO,
-            "cannot record the warm throughput of table "
-                + table.name()
-                + " yet: "
-                + e.getMessage());
+        task.failed("cannot record the warm throughput of table " + table.name(), e);
       }
     }
   }

@@ -12,13 +12,11 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.replica.StorageReplica;
-import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -27,55 +25,44 @@ import org.jspecify.annotations.Nullable;
 /// recent requests. Checks all local replicas, including followers, which serve eventually
 /// consistent reads. Does not split for a single hot item or for monotonically increasing keys,
 /// where a split would not spread the load.
-public final class LoadSplitter implements AutoCloseable {
+public final class LoadSplitter {
   private static final System.Logger LOGGER = System.getLogger(LoadSplitter.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-  private final List<StorageNode> localNodes;
+  private final LocalNodes localNodes;
   private final Catalogue catalogue;
   private final SplitCoordinator splits;
   private final Clock clock;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// The hot-partition detector of each local replica. Accessed only by the background task.
   private Map<StorageReplica, HotPartitionDetector> detectors = new HashMap<>();
 
   public LoadSplitter(
-      List<StorageNode> localNodes,
-      Catalogue catalogue,
-      SplitCoordinator splits,
-      Clock clock,
-      Tasks tasks) {
+      LocalNodes localNodes, Catalogue catalogue, SplitCoordinator splits, Clock clock) {
 
     this.localNodes = localNodes;
     this.catalogue = catalogue;
     this.splits = splits;
     this.clock = clock;
-    this.routine = new Routine(tasks, "splits-for-load", POLL_INTERVAL, this::runOnce);
+    this.task = BackgroundTask.every("load-splitter", POLL_INTERVAL, this::runOnce);
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() {
     Map<StorageReplica, HotPartitionDetector> next = new HashMap<>();
-    for (StorageNode node : localNodes) {
-      for (StorageReplica replica : node.replicas()) {
-        if (replica.limiter().isLimited() && replica.state().hasItems() && !routine.isClosed()) {
-          next.put(replica, runOnce(replica));
-        }
+    for (StorageReplica replica : localNodes.replicas()) {
+      if (replica.limiter().isLimited() && replica.state().hasItems() && !task.isStopped()) {
+        next.put(replica, check(replica));
       }
     }
     detectors = next;
   }
 
-  private HotPartitionDetector runOnce(StorageReplica replica) {
+  private HotPartitionDetector check(StorageReplica replica) {
     long now = clock.monotonicNanos();
     @Nullable HotPartitionDetector partition = detectors.get(replica);
     if (partition == null) {
@@ -106,8 +93,7 @@ public final class LoadSplitter implements AutoCloseable {
         return true;
       }
     } catch (ApiException e) {
-      LOGGER.log(
-          System.Logger.Level.WARNING, partition + " cannot be split right now: " + e.getMessage());
+      task.failed("cannot split " + partition, e);
     }
     return false;
   }

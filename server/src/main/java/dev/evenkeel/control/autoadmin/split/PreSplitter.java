@@ -10,16 +10,14 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity.Warm;
 import dev.evenkeel.data.model.TableIndex;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 
 /// Splits partitions in advance when the warm throughput of a table or index increases, until each
 /// partition can serve its share of evenly distributed traffic. Runs on the system leader.
-public final class PreSplitter implements AutoCloseable {
-  private static final System.Logger LOGGER = System.getLogger(PreSplitter.class.getName());
+public final class PreSplitter {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   /// Maximum number of partitions that throughput alone can require.
@@ -33,46 +31,39 @@ public final class PreSplitter implements AutoCloseable {
 
   private final RegionView region;
   private final SplitCoordinator splits;
-  private final Routine routine;
+  private final BackgroundTask task;
 
-  public PreSplitter(RegionView region, SplitCoordinator splits, Tasks tasks) {
+  public PreSplitter(RegionView region, SplitCoordinator splits) {
     this.region = region;
     this.splits = splits;
-    this.routine = new Routine(tasks, "splits-ahead", POLL_INTERVAL, this::runOnce);
+    this.task = BackgroundTask.every("pre-splitter", POLL_INTERVAL, this::runOnce).onSystemLeader();
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() {
-    if (!region.isSystemLeader() || !region.localNodes().getFirst().limits().enforces()) {
+    if (!region.localNodes().limits().enforces()) {
       return;
     }
     for (Table table : region.catalogue().tables()) {
       try {
-        runOnce(table, table.schema().partitioning(), table.settings().capacity().warm());
+        planSplits(table, table.schema().partitioning(), table.settings().capacity().warm());
         for (TableIndex index : table.derivedState().globalIndexes()) {
           if (index.serves()) {
-            runOnce(table, index.definition().partitioning(), index.capacity().warm());
+            planSplits(table, index.definition().partitioning(), index.capacity().warm());
           }
         }
       } catch (ApiException e) {
-        LOGGER.log(
-            System.Logger.Level.WARNING,
-            "table " + table.name() + " cannot be split right now: " + e.getMessage());
+        task.failed("cannot split table " + table.name(), e);
       }
     }
   }
 
   /// Plans the splits that the given warm throughput requires. The default for on-demand tables
   /// requires none, as at table creation.
-  private void runOnce(Table table, Partitioning partitioning, Warm warm) {
+  private void planSplits(Table table, Partitioning partitioning, Warm warm) {
     if (!table.servesItems()
         || warm.equals(Warm.ON_DEMAND)
         || partitioning.splits().size() >= Partitioning.SPLITS_MAX) {

@@ -7,30 +7,28 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.replica.StorageReplica;
-import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Splits locally led partitions that exceed the size limit.
-public final class SizeSplitter implements AutoCloseable {
+public final class SizeSplitter {
   private static final System.Logger LOGGER = System.getLogger(SizeSplitter.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   /// A failed split is retried once the partition has grown by its size divided by this number.
   private static final int GROWTH_DIVISOR = 8;
 
-  private final List<StorageNode> localNodes;
+  private final LocalNodes localNodes;
   private final Catalogue catalogue;
   private final RequestRouter router;
   private final SplitCoordinator splits;
   private final long bytesMax;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// The size of each group at its last failed split. Accessed only by the background task.
   private final Map<Long, Long> failedAtBytes = new HashMap<>();
@@ -38,45 +36,35 @@ public final class SizeSplitter implements AutoCloseable {
   /// Creates the splitter.
   ///
   /// @param localNodes the storage nodes in this process
-  /// @param bytesMax the partition size limit; 0 for no limit
+  /// @param bytesMax the partition size limit
   public SizeSplitter(
-      List<StorageNode> localNodes,
+      LocalNodes localNodes,
       Catalogue catalogue,
       RequestRouter router,
       SplitCoordinator splits,
-      long bytesMax,
-      Tasks tasks) {
+      long bytesMax) {
     this.localNodes = localNodes;
     this.catalogue = catalogue;
     this.router = router;
     this.splits = splits;
     this.bytesMax = bytesMax;
-    this.routine = new Routine(tasks, "splits-for-size", POLL_INTERVAL, this::runOnce);
+    this.task = BackgroundTask.every("size-splitter", POLL_INTERVAL, this::runOnce);
   }
 
-  public void start() {
-    if (bytesMax > 0) {
-      routine.start();
-    }
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() {
-    for (StorageNode node : localNodes) {
-      for (StorageReplica replica : node.replicas()) {
-        long bytes = replica.state().items().bytes();
-        if (bytes > bytesMax && replica.serves() && !routine.isClosed()) {
-          runOnce(replica.group(), bytes);
-        }
+    for (StorageReplica replica : localNodes.replicas()) {
+      long bytes = replica.state().items().bytes();
+      if (bytes > bytesMax && replica.serves() && !task.isStopped()) {
+        splitIfGrown(replica.group(), bytes);
       }
     }
   }
 
-  private void runOnce(long group, long bytes) {
+  private void splitIfGrown(long group, long bytes) {
     long before = failedAtBytes.getOrDefault(group, 0L);
     if (bytes < before + before / GROWTH_DIVISOR) {
       return;
@@ -103,8 +91,7 @@ public final class SizeSplitter implements AutoCloseable {
         return;
       }
     } catch (ApiException e) {
-      LOGGER.log(
-          System.Logger.Level.WARNING, partition + " cannot be split right now: " + e.getMessage());
+      task.failed("cannot split " + partition, e);
     }
     failedAtBytes.put(group, bytes);
   }

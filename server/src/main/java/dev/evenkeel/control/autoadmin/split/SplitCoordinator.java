@@ -6,7 +6,6 @@ import dev.evenkeel.cluster.catalogue.JobSource;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.control.autoadmin.table.PartitionAdmin;
-import dev.evenkeel.control.autoadmin.table.Problems;
 import dev.evenkeel.control.autoadmin.table.Reconciler;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
@@ -16,7 +15,7 @@ import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
-import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,36 +27,23 @@ import org.jspecify.annotations.Nullable;
 /// A split is first planned in the catalogue, including the children's group numbers. This lets a
 /// table deletion find every partition that may exist, and prevents a second split of the same
 /// partition. A background loop executes the planned splits.
-public final class SplitCoordinator implements JobSource, AutoCloseable {
+public final class SplitCoordinator implements JobSource {
   private final Catalogue catalogue;
   private final PartitionAdmin partitions;
   private final Tombstones tombstones;
   private final Clock clock;
-  private final Reconciler loop;
 
   public SplitCoordinator(
-      Tasks tasks,
-      Clock clock,
-      Catalogue catalogue,
-      PartitionAdmin partitions,
-      Tombstones tombstones,
-      Problems problems) {
+      Clock clock, Catalogue catalogue, PartitionAdmin partitions, Tombstones tombstones) {
     this.catalogue = catalogue;
     this.partitions = partitions;
     this.tombstones = tombstones;
     this.clock = clock;
-    this.loop =
-        new Reconciler(
-            tasks, catalogue, "splitting", SplitCoordinator::isDue, this::execute, problems);
   }
 
-  public void start() {
-    loop.start();
-  }
-
-  @Override
-  public void close() {
-    loop.stop();
+  public void start(TaskRunner runner) {
+    new Reconciler(catalogue, "split-coordinator", SplitCoordinator::isDue, this::execute)
+        .start(runner);
   }
 
   @Override

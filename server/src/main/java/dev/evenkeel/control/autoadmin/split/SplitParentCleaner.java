@@ -2,9 +2,9 @@ package dev.evenkeel.control.autoadmin.split;
 
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,43 +15,37 @@ import org.jspecify.annotations.Nullable;
 /// Drops locally led split parents that are no longer needed. A parent can go once every index has
 /// applied its changes, its streams have been closed for a day, and every member has the children,
 /// so that no replica still depends on the parent to learn of the split.
-public final class SplitParentCleaner implements AutoCloseable {
+public final class SplitParentCleaner {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  private final List<StorageNode> localNodes;
+  private final LocalNodes localNodes;
   private final SplitCoordinator splits;
   private final List<Predicate<StorageReplica>> dropConditions;
-  private final Routine routine;
+  private final BackgroundTask task;
 
   /// Creates the cleaner.
   ///
   /// @param localNodes the storage nodes in this process
   /// @param dropConditions conditions that must all hold before a parent is dropped
   public SplitParentCleaner(
-      List<StorageNode> localNodes,
+      LocalNodes localNodes,
       SplitCoordinator splits,
-      List<Predicate<StorageReplica>> dropConditions,
-      Tasks tasks) {
+      List<Predicate<StorageReplica>> dropConditions) {
     this.localNodes = localNodes;
     this.splits = splits;
     this.dropConditions = List.copyOf(dropConditions);
-    this.routine = new Routine(tasks, "former-partitions", POLL_INTERVAL, this::runOnce);
+    this.task = BackgroundTask.every("split-parent-cleaner", POLL_INTERVAL, this::runOnce);
   }
 
-  public void start() {
-    routine.start();
-  }
-
-  @Override
-  public void close() {
-    routine.close();
+  public BackgroundTask task() {
+    return task;
   }
 
   private void runOnce() {
     for (StorageNode node : localNodes) {
       boolean isStored = true;
       for (StorageReplica replica : node.needingMaintenance()) {
-        if (replica.state().isSplit() && !routine.isClosed()) {
+        if (replica.state().isSplit() && !task.isStopped()) {
           isStored &= replica.lineage().isSplitDurable();
           if (canDrop(node, replica)) {
             settle(replica.group());
@@ -86,8 +80,8 @@ public final class SplitParentCleaner implements AutoCloseable {
   private void settle(long group) {
     try {
       splits.settle(group);
-    } catch (ApiException | IOException _) {
-      // The catalogue is temporarily unwritable. Retry on the next poll.
+    } catch (ApiException | IOException e) {
+      task.failed("cannot drop split parent " + group, e);
     }
   }
 }

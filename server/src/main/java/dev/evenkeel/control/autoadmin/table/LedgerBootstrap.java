@@ -5,17 +5,14 @@ import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.control.membership.RegionView;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partitioning;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
+import dev.evenkeel.platform.task.BackgroundTask;
 import java.io.IOException;
 import java.time.Duration;
 
 /// Opens the partitions of the transaction ledger when the region is bootstrapped. Runs on the
 /// system leader, which knows a node in each zone. Idempotent, like opening a table's partitions.
-public final class LedgerBootstrap implements AutoCloseable {
-  private static final System.Logger LOGGER = System.getLogger(LedgerBootstrap.class.getName());
+public final class LedgerBootstrap {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private static final Partitioning SINGLE_PARTITION = new Partitioning(ReservedGroups.LEDGER, 1);
@@ -23,14 +20,13 @@ public final class LedgerBootstrap implements AutoCloseable {
   private final RegionView region;
   private final PartitionAdmin partitions;
   private final Partitioning ledger;
-  private final Routine routine;
+  private final BackgroundTask task;
 
-  public LedgerBootstrap(
-      RegionView region, PartitionAdmin partitions, Partitioning ledger, Tasks tasks) {
+  public LedgerBootstrap(RegionView region, PartitionAdmin partitions, Partitioning ledger) {
     this.region = region;
     this.ledger = ledger;
     this.partitions = partitions;
-    this.routine = new Routine(tasks, "ledger-opening", POLL_INTERVAL, this::runOnce);
+    this.task = BackgroundTask.every("ledger-bootstrap", POLL_INTERVAL, this::runOnce);
   }
 
   /// Whether the ledger's partitioning has been decided, which is true in every region that is not
@@ -56,36 +52,21 @@ public final class LedgerBootstrap implements AutoCloseable {
     return Placement.record(SINGLE_PARTITION, items).get() != null;
   }
 
-  /// Starts the loop without blocking. The loop ends once every ledger partition has a leader.
-  public void start() {
-    routine.start();
+  /// Returns the task, which stops once every ledger partition has a leader.
+  public BackgroundTask task() {
+    return task;
   }
 
-  @Override
-  public void close() {
-    routine.close();
-  }
-
-  private void runOnce() throws InterruptedException {
+  private void runOnce() throws IOException, InterruptedException {
     if (hasLeaders()) {
-      routine.close();
+      task.stop();
     } else if (region.isSystemLeader()) {
-      open();
+      partitions.create(ledger);
     }
   }
 
   private boolean hasLeaders() {
     return ledger.groups().stream()
         .allMatch(group -> region.localNodes().stream().anyMatch(node -> node.knowsLeader(group)));
-  }
-
-  private void open() throws InterruptedException {
-    try {
-      partitions.create(ledger);
-    } catch (IOException | ApiException e) {
-      // Retried on the next poll.
-      LOGGER.log(
-          System.Logger.Level.INFO, "cannot open the transaction ledger yet: " + e.getMessage());
-    }
   }
 }

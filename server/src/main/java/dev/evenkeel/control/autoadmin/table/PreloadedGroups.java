@@ -77,11 +77,11 @@ final class PreloadedGroups {
   }
 
   private Optional<Route> route(Partition partition) {
-    return Optional.ofNullable(client.localNodes().getFirst().routes().find(partition.group()));
+    return Optional.ofNullable(client.localNodes().routes().find(partition.group()));
   }
 
   private Responses call(Configuration group, NodeMessage request) {
-    Peers peers = client.localNodes().getFirst().peers();
+    Peers peers = client.localNodes().peers();
     List<Long> nodes =
         group.members().stream()
             .map(Member::node)

@@ -2,95 +2,48 @@ package dev.evenkeel.control.autoadmin.table;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.Routine;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.TaskRunner;
+import java.io.IOException;
 import java.util.function.Predicate;
 
-/// A control loop that runs one step on every matching table whenever the catalogue changes.
-public final class Reconciler {
-  /// Delay before a failed step is retried.
-  static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+/// A control loop that runs one step on every matching table whenever the catalogue changes. A step
+/// that fails is retried, and does not hold up the other tables.
 
+public final class Reconciler {
   /// Advances one table by one step. Must be idempotent.
   public interface Step {
-    void run(Table table) throws Exception;
+    void run(Table table) throws IOException, InterruptedException;
   }
 
-  private final Tasks tasks;
   private final Catalogue catalogue;
   private final Predicate<Table> due;
   private final Step step;
-  private final Problems problems;
+  private final BackgroundTask task;
 
-  private final Routine routine;
-
-  /// The last failure of each table, so that it is reported only once.
-  private final Map<String, String> lastReported = new HashMap<>();
-
-  /// Creates a loop.
-  ///
-  /// @param name a human-readable name for the loop
+  /// @param name the name of the background task
   /// @param due selects the tables that need the step
-  public Reconciler(
-      Tasks tasks,
-      Catalogue catalogue,
-      String name,
-      Predicate<Table> due,
-      Step step,
-      Problems problems) {
-    this.tasks = tasks;
+  public Reconciler(Catalogue catalogue, String name, Predicate<Table> due, Step step) {
     this.catalogue = catalogue;
     this.due = due;
     this.step = step;
-    this.problems = problems;
-    this.routine = Routine.onDemand(tasks, "autoadmin-" + name, this::runOnce);
+    this.task = BackgroundTask.onDemand(name, this::runOnce);
   }
 
-  /// Starts the loop without blocking.
-  public void start() {
-    catalogue.onChange(routine::wake);
-    routine.start();
-  }
-
-  /// Stops the loop after its current step.
-  public void stop() {
-    routine.close();
+  public void start(TaskRunner runner) {
+    catalogue.onChange(task::wake);
+    runner.start(task);
   }
 
   private void runOnce() throws InterruptedException {
-    if (!reconcileAll() && !routine.isClosed()) {
-      tasks.pause(RETRY_DELAY);
-      routine.wake();
-    }
-  }
-
-  /// Runs the step on all matching tables and returns whether every step succeeded.
-  private boolean reconcileAll() throws InterruptedException {
-    boolean allSucceeded = true;
     for (Table table : catalogue.tables()) {
-      if (due.test(table) && !routine.isClosed()) {
-        allSucceeded &= tryStep(table);
+      if (due.test(table) && !task.isStopped()) {
+        try {
+          step.run(table);
+        } catch (IOException | RuntimeException e) {
+          task.failed("table " + table.name() + " is still " + table.status(), e);
+        }
       }
-    }
-    return allSucceeded;
-  }
-
-  private boolean tryStep(Table table) throws InterruptedException {
-    try {
-      step.run(table);
-      lastReported.remove(table.name());
-      return true;
-    } catch (InterruptedException e) {
-      throw e;
-    } catch (Exception e) {
-      String reason = String.valueOf(e.getMessage());
-      if (!reason.equals(lastReported.put(table.name(), reason))) {
-        problems.stepFailed(table.name(), table.status().name(), e);
-      }
-      return false;
     }
   }
 }

@@ -21,6 +21,7 @@ import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,7 +46,7 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
   private static final int POLLS_MAX = 1_000;
 
-  private final List<StorageNode> localNodes;
+  private final LocalNodes localNodes;
   private final StorageNodeClient client;
   private final RequestRouter router;
   private final SystemTable items;
@@ -54,7 +55,7 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
   private final Tasks tasks;
 
   public RegionPartitionAdmin(
-      List<StorageNode> localNodes,
+      LocalNodes localNodes,
       RequestRouter router,
       SystemTable items,
       Tombstones tombstones,

@@ -8,7 +8,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.platform.environment.Clock;
-import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,70 +21,46 @@ import org.jspecify.annotations.Nullable;
 /// While a step runs, the table may be changed by a request, an index backfill or the same step on
 /// another node. Each step therefore ends with a compare-and-set against the state it started from.
 /// If that fails, the loop repeats the step on the new state.
-public final class TableLifecycle implements AutoCloseable {
+public final class TableLifecycle {
   /// How long to keep trying to retire a table's partitions, which may have no leader or no disk
   /// space, before dropping them instead.
   private static final Duration RETIRE_TIMEOUT = Duration.ofSeconds(30);
 
-  private final Tasks tasks;
   private final Clock time;
   private final Catalogue catalogue;
   private final DeletedTables deleted;
   private final PartitionAdmin partitions;
-  private final Problems problems;
-  private final Predicate<Table> isBeingBackedUp;
-  private final List<Reconciler> loops;
 
-  private TableLifecycle(
-      Tasks tasks,
+  private final Predicate<Table> isBeingBackedUp;
+
+  /// @param time the region clock
+  /// @param isBeingBackedUp whether the items of a table being deleted are still needed
+  public TableLifecycle(
       Clock time,
       Catalogue catalogue,
       DeletedTables deleted,
       PartitionAdmin partitions,
-      Problems problems,
       Predicate<Table> isBeingBackedUp) {
-    this.isBeingBackedUp = isBeingBackedUp;
-    this.tasks = tasks;
     this.time = time;
     this.catalogue = catalogue;
     this.deleted = deleted;
     this.partitions = partitions;
-    this.problems = problems;
-    this.loops =
-        List.of(
-            loop("CREATING", TableLifecycle::needsCreating, this::create),
-            loop("restored", TableLifecycle::isRestored, this::finish),
-            loop("UPDATING", table -> table.status() == Table.Status.UPDATING, this::update),
-            loop("configuring", TableLifecycle::needsConfiguring, this::configure),
-            loop("DELETING", table -> table.status() == Table.Status.DELETING, this::delete));
+    this.isBeingBackedUp = isBeingBackedUp;
   }
 
   /// Starts the loops, which first finish any work left over from a previous run.
-  ///
-  /// @param time the region clock
-  /// @param isBeingBackedUp whether the items of a table being deleted are still needed
-  public static TableLifecycle start(
-      Tasks tasks,
-      Clock time,
-      Catalogue catalogue,
-      DeletedTables deleted,
-      PartitionAdmin partitions,
-      Problems problems,
-      Predicate<Table> isBeingBackedUp) {
-    TableLifecycle lifecycle =
-        new TableLifecycle(tasks, time, catalogue, deleted, partitions, problems, isBeingBackedUp);
-    lifecycle.loops.forEach(Reconciler::start);
-    return lifecycle;
-  }
-
-  /// Stops the loops after their current steps.
-  @Override
-  public void close() {
-    loops.forEach(Reconciler::stop);
+  public void start(TaskRunner runner) {
+    List.of(
+            loop("create", TableLifecycle::needsCreating, this::create),
+            loop("finish-restore", TableLifecycle::isRestored, this::finish),
+            loop("update", table -> table.status() == Table.Status.UPDATING, this::update),
+            loop("configure", TableLifecycle::needsConfiguring, this::configure),
+            loop("delete", table -> table.status() == Table.Status.DELETING, this::delete))
+        .forEach(loop -> loop.start(runner));
   }
 
   private Reconciler loop(String name, Predicate<Table> due, Reconciler.Step step) {
-    return new Reconciler(tasks, catalogue, name, due, step, problems);
+    return new Reconciler(catalogue, "table-" + name, due, step);
   }
 
   private void create(Table table) throws IOException, InterruptedException {
@@ -196,7 +172,7 @@ public final class TableLifecycle implements AutoCloseable {
 
   private void delete(Table table) throws IOException {
     if (isBeingBackedUp.test(table)) {
-      throw new IOException("a backup of the table is in progress");
+      throw new IOException("a backup or restore of the table is in progress");
     }
     long since = deleted.retain(table, time.wallMillis());
     if (since == DeletedTables.NO_STREAMS) {

@@ -16,6 +16,9 @@ import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.ManualEnvironment;
+import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.CapturedWarnings;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +45,7 @@ final class TableLifecycleTest {
   private final Catalogue catalogue = Catalogue.open(items);
   private final ManualEnvironment environment = new ManualEnvironment();
   private final List<String> calls = new CopyOnWriteArrayList<>();
-  private final List<String> problems = new CopyOnWriteArrayList<>();
+  private final CapturedWarnings warnings = CapturedWarnings.ofPackage(TaskRunner.class);
   private volatile boolean failing;
   private volatile boolean retireFails;
 
@@ -100,19 +103,17 @@ final class TableLifecycleTest {
     }
   }
 
-  private TableLifecycle start() {
-    return TableLifecycle.start(
-        environment.tasks(),
-        environment.clock(),
-        catalogue,
-        new DeletedTables(items),
-        partitions,
-        (table, status, cause) -> problems.add(table + " " + status + " " + cause.getMessage()),
-        _ -> false);
+  private TaskRunner start() {
+    TaskRunner runner = new TaskRunner(environment, new Telemetry());
+    new TableLifecycle(
+            environment.clock(), catalogue, new DeletedTables(items), partitions, _ -> false)
+        .start(runner);
+    return runner;
   }
 
   @AfterEach
   void end() {
+    warnings.close();
     environment.close();
   }
 
@@ -136,30 +137,30 @@ final class TableLifecycleTest {
 
   @Test
   void newTableBecomesActiveAfterPartitionsAreCreated() throws Exception {
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.CREATING));
     await(() -> is("abc", Table.Status.ACTIVE));
     assertThat(calls).containsExactly("create 2", "create 77", "configure 2 [77]");
     assertThat(catalogue.named("abc").derivedState().isConfigured()).isTrue();
     assertThat(index("abc").status()).isEqualTo(TableIndex.Status.ACTIVE);
-    lifecycle.close();
+    runner.close();
   }
 
   @Test
   void appliesPendingCapacity() throws Exception {
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     environment.wallMillis = 1_800_000_000_000L;
     catalogue.create(Tables.rich(2, "abc", Table.Status.UPDATING));
     await(() -> is("abc", Table.Status.ACTIVE));
     assertThat(catalogue.named("abc").settings().pending()).isNull();
     assertThat(catalogue.named("abc").settings().capacity().mode())
         .isEqualTo(TableCapacity.BillingMode.PROVISIONED);
-    lifecycle.close();
+    runner.close();
   }
 
   @Test
   void newIndexBackfillsAfterTableIsConfigured() throws Exception {
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     Table table = Tables.rich(2, "abc", Table.Status.UPDATING);
     catalogue.create(table.withDerivedState(before -> before.plus(Tables.index(78, "second"))));
     await(() -> is("abc", Table.Status.ACTIVE));
@@ -167,30 +168,30 @@ final class TableLifecycleTest {
     assertThat(catalogue.named("abc").derivedState().globalIndexes())
         .allMatch(index -> index.status() == TableIndex.Status.CREATING && index.backfilling());
     assertThat(index("abc").capacity().readUnits()).isEqualTo(5);
-    lifecycle.close();
+    runner.close();
   }
 
   @Test
   void dropsDeletedIndexAfterTableIsConfigured() throws Exception {
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     Table table = Tables.rich(2, "abc", Table.Status.UPDATING);
     catalogue.create(table.withDerivedState(before -> before.deleting("global")));
     await(() -> is("abc", Table.Status.ACTIVE));
     assertThat(calls).containsExactly("configure 2 []", "drop 77");
     assertThat(catalogue.named("abc").derivedState().globalIndexes()).isEmpty();
-    lifecycle.close();
+    runner.close();
   }
 
   @Test
   void sendsNewSchemaToActiveTable() throws Exception {
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.ACTIVE));
     await(() -> catalogue.named("abc").derivedState().isConfigured());
     assertThat(calls).containsExactly("configure 2 [77]");
     catalogue.change("abc", table -> table.withDerivedState(before -> before.withExpiry(null)));
     await(() -> catalogue.named("abc").derivedState().isConfigured());
     assertThat(calls).hasSize(2);
-    lifecycle.close();
+    runner.close();
   }
 
   /// A change made to a table while an autoadmin step is running.
@@ -228,13 +229,13 @@ final class TableLifecycleTest {
           changing.refresh();
           changing.change("abc", change.update);
         };
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", status));
     await(() ->
         is("abc", Table.Status.ACTIVE) && catalogue.named("abc").derivedState().isConfigured());
     Table after = catalogue.named("abc");
     assertThat(change.update.apply(after)).isEqualTo(after);
-    lifecycle.close();
+    runner.close();
   }
 
   @Test
@@ -252,11 +253,11 @@ final class TableLifecycleTest {
                       .withDerivedState(before -> before.plus(second))
                       .with(Table.Status.UPDATING));
         };
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.UPDATING));
     await(() -> is("abc", Table.Status.ACTIVE));
     assertThat(calls).containsExactly("configure 2 [77]", "create 78", "configure 2 [77, 78]");
-    lifecycle.close();
+    runner.close();
   }
 
   private TableIndex index(String table) {
@@ -265,33 +266,33 @@ final class TableLifecycleTest {
 
   @Test
   void dropsPartitionsOfDeletedTable() throws Exception {
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     catalogue.create(
         Tables.rich(2, "abc", Table.Status.DELETING)
             .withDerivedState(derivation -> derivation.withStreams(TableStreams.NONE)));
     await(() -> catalogue.find("abc") == null);
     assertThat(calls).containsExactly("drop 2", "drop 77");
     assertThat(items.all()).isEmpty();
-    lifecycle.close();
+    runner.close();
   }
 
   @Test
   void partitionOfATableWithAStreamIsRetired() throws Exception {
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     Table table = Tables.rich(2, "abc", Table.Status.DELETING);
     catalogue.create(table);
     await(() -> catalogue.find("abc") == null);
     assertThat(calls).containsExactly("retire 2", "drop 77");
     assertThat(new DeletedTables(items).find("abc", "2026-01-01T00:00:00.000"))
         .satisfies(kept -> assertThat(kept.identity()).isEqualTo(table.identity()));
-    lifecycle.close();
+    runner.close();
   }
 
   /// The disk may be full, which may be the very reason the table is being deleted.
   @Test
   void eventuallyDropsPartitionThatCannotBeRetired() throws Exception {
     retireFails = true;
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.DELETING));
     environment.awaitPause();
     assertThat(calls).containsOnly("retire 2");
@@ -300,14 +301,13 @@ final class TableLifecycleTest {
     await(() -> catalogue.find("abc") == null);
     assertThat(calls).endsWith("retire 2", "drop 2", "drop 77");
     assertThat(items.all()).isEmpty();
-    lifecycle.close();
+    runner.close();
   }
 
   @Test
   void dropsRetiredPartitionsAfterStreamRetention() throws Exception {
     DeletedTables deleted = new DeletedTables(items);
-    DeletedTableCleaner retired =
-        new DeletedTableCleaner(environment.tasks(), environment.clock(), deleted, partitions);
+    DeletedTableCleaner retired = new DeletedTableCleaner(environment.clock(), deleted, partitions);
     Table table = Tables.rich(2, "abc", Table.Status.DELETING);
     deleted.retain(table, environment.wallMillis);
     long deadline = environment.wallMillis + TableStreams.RETENTION.toMillis();
@@ -321,15 +321,14 @@ final class TableLifecycleTest {
   }
 
   @Test
-  void partitionsOfTheNewestDeletedTablesAreKept() {
+  void partitionsOfTheNewestDeletedTablesAreKept() throws IOException {
     DeletedTables deleted = new DeletedTables(items);
     for (int i = 0; i < DeletedTableCleaner.RETAINED_MAX + 2; i++) {
       deleted.retain(
           Tables.rich(1_000 - i, "abc" + i, Table.Status.DELETING), 1_800_000_000_000L + i);
     }
     environment.wallMillis = 1_800_000_001_000L;
-    new DeletedTableCleaner(environment.tasks(), environment.clock(), deleted, partitions)
-        .runOnce();
+    new DeletedTableCleaner(environment.clock(), deleted, partitions).runOnce();
     assertThat(calls).containsExactly("drop 999", "drop 1000");
     assertThat(deleted.all()).hasSize(DeletedTableCleaner.RETAINED_MAX);
   }
@@ -339,21 +338,22 @@ final class TableLifecycleTest {
     catalogue.create(Tables.rich(2, "abc", Table.Status.CREATING));
     catalogue.create(Tables.rich(3, "abd", Table.Status.DELETING));
     catalogue.create(Tables.rich(4, "abe", Table.Status.UPDATING));
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     await(() ->
         is("abc", Table.Status.ACTIVE)
             && catalogue.find("abd") == null
             && is("abe", Table.Status.ACTIVE));
-    lifecycle.close();
+    runner.close();
   }
 
   @Test
   void failedStepIsReportedAndRetriedWithoutBlockingOthers() throws Exception {
     failing = true;
-    TableLifecycle lifecycle = start();
+    TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "bad", Table.Status.CREATING));
     environment.awaitPause();
-    assertThat(problems).isNotEmpty().allMatch("bad CREATING no disk"::equals);
+    assertThat(warnings.messages())
+        .containsExactly("table bad is still CREATING, will retry: no disk");
     catalogue.create(Tables.rich(3, "good", Table.Status.CREATING));
     environment.endPauses();
     await(() -> is("good", Table.Status.ACTIVE));
@@ -361,6 +361,6 @@ final class TableLifecycleTest {
     failing = false;
     environment.endPauses();
     await(() -> is("bad", Table.Status.ACTIVE));
-    lifecycle.close();
+    runner.close();
   }
 }

@@ -242,8 +242,8 @@ final class ProtocolBugs {
           bug(
               "gives a store to a member that has stored nothing",
               "Leader",
-              "            && progress.stored > 0\n",
-              ""),
+              "&& progress.responded && progress.stored > 0",
+              "&& progress.responded"),
           bug(
               "a member without a durable state says that it has stored where its log begins",
               "Participant",
@@ -406,7 +406,7 @@ final class ProtocolBugs {
   private ProtocolBugs() {}
 
   private static InjectedBug bug(String name, String type, String right, String wrong) {
-    return new InjectedBug(name, "paxos/" + type + ".java", right, wrong);
+    return new InjectedBug(name, "engine/paxos/" + type + ".java", right, wrong);
   }
 
   /// Runs the simulation with one seed and returns its failure message, or an empty string. Called

@@ -1,0 +1,174 @@
+package dev.evenkeel.platform.task;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Runs [BackgroundTask]s, each on its own virtual thread, under one failure policy.
+///
+/// - An `IOException` or [ApiException] fails one run. A periodic task is retried at its next
+///   interval, and an on-demand task after [#RETRY_DELAY]. Any other exception is a bug and stops
+///   the process.
+/// - Each distinct failure is logged once, and so is the recovery. An `ApiException` usually means
+///   that a group is electing a leader, so it is logged only after [#QUIET_PERIOD].
+/// - Two gauges per task show when it last succeeded and how long it has been failing.
+
+public final class TaskRunner implements AutoCloseable {
+  static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+  static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
+
+  private static final System.Logger LOGGER = System.getLogger(TaskRunner.class.getName());
+
+  private final Tasks tasks;
+  private final Clock clock;
+  private final Telemetry telemetry;
+  private final BooleanSupplier isSystemLeader;
+  private final List<BackgroundTask> started = new CopyOnWriteArrayList<>();
+  private volatile boolean isClosed;
+
+  /// Creates a runner for tasks that do not depend on the system leader.
+  public TaskRunner(Environment environment, Telemetry telemetry) {
+    this(
+        environment,
+        telemetry,
+        () -> {
+          throw new IllegalStateException("this runner does not know the system leader");
+        });
+  }
+
+  /// @param isSystemLeader whether this process currently leads the system partition
+  public TaskRunner(Environment environment, Telemetry telemetry, BooleanSupplier isSystemLeader) {
+    this.tasks = environment.tasks();
+    this.clock = environment.clock();
+    this.telemetry = telemetry;
+    this.isSystemLeader = isSystemLeader;
+  }
+
+  /// Starts a task and returns immediately. A task can be started only once.
+  public void start(BackgroundTask task) {
+    started.add(task);
+    if (isClosed) {
+      task.stop();
+    }
+    task.attach(tasks);
+    tasks.fork(task.name(), new Loop(task));
+  }
+
+  /// Stops all tasks. Does not wait for runs that are in progress.
+  @Override
+  public void close() {
+    isClosed = true;
+    started.forEach(BackgroundTask::stop);
+  }
+
+  /// The thread of one task, and the record of its recent runs.
+  private final class Loop implements Runnable {
+    private final BackgroundTask task;
+
+    /// The failures that were logged since the last success; null if there are none.
+    private @Nullable LogThrottle logged;
+
+    private volatile long succeededMillis;
+
+    /// When the current series of failures began, on the monotonic clock; null if there is none.
+    private volatile @Nullable Long failingSince;
+
+    Loop(BackgroundTask task) {
+      this.task = task;
+      telemetry.gauge(
+          "task.last.success.seconds",
+          "Unix time of the background task's last successful run, or 0 if there was none.",
+          () -> succeededMillis / 1e3,
+          "task",
+          task.name());
+      telemetry.gauge(
+          "task.failing.seconds",
+          "Seconds for which every run of the background task has failed.",
+          () -> failingNanos() / 1e9,
+          "task",
+          task.name());
+    }
+
+    @Override
+    public void run() {
+      try {
+        while (task.awaitTurn(tasks)) {
+          runOnce();
+        }
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      } finally {
+        reset();
+      }
+    }
+
+    private void runOnce() throws InterruptedException {
+      if (task.standsBy(isSystemLeader)) {
+        reset();
+        return;
+      }
+      List<BackgroundTask.Failure> failures = task.runOnce();
+      if (failures.isEmpty()) {
+        onSuccess();
+      } else if (!task.isStopped()) {
+        onFailure(failures);
+      }
+    }
+
+    private void onSuccess() {
+      if (logged != null) {
+        LOGGER.log(System.Logger.Level.INFO, "task " + task.name() + " has recovered");
+      }
+      reset();
+      succeededMillis = clock.wallMillis();
+    }
+
+    private void onFailure(List<BackgroundTask.Failure> failures) throws InterruptedException {
+      if (failingSince == null) {
+        failingSince = clock.monotonicNanos();
+      }
+      boolean isLasting = failingNanos() >= QUIET_PERIOD.toNanos();
+      for (BackgroundTask.Failure failure : failures) {
+        if (isLasting || !(failure.cause() instanceof ApiException)) {
+          log(failure);
+        }
+      }
+      if (task.isOnDemand()) {
+        tasks.pause(RETRY_DELAY);
+        task.wake();
+      }
+    }
+
+    private void log(BackgroundTask.Failure failure) {
+      Exception cause = failure.cause();
+      String message =
+          failure.what()
+              + ", will retry: "
+              + Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+      if (logged == null) {
+        logged = new LogThrottle();
+      }
+      if (logged.isNew(message, clock.monotonicNanos())) {
+        LOGGER.log(System.Logger.Level.WARNING, message);
+      }
+    }
+
+    private void reset() {
+      failingSince = null;
+      logged = null;
+    }
+
+    private long failingNanos() {
+      Long since = failingSince;
+      return since == null ? 0 : clock.monotonicNanos() - since;
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.engine.rpc.LocalExchange;
+import dev.evenkeel.engine.rpc.LocalMessenger;
+import dev.evenkeel.engine.rpc.RpcLimits;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.NodeFile;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.service.archive.ScratchStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Opens a [Database] with test defaults: one partition of unlimited size per table, throughput
+/// that is counted but not enforced, and no archive.
+
+public final class DatabaseBuilder {
+  private final String region;
+  private final TableOperations.Endpoint endpoint;
+  private final Telemetry telemetry;
+  private final LogOptions log;
+  private final StorageOptions storage;
+  private final Duration indexWait;
+  private final long partitionBytesMax;
+  private int partitions;
+  private CapacityMode capacity = CapacityMode.COUNT;
+  private ArchiveWiring.@Nullable Options archive;
+
+  public DatabaseBuilder(
+      String region,
+      TableOperations.Endpoint endpoint,
+      Telemetry telemetry,
+      LogOptions log,
+      StorageOptions storage,
+      Duration indexWait,
+      int partitions,
+      long partitionBytesMax) {
+    this.region = region;
+    this.endpoint = endpoint;
+    this.telemetry = telemetry;
+    this.log = log;
+    this.storage = storage;
+    this.indexWait = indexWait;
+    this.partitions = partitions;
+    this.partitionBytesMax = partitionBytesMax;
+  }
+
+  /// Uses an unauthenticated endpoint at the given address. Global index reads do not wait.
+  public DatabaseBuilder(
+      String region,
+      Supplier<String> address,
+      Telemetry telemetry,
+      LogOptions log,
+      StorageOptions storage) {
+    this(
+        region,
+        new TableOperations.Endpoint(address, () -> false),
+        telemetry,
+        log,
+        storage,
+        Duration.ZERO,
+        1,
+        0);
+  }
+
+  public DatabaseBuilder withPartitions(int count) {
+    partitions = count;
+    return this;
+  }
+
+  public DatabaseBuilder withCapacity(CapacityMode mode) {
+    capacity = mode;
+    return this;
+  }
+
+  public DatabaseBuilder withArchive(
+      ObjectStore objects, ArchiveOptions options, ScratchStore.Opener stores) {
+    archive = new ArchiveWiring.Options(objects, options, stores);
+    return this;
+  }
+
+  public Database.Options options() {
+    return new Database.Options(
+        region,
+        endpoint,
+        telemetry,
+        log,
+        storage,
+        indexWait,
+        partitions,
+        partitionBytesMax,
+        capacity,
+        archive);
+  }
+
+  /// Opens a single-zone region on one disk, recovering the state of any previous run. Blocks.
+  ///
+  /// @param store an open store, which is closed with the database
+  public static Database open(Environment environment, ItemStore store, DatabaseBuilder builder)
+      throws IOException {
+    NodeFile file = NodeFile.open(environment, builder.region, 1, true);
+    Zones zones = new Zones(Map.of(1, "a"));
+    StorageNode node =
+        StorageNode.open(
+            new StorageNode.Setup(
+                environment,
+                builder.telemetry,
+                store,
+                new LocalMessenger<>(
+                    new LocalExchange<>(),
+                    environment,
+                    builder.telemetry,
+                    RpcLimits.DEFAULT,
+                    file.identity()),
+                file,
+                zones,
+                builder.log,
+                builder.storage));
+    return Database.over(environment, List.of(node), zones, builder.options());
+  }
+}
