@@ -33,7 +33,8 @@ build: ## compile all modules and their tests
 	$(MAVEN) test-compile
 
 test: ## run the unit, architecture, API and Java SDK tests, and two seeds of each simulation
-	$(MAVEN) test -Dtests.included='!extended' -Dtest.jvm.tuning='$(SHORT_RUN)'
+	$(MAVEN) test -Dtests.included='!extended' -Dtest.jvm.tuning='$(SHORT_RUN)' \
+	  -Djunit.jupiter.execution.timeout.default=5m
 
 test-extended: ## run the longer tests: all fixed seeds, cluster scenarios, other SDKs, the console
 	@$(SKIPPED)

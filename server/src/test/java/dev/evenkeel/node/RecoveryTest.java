@@ -50,6 +50,8 @@ class RecoveryTest {
       call(first, "DeleteTable", "{'TableName':'doomed'}");
       await(first, "ResourceNotFoundException");
 
+      // Otherwise the first node would keep writing to the log that the second one opens.
+      first.storage().abandon();
       store.crash();
       Database second = open(environment, store);
       assertThat(call(second, "ListTables", "{}")).isEqualTo("{'TableNames':[]}");

@@ -367,7 +367,7 @@ class LogTest {
     run.world().discardTasks();
     LogReplay replay =
         (group, kind, ballot, slot, payload) ->
-            assertThat(payload).satisfies(ByteBuffer::isReadOnly);
+            assertThat(payload).matches(ByteBuffer::isReadOnly);
     Log.open(run.world(), LogRun.SMALL, replay);
   }
 
