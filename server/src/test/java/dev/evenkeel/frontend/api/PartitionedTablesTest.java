@@ -197,14 +197,11 @@ class PartitionedTablesTest {
   }
 
   private void statement(RandomGenerator random) {
-    String where =
-        List.of("", " WHERE o > 3", " WHERE h IN (\\'k1\\',\\'k2\\',\\'k7\\')")
-            .get(random.nextInt(3))
-            .replace("\\'", "'");
+    // The test helpers turn single quotes into double quotes, so these are escaped for JSON.
+    String keys = " WHERE h IN ('k1','k2','k7')".replace("'", "\\u0027");
+    String where = List.of("", " WHERE o > 3", keys).get(random.nextInt(3));
     String request = "{'Limit':" + (1 + random.nextInt(20)) + ",'Statement':'SELECT * FROM Tab";
-    if (where.contains("'")) {
-      return;
-    }
+
     Matcher next = TOKEN.matcher(same("ExecuteStatement", request + where + "'}"));
     for (int pages = 0; pages < 200 && next.find(); pages++) {
       next =
