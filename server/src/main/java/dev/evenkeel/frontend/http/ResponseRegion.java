@@ -136,6 +136,13 @@ final class ResponseRegion extends AbstractReferenceCounted
     release();
   }
 
+  /// Ignores a second call, because Netty both closes and releases a chunked input whose write
+  /// failed.
+  @Override
+  public boolean release() {
+    return refCnt() > 0 && super.release();
+  }
+
   @Override
   public ResponseRegion retain() {
     super.retain();
