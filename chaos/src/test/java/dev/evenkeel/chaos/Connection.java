@@ -73,7 +73,7 @@ final class Connection implements AutoCloseable {
 
   /// Sends a request and waits for the response.
   ///
-  /// @throws CutAnswerException if the response was truncated
+  /// @throws TruncatedResponseException if the response was truncated
   /// @throws IOException if there was no response
   Response call(String operation, String body) throws IOException {
     send(operation, body);

@@ -95,8 +95,8 @@ final class Node implements Launcher.Running {
   /// Opens all components and returns once the node serves requests.
   ///
   /// @param stoppable receives the action that stops the node, before anything is opened
-  /// @throws Refusal if a component cannot be opened or the node is stopped meanwhile; everything
-  ///   already opened is closed
+  /// @throws CommandException if a component cannot be opened or the node is stopped meanwhile;
+  ///   everything already opened is closed
   static Node open(Settings settings, InetAddress address, Consumer<Runnable> stoppable)
       throws CommandException {
     Node node = new Node(settings);

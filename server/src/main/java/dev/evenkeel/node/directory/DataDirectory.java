@@ -51,8 +51,8 @@ public final class DataDirectory implements AutoCloseable {
 
   /// Locks a data directory, creating it if necessary.
   ///
-  /// @throws Refusal if it is not an Evenkeel directory, is in use, has another format or is not
-  ///   writable
+  /// @throws CommandException if it is not an Evenkeel directory, is in use, has another format or
+  ///   is not writable
   public static DataDirectory open(Path given) throws CommandException {
     Path path = requireValid(given);
     try {
@@ -72,7 +72,7 @@ public final class DataDirectory implements AutoCloseable {
   /// Durably creates the directory if necessary, without locking it.
   ///
   /// @return the absolute path
-  /// @throws Refusal if it is not an Evenkeel directory or cannot be created
+  /// @throws CommandException if it is not an Evenkeel directory or cannot be created
   public static Path requireValid(Path given) throws CommandException {
     Path path = given.toAbsolutePath().normalize();
     try {

@@ -535,7 +535,6 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return serial;
   }
 
-  /// Returns the node's store, which all partitions share.
   public ItemStore store() {
     return store;
   }

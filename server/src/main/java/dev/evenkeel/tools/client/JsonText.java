@@ -47,7 +47,7 @@ public final class JsonText {
 
   /// Parses a string that contains exactly one JSON value.
   ///
-  /// @throws TextFault if the JSON is invalid; the message includes the line and column
+  /// @throws SyntaxException if the JSON is invalid; the message includes the line and column
   public static AttributeValue parse(String text) throws SyntaxException {
     return parse(text, 1);
   }

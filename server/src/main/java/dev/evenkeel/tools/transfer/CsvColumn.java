@@ -100,7 +100,7 @@ final class CsvColumn {
     inferred = inferred == null || inferred == kind ? kind : Kind.TEXT;
   }
 
-  /// @throws TextFault if the column's numbers are ambiguous
+  /// @throws SyntaxException if the column's numbers are ambiguous
   void validate() throws SyntaxException {
     if (kind() == Kind.NUMBER && ambiguous != null && !hasOtherPoints) {
       throw new SyntaxException(
@@ -157,7 +157,7 @@ final class CsvColumn {
         : content.replace('.', ' ');
   }
 
-  /// @throws TextFault if the cell does not have the column's type
+  /// @throws SyntaxException if the cell does not have the column's type
   AttributeValue value(long line, String cell, TypeConversions conversions) throws SyntaxException {
     AttributeValue typed = readsTypedValues ? Cells.typed(cell) : null;
     if (typed != null) {

@@ -33,7 +33,7 @@ record CsvHeader(
           .thenComparingLong(header -> header.row.line())
           .thenComparingInt(header -> -header.names.size());
 
-  /// @throws TextFault if no row names the key, or the header names a column twice
+  /// @throws SyntaxException if no row names the key, or the header names a column twice
   static CsvHeader find(ItemFile file, TableShape table) throws IOException, SyntaxException {
     CsvHeader best = null;
     for (int at = 0; at < DELIMITERS.length(); at++) {

@@ -34,7 +34,7 @@ final class CsvItems implements ItemSource {
 
   /// Opens the file, first reading it once to infer the column types.
   ///
-  /// @throws TextFault if no row names the key, or a column is ambiguous
+  /// @throws SyntaxException if no row names the key, or a column is ambiguous
   static CsvItems open(ItemFile file, TableShape table, ReadingOptions options)
       throws IOException, SyntaxException {
     CsvHeader header = CsvHeader.find(file, table);

@@ -78,8 +78,9 @@ public final class Import {
   }
 
   /// @param isResumable whether the file persists and its directory is writable
-  /// @throws TextFault if the file cannot be parsed as items
-  /// @throws CallFailure if a request fails permanently; items already written remain in the table
+  /// @throws SyntaxException if the file cannot be parsed as items
+  /// @throws ClientException if a request fails permanently; items already written remain in the
+  ///   table
   public Outcome run(
       Path file, ReadingOptions options, boolean isResumable, TransferProgress progress)
       throws IOException, SyntaxException, ClientException, InterruptedException {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 interface ItemSource extends Closeable {
   /// Returns the next entry, or null at the end of the file.
   ///
-  /// @throws TextFault if the rest of the file cannot be parsed
+  /// @throws SyntaxException if the rest of the file cannot be parsed
   @Nullable Entry next() throws IOException, SyntaxException;
 
   /// Describes the detected format for the user.

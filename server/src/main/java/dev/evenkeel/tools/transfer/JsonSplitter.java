@@ -49,7 +49,7 @@ final class JsonSplitter {
 
   /// Returns the next record, or null at the end.
   ///
-  /// @throws TextFault if the start of the next record cannot be determined
+  /// @throws SyntaxException if the start of the next record cannot be determined
   @Nullable Chunk next() throws IOException, SyntaxException {
     for (int next = skipBlanks(); next != TextCursor.END; next = skipBlanks()) {
       if (layout == Layout.LINES || "[],".indexOf(next) < 0) {

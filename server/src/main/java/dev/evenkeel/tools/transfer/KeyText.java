@@ -9,7 +9,7 @@ import dev.evenkeel.tools.client.TableShape;
 final class KeyText {
   private KeyText() {}
 
-  /// @throws TextFault if the item's key does not match the table's key schema
+  /// @throws SyntaxException if the item's key does not match the table's key schema
   static String of(AttributeValue.M item, TableShape table) throws SyntaxException {
     StringBuilder text = new StringBuilder();
     for (String name : table.keys()) {

@@ -30,7 +30,7 @@ final class JobWatch {
 
   /// Blocks until the job is done.
   ///
-  /// @throws Refusal if the job has failed or is blocked
+  /// @throws CommandException if the job has failed or is blocked
   void await() throws ClientException, CommandException, InterruptedException {
     int waiting = 0;
     try {

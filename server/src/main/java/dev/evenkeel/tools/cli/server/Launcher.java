@@ -16,18 +16,18 @@ public interface Launcher {
   ///
   /// @param stopActionConsumer receives, before anything is opened, a thread-safe action that shuts
   ///   the node down gracefully, even while it is still waiting for its cluster
-  /// @throws Refusal if the node cannot start or is stopped during startup
+  /// @throws CommandException if the node cannot start or is stopped during startup
   Running start(Settings settings, Consumer<Runnable> stopActionConsumer) throws CommandException;
 
   /// Opens the node's access keys, whether or not the node is running.
   ///
-  /// @throws Refusal if the keys cannot be read
+  /// @throws CommandException if the keys cannot be read
   AccessKeys accessKeys(Settings settings) throws CommandException;
 
   /// Restores a lost node's access keys from the archive into the configured node.
   ///
   /// @param masterKey a copy of the lost node's master key
-  /// @throws Refusal if the keys cannot be restored
+  /// @throws CommandException if the keys cannot be restored
   void restoreKeys(Settings settings, Path masterKey) throws CommandException;
 
   /// A node that is serving requests.

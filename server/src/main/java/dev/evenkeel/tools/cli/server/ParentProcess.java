@@ -37,7 +37,7 @@ public final class ParentProcess {
   }
 
   /// @return the parent, or empty if it has already exited
-  /// @throws Refusal if the parent is not visible to this process
+  /// @throws CommandException if the parent is not visible to this process
   static Optional<ParentProcess> find(Map<String, String> variables) throws CommandException {
     List<ProcessHandle> ancestry = new ArrayList<>(List.of(ProcessHandle.current()));
     Optional<ProcessHandle> next = ancestry.getFirst().parent();

@@ -27,7 +27,7 @@ final class ReadyFile {
 
   /// Removes any file left by an earlier process, so that its stale endpoint cannot be read.
   ///
-  /// @throws Refusal if the file cannot be written or has unrelated content
+  /// @throws CommandException if the file cannot be written or has unrelated content
   static ReadyFile prepare(Path path) throws CommandException {
     Path absolute = path.toAbsolutePath();
     Path directory = Objects.requireNonNullElse(absolute.getParent(), absolute);

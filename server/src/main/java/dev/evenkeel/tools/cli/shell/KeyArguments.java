@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyArguments {
   private KeyArguments() {}
 
-  /// @throws Refusal if the arguments do not match the table's key schema
+  /// @throws CommandException if the arguments do not match the table's key schema
   public static AttributeValue.M key(TableShape table, List<String> arguments)
       throws CommandException, SyntaxException {
     List<String> names = table.keys();
