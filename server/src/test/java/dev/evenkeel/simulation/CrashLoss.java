@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 /// @param torn only some of its bytes reached the disk
 /// @param garbage the sector contains arbitrary bytes
 /// @param names whether unsynced directory changes may survive; if so, a prefix of them survives,
-///     as in a journaling file system
+///   as in a journaling file system
 public record CrashLoss(int kept, int dropped, int torn, int garbage, boolean names) {
   /// All unsynced data is lost.
   public static final CrashLoss EVERYTHING = new CrashLoss(0, 1, 0, 0, false);

@@ -366,8 +366,7 @@ class LogTest {
     run.end();
     run.world().discardTasks();
     LogReplay replay =
-        (group, kind, ballot, slot, payload) ->
-            assertThat(payload).matches(ByteBuffer::isReadOnly);
+        (group, kind, ballot, slot, payload) -> assertThat(payload).matches(ByteBuffer::isReadOnly);
     Log.open(run.world(), LogRun.SMALL, replay);
   }
 

@@ -26,7 +26,7 @@ public final class TableHistory {
   }
 
   /// @param end [Long#MAX_VALUE] if the outcome is unknown, in which case the request may take
-  ///     effect late or never
+  ///   effect late or never
   private record Request(String description, long begin, long end, Step step) {
     boolean isUnknown() {
       return end == Long.MAX_VALUE;

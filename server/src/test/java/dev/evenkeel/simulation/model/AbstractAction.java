@@ -65,7 +65,7 @@ public sealed interface AbstractAction {
   ///
   /// @param applied the slot whose state the read saw
   /// @param atLeast the latest acknowledged slot when the read began; see
-  ///     [AbstractState#acknowledged]
+  ///   [AbstractState#acknowledged]
   record ConsistentRead(AbstractBallot ballot, long applied, long atLeast)
       implements AbstractAction {}
 
