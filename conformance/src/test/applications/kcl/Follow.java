@@ -2,9 +2,9 @@ import java.net.URI;
 import software.amazon.awssdk.services.dynamodb.model.Record;
 
 /**
- * One worker that follows a stream and prints of each record the key `name` and the attribute `v`,
- * with a tab between them: run.sh Follow ENDPOINT APPLICATION STREAM_ARN NAME. What it has printed
- * it checkpoints. It stops in order when its input ends.
+ * Runs one worker that consumes a stream and prints each record's `name` key and `v` attribute,
+ * separated by a tab. The worker checkpoints the printed records and shuts down gracefully when
+ * standard input ends. Usage: run.sh Follow ENDPOINT APPLICATION STREAM_ARN NAME
  */
 final class Follow {
   private Follow() {}

@@ -24,9 +24,9 @@ import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 
 /**
- * Follows a table's changes with the Kinesis Client Library and the adapter for DynamoDB's streams:
- * run.sh Program ENDPOINT PREFIX. The library keeps its leases and checkpoints, its leader and what
- * it knows of its workers in tables of its own, at the same endpoint.
+ * Consumes a table's stream with the Kinesis Client Library (KCL) and the DynamoDB Streams Kinesis
+ * Adapter. The KCL stores its leases, checkpoints, leader lock and worker metrics in its own tables
+ * at the same endpoint. Usage: run.sh Program ENDPOINT PREFIX
  */
 final class Program {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -55,7 +55,7 @@ final class Program {
 
   public static void main(String[] arguments) {
     new Program(URI.create(arguments[0]), arguments[1]).run();
-    // Threads of the library may be left.
+    // KCL threads may still be running.
     System.exit(0);
   }
 
@@ -131,7 +131,7 @@ final class Program {
     return new Worker(endpoint, application, arn, name, journal.of(name));
   }
 
-  /** Changes each key once a round; the last change of each third key is that it goes. */
+  /** Writes each key once per round. The last round deletes every third key instead. */
   private void change(int rounds) {
     for (int round = 0; round < rounds; round++) {
       version++;
@@ -192,12 +192,12 @@ final class Program {
         .count();
   }
 
-  /** One for each shard of the stream. */
+  /** Returns the leases, one per shard. */
   private List<Map<String, AttributeValue>> leases() {
     return ddb.scan(r -> r.tableName(application).consistentRead(true)).items();
   }
 
-  /** @param wanted of the lease of a shard */
+  /** @param wanted maps a shard ID to the expected attribute value in its lease */
   private void leasesAre(String attribute, UnaryOperator<String> wanted) throws Exception {
     eventually(
         attribute + " of all leases",
@@ -221,7 +221,7 @@ final class Program {
         .toList();
   }
 
-  /** Who decides for all workers, by the lock that he holds. */
+  /** Returns the worker that holds the leader lock. */
   private String leader() {
     return ddb.scan(r -> r.tableName(application + "-CoordinatorState")).items().stream()
         .filter(item -> item.containsKey("ownerName"))
@@ -240,7 +240,7 @@ final class Program {
     eventually("bob leads", () -> leader().equals("bob"));
   }
 
-  /** And to the end of every shard, as the stream is turned off meanwhile. */
+  /** Carol resumes at the checkpoint and reads every shard of the disabled stream to its end. */
   private void carolGoesOnAtTheCheckpoint(String arn, Worker bob) throws Exception {
     checkpointFollows();
     bob.close();
@@ -256,13 +256,13 @@ final class Program {
     carol.close();
   }
 
-  /** What was written and what has come, by key. */
+  /** Tracks the written and received changes by key. */
   private static final class Journal {
     private final Map<String, List<String>> written = new HashMap<>();
     private final Map<String, List<String>> come = new HashMap<>();
     private final Map<String, Integer> counts = new HashMap<>();
 
-    /** The sequence numbers that have come of a shard: two shards may use the same. */
+    /** Received sequence numbers by shard, since two shards may use the same number. */
     private final Map<String, TreeSet<String>> numbers = new HashMap<>();
 
     private final List<String> wrong = new ArrayList<>();
@@ -294,7 +294,7 @@ final class Program {
       return ended.size();
     }
 
-    /** Nothing comes twice: no worker here goes without a checkpoint. */
+    /** Duplicates are errors, because every worker in this test checkpoints before it stops. */
     private synchronized void came(String worker, String shard, Record record) {
       String number = record.dynamodb().sequenceNumber();
       TreeSet<String> before = numbers.computeIfAbsent(shard, _ -> new TreeSet<>());
@@ -315,7 +315,7 @@ final class Program {
           >= written.values().stream().mapToInt(List::size).sum();
     }
 
-    /** Where a shard was read to. */
+    /** Returns the last position read in a shard. */
     synchronized String last(String shard) {
       return numbers.containsKey(shard) ? numbers.get(shard).last() : "TRIM_HORIZON";
     }

@@ -31,9 +31,9 @@ import software.amazon.kinesis.worker.metric.OperatingRange;
 import software.amazon.kinesis.worker.metric.WorkerMetric;
 import software.amazon.kinesis.worker.metric.WorkerMetricType;
 
-/** A worker of the Kinesis Client Library that follows a table's stream from its beginning. */
+/** A Kinesis Client Library (KCL) worker that consumes a table's stream from the beginning. */
 final class Worker implements AutoCloseable {
-  /** How long a worker may be silent before its leases are given to others. */
+  /** How long a worker can go without renewing its leases before they are reassigned. */
   private static final long FAIL_OVER_MILLIS = 3_000;
 
   private static final long LOOK_MILLIS = 200;
@@ -45,7 +45,7 @@ final class Worker implements AutoCloseable {
   private final Scheduler scheduler;
   private final Thread thread;
 
-  /** What the worker is told to do with what it gets; on a thread of the library. */
+  /** Callbacks for the worker's stream events. They run on a KCL thread. */
   interface Follower {
     void records(String shard, List<Record> records);
 
@@ -67,7 +67,7 @@ final class Worker implements AutoCloseable {
             .region(region)
             .credentialsProvider(credentials)
             .build();
-    // The library wants one; with no metrics it is never asked.
+    // The KCL requires a CloudWatch client but never calls it when metrics are disabled.
     metrics =
         CloudWatchAsyncClient.builder()
             .endpointOverride(URI.create("http://127.0.0.1:9"))
@@ -115,7 +115,7 @@ final class Worker implements AutoCloseable {
         adapter);
   }
 
-  /** Stops in order: what was processed is checkpointed. */
+  /** Shuts down gracefully and checkpoints the processed records. */
   @Override
   public void close() throws Exception {
     if (!scheduler.startGracefulShutdown().get(STOP_SECONDS, TimeUnit.SECONDS)) {
@@ -127,7 +127,7 @@ final class Worker implements AutoCloseable {
     metrics.close();
   }
 
-  /** Of one shard; checkpoints after each batch. */
+  /** Processes one shard and checkpoints after each batch. */
   private static final class Processor implements DynamoDBStreamsShardRecordProcessor {
     private final Follower follower;
     private String shard = "";
@@ -171,13 +171,13 @@ final class Worker implements AutoCloseable {
       } catch (InvalidStateException e) {
         throw new IllegalStateException(e);
       } catch (ShutdownException e) {
-        // The lease is another worker's now, who begins at the last checkpoint.
+        // Another worker now holds the lease and resumes from the last checkpoint.
         System.err.println("not checkpointed: " + e.getMessage());
       }
     }
   }
 
-  /** How busy this machine is, told without asking a cloud: not at all. */
+  /** Reports this machine as idle without querying a cloud metadata service. */
   private static final class Idle implements WorkerMetric {
     @Override
     public String getShortName() {

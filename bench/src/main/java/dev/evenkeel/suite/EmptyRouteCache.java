@@ -105,15 +105,15 @@ final class EmptyRouteCache {
   private static void draw(Samples now, @Nullable Samples before, Path file) throws IOException {
     Axis axis = Axis.time(STEP.toMillis() / 1e3, now.completed.length, 5, "s");
     Chart chart =
-        new Chart("A router that forgets every route, and one that begins anew")
-            .mark((double) FORGET_AT.toSeconds(), "forgets (now only)")
-            .mark((double) REPLACE_AT.toSeconds(), "another router in its place");
-    chart.panel("requests answered a second", axis);
+        new Chart("Clearing a router's route cache, then replacing the router")
+            .mark((double) FORGET_AT.toSeconds(), "cache cleared (now only)")
+            .mark((double) REPLACE_AT.toSeconds(), "router replaced");
+    chart.panel("responses per second", axis);
     lines(chart, now.completed, before == null ? null : before.completed);
-    chart.panel("longest wait for an answer, ms", axis);
+    chart.panel("maximum latency, ms", axis);
     lines(chart, now.slowestMillis, before == null ? null : before.slowestMillis);
-    chart.panel("questions to MemDS a second", axis).line("now", now.counterRates.getFirst());
-    chart.panel("messages to the three nodes a second", axis);
+    chart.panel("MemDS lookups per second", axis).line("now", now.counterRates.getFirst());
+    chart.panel("messages to the three nodes per second", axis);
     lines(chart, now.counterRates.getLast(), before == null ? null : before.counterRates.getLast());
     chart.write(file);
   }

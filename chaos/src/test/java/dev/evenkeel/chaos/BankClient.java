@@ -121,7 +121,7 @@ final class BankClient implements Runnable {
       sum += balance;
     }
     assertThat(sum)
-        .as("the sum of a set: %s", answer)
+        .as("sum of the balances in one read: %s", answer)
         .isEqualTo((long) Account.SET_SIZE * Account.INITIAL_BALANCE);
   }
 }

@@ -48,7 +48,7 @@ class CopiedDirectoryTest {
             assertExits(clone, "two processes run as node " + (node + 1));
           }
           faults.awaitWrites();
-          assertThat(region.peers(node)).as("the original goes on").hasSize(2);
+          assertThat(region.peers(node)).as("the original node keeps running").hasSize(2);
 
           for (int restart = 0; restart < RESTARTS; restart++) {
             region.kill(node);

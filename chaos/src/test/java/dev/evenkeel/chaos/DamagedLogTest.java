@@ -94,7 +94,7 @@ class DamagedLogTest {
   /// Starts a server that must fail to start, and returns its error output.
   private String startupError(int zones, Location location) throws Exception {
     try (ServerProcess server = launch(zones)) {
-      assertThat(server.exitsWithin(LIMIT)).as("the start is refused").isTrue();
+      assertThat(server.exitsWithin(LIMIT)).as("startup is rejected").isTrue();
       assertThat(server.exitCode()).isNotZero();
       String errors = server.errors();
       assertThat(errors.lines()).as(errors).hasSize(1);

@@ -46,7 +46,7 @@ class FullDiskTest {
         Connection connection = server.connect()) {
       Table.create(connection);
       assertThat(writeUntilRejected(connection).body().toLowerCase(Locale.ROOT))
-          .as("says why")
+          .as("the error states the cause")
           .containsAnyOf("disk", "space", "storage");
       verify(connection);
       disk.dropBallast();

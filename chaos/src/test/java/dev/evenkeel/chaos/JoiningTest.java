@@ -50,7 +50,7 @@ class JoiningTest {
   /// Checks that the fourth node, which joined in zone c, cannot restart in another zone.
   private static void assertZoneCannotChange(RegionProcesses region) throws Exception {
     try (ServerProcess fourth = region.join(4, 'b')) {
-      assertThat(fourth.exitsWithin(TIMEOUT)).as("refused").isTrue();
+      assertThat(fourth.exitsWithin(TIMEOUT)).as("the node is rejected").isTrue();
       assertThat(fourth.errors()).contains("node 4 is registered in zone c");
     }
   }
@@ -67,7 +67,7 @@ class JoiningTest {
     assertThat(connection.call("DrainNode", "{\"Node\":3}").isSuccess()).isTrue();
     Await.until(TIMEOUT, "an empty node", () -> Fleet.of(connection, 3, "replicas").equals("0"));
     faults.awaitWrites();
-    assertThat(failed(faults)).as("requests that failed meanwhile").isEqualTo(failed);
+    assertThat(failed(faults)).as("requests that failed during the join").isEqualTo(failed);
     region.stopGracefully(2);
     assertThat(connection.call("DecommissionNode", "{\"Node\":3}").isSuccess()).isTrue();
     assertThat(Fleet.of(connection, 3, "state")).isEmpty();

@@ -53,7 +53,7 @@ class KillTest {
       throw new AssertionError(
           "cycle " + cycle + "; " + Seed.repeat(KillTest.class, seed) + "; " + e.getMessage(), e);
     }
-    assertThat(load.rejected()).as("refused for no reason").isZero();
+    assertThat(load.rejected()).as("unexpectedly rejected requests").isZero();
     assertThat(load.acknowledged()).isGreaterThan(cycles * CLIENTS);
   }
 

@@ -66,7 +66,7 @@ class PowerCutTest {
           "cut " + cuts + "; " + Seed.repeat(PowerCutTest.class, seed) + "; " + e.getMessage(), e);
     }
     report(zones);
-    assertThat(load.rejected()).as("refused for no reason").isZero();
+    assertThat(load.rejected()).as("unexpectedly rejected requests").isZero();
     assertThat(load.acknowledged()).isGreaterThan(CUTS * CLIENTS);
     assertThat(undone.writes()).as("writes that were not synced").isGreaterThan(CUTS);
   }

@@ -79,7 +79,7 @@ class RefusedStartTest {
   /// Starts a server that must fail to start, and returns its one-line error message.
   private static String startupError(Path data, int port) throws IOException, InterruptedException {
     try (ServerProcess server = ServerProcess.launch(data, port)) {
-      assertThat(server.exitsWithin(LIMIT)).as("the start is refused").isTrue();
+      assertThat(server.exitsWithin(LIMIT)).as("startup is rejected").isTrue();
       assertThat(server.exitCode()).isNotZero();
       String errors = server.errors();
       assertThat(errors.lines()).as(errors).hasSize(1);

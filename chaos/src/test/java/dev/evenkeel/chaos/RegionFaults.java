@@ -223,7 +223,7 @@ final class RegionFaults {
     List<Double> ratios = stops.stream().map(Stop::ratio).sorted().toList();
     report("p99 while the leader stops, over p99 before: " + ratios);
     assertThat(ratios.get((ratios.size() - 1) / 2))
-        .as("p99 while the leader stops, over p99 before: %s", stops)
+        .as("ratio of p99 during leader shutdown to p99 before it: %s", stops)
         .isLessThanOrEqualTo(STOP_RATIO_MAX);
   }
 
@@ -289,7 +289,9 @@ final class RegionFaults {
     killNow(node);
     region.damageLog(node);
     try (ServerProcess process = region.launch(node)) {
-      assertThat(process.exitsWithin(EXIT_TIMEOUT)).as("refused: %s", process.errors()).isTrue();
+      assertThat(process.exitsWithin(EXIT_TIMEOUT))
+          .as("startup is rejected: %s", process.errors())
+          .isTrue();
       assertThat(process.errors()).contains("corrupt").contains("rebuilt from its peers");
     }
     long from = System.nanoTime();

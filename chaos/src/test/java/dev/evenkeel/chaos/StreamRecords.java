@@ -21,7 +21,7 @@ final class StreamRecords {
         values.computeIfAbsent(
             item(key(change, "owner"), key(change, "name")), _ -> new ArrayList<>());
     assertThat(image(change, "OldImage"))
-        .as("the old image of %s, behind records of %s", record, known)
+        .as("the old image of %s, after records of %s", record, known)
         .isEqualTo(known.isEmpty() ? "" : known.getLast());
     known.add(image(change, "NewImage"));
     size++;

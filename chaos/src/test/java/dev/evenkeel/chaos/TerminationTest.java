@@ -34,7 +34,7 @@ class TerminationTest {
       load.awaitWrites(WRITES_BEFORE);
       long signaledAt = System.nanoTime();
       server.terminate();
-      assertThat(server.exitsWithin(LIMIT)).as("ended within %s", LIMIT).isTrue();
+      assertThat(server.exitsWithin(LIMIT)).as("exited within %s", LIMIT).isTrue();
       assertThat(server.exitCode()).isZero();
       load.join();
       assertThat(load.brokenRequests())
@@ -53,7 +53,7 @@ class TerminationTest {
         Connection idle = server.connect()) {
       assertThat(idle.call("ListTables", "{}").isSuccess()).isTrue();
       server.terminate();
-      assertThat(server.exitsWithin(LIMIT)).as("ended within %s", LIMIT).isTrue();
+      assertThat(server.exitsWithin(LIMIT)).as("exited within %s", LIMIT).isTrue();
       assertThat(server.exitCode()).isZero();
       assertThat(server.errors()).doesNotContain("Exception").doesNotContain("\tat ");
     }

@@ -185,7 +185,7 @@ class BucketArchiveTest {
   /// Waits until the server is ready, then returns a client for it.
   private DynamoDbClient client(Process server) throws IOException {
     assertThat(server.inputReader().lines().anyMatch(line -> line.contains("endpoint")))
-        .as("what is said when requests are served")
+        .as("the server prints its ready message")
         .isTrue();
     return Clients.sync(URI.create(endpoint()));
   }

@@ -155,7 +155,7 @@ class GlobalIndexTest {
   private static void await(BooleanSupplier condition) {
     long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
     while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("time left").isLessThan(deadline);
+      assertThat(System.nanoTime()).as("the deadline has not passed").isLessThan(deadline);
       Thread.onSpinWait();
     }
   }

@@ -37,7 +37,7 @@ class ArchitectureTest {
     while (left.values().removeIf(below -> Collections.disjoint(below, left.keySet()))) {
       assertThat(left.size()).isLessThan(Blueprint.ARROWS.size());
     }
-    assertThat(left).as("packages in a circle, or above one").isEmpty();
+    assertThat(left).as("packages that are in a cycle or depend on one").isEmpty();
   }
 
   @Test

@@ -72,7 +72,9 @@ class SettingsReaderTest {
     Settings settings = read(Map.of(), Map.of("EVENKEEL_CONFIG", file.toString()));
     assertThat(settings.dataDirectory()).isEqualTo(Path.of("/srv/data"));
     assertThat(settings.inMemory()).isTrue();
-    assertThat(settings.zones()).as("copies that would go together").isEqualTo(1);
+    assertThat(settings.zones())
+        .as("extra in-memory copies would all be lost together")
+        .isEqualTo(1);
   }
 
   @Test

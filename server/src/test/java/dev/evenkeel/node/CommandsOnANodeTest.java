@@ -123,7 +123,7 @@ class CommandsOnANodeTest {
   void rejectsManualSweepWithAccessKeys() throws Exception {
     assertThat(shell.run("keys", "add", "--data-dir", directory.toString())).isZero();
     for (int i = 0; node.accessKeys() == 0; i++) {
-      assertThat(i).as("looks at the keys").isLessThan(POLLS_MAX);
+      assertThat(i).as("polls until the access keys are loaded").isLessThan(POLLS_MAX);
       shell.run("status", "--endpoint", endpoint);
     }
     assertThat(shell.run("ttl", "sweep", "tab", "--endpoint", endpoint)).isEqualTo(1);

@@ -84,7 +84,7 @@ class DamagedZoneTest {
     assertThat(after.get(1)).isNotEqualTo(before.get(1));
     assertThat(after.get(2)).isEqualTo(before.get(2));
     assertThat(directory.resolve("zone-b").resolve("damaged-1").resolve("store")).isDirectory();
-    assertThat(run()).as("and that is all").isEqualTo(after);
+    assertThat(run()).as("another restart changes nothing").isEqualTo(after);
   }
 
   @Test

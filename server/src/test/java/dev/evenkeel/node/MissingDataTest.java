@@ -63,7 +63,7 @@ class MissingDataTest {
     Files.move(store, movedTo);
     assertRejected(
         1, "the ordered store is missing: " + store, "put the missing files back", "new identity");
-    assertThat(store).as("none is begun").doesNotExist();
+    assertThat(store).as("no new store is created").doesNotExist();
     Files.move(movedTo, store);
     start(1);
     Files.delete(store.resolve(RocksItemStore.ROOT));

@@ -81,7 +81,7 @@ class RebuildStatusTest {
     assertThat(region.nodes())
         .filteredOn(this::hasUnderReplicatedGroups)
         .allSatisfy(node -> {
-          assertThat(status(node)).as("nobody takes its place").contains(NOTHING);
+          assertThat(status(node)).as("no node replaces the lost one").contains(NOTHING);
         });
     await(() -> region.nodes().stream().noneMatch(this::hasUnderReplicatedGroups));
   }

@@ -116,7 +116,7 @@ class StartingNodeTest {
         .startsWith("{\"nodes\":[],\"state\":\"unknown\",\"problems\":[\"the node is starting");
     assertThat(listTables().statusCode()).isEqualTo(503);
     assertThat(listTables().body()).contains("#ServiceUnavailable", "waiting for a quorum");
-    assertThat(first).as("the start, which the banner and the ready file wait for").isNotDone();
+    assertThat(first).as("startup, which the banner and the ready file wait for").isNotDone();
 
     List<Future<Launcher.Running>> others = List.of(start(2), start(3));
     first.get();

@@ -107,12 +107,12 @@ class FirstStartTest {
       } else if (!isMarked()) {
         counts = true;
         assertThat(starts()).isTrue();
-        assertThat(node.service()).as("records without the mark").isZero();
+        assertThat(node.service()).as("records written before the marker").isZero();
         counts = false;
         node.kill();
       }
       assertThat(starts())
-          .as("after a death at operation %d: %s", operation, node.startError())
+          .as("after a crash at operation %d: %s", operation, node.startError())
           .isTrue();
       assertThat(isMarked()).isTrue();
       node.crash();
@@ -144,7 +144,7 @@ class FirstStartTest {
           run.crashesAt(second);
         }
         assertThat(run.node.isUp() || run.starts())
-            .as("after deaths at operations %d and %d: %s", first, second, run.node.startError())
+            .as("after crashes at operations %d and %d: %s", first, second, run.node.startError())
             .isTrue();
         assertThat(run.node.startError()).isNull();
       }

@@ -139,7 +139,9 @@ final class GlobalAdmissionTest {
 
     run(small, 5, 2, 5 * STEPS_PER_MINUTE);
 
-    assertThat(small.admitted).as("half units").isBetween(2 * 5 * 300L - 2 * 450, 2 * 5 * 300L);
+    assertThat(small.admitted)
+        .as("admitted capacity in half units")
+        .isBetween(2 * 5 * 300L - 2 * 450, 2 * 5 * 300L);
     small.reset();
     run(small, 5, 2, STEPS_PER_MINUTE);
     assertThat(small.admitted / (2.0 * 5 * 60)).as("afterwards").isBetween(0.9, 1.1);
@@ -216,7 +218,7 @@ final class GlobalAdmissionTest {
 
     assertThat((double) served / table.requested).isGreaterThan(0.98);
     assertThat((double) servedByShares / table.requested)
-        .as("where each partition has a fixed share")
+        .as("fraction served with a fixed share per partition")
         .isLessThan(0.25);
   }
 
@@ -227,6 +229,8 @@ final class GlobalAdmissionTest {
 
     run(table, 150, 4, 10 * STEPS_PER_MINUTE);
 
-    assertThat(table.admitted / (2.0 * 150 * 60)).as("minutes of its rate").isBetween(14.5, 15.5);
+    assertThat(table.admitted / (2.0 * 150 * 60))
+        .as("admitted capacity in minutes at the provisioned rate")
+        .isBetween(14.5, 15.5);
   }
 }

@@ -46,7 +46,9 @@ final class PartitionLimiterTest {
     double admitted = write(2_000, 60, () -> 1);
 
     assertThat(admitted).isBetween(0.49, 0.52);
-    assertThat(table.partitions()).as("it becomes the first of its own").isEqualTo(2);
+    assertThat(table.partitions())
+        .as("one split makes the hot item the first key of a partition")
+        .isEqualTo(2);
   }
 
   @Test

@@ -59,12 +59,12 @@ final class MapSize {
               partitions, size.tree, size.whole, size.lookups / 1e6));
     }
     Axis axis = Axis.of(PARTITIONS.stream().map(each -> text("%,d partitions", each)).toList());
-    new Chart("The map of all partitions")
-        .panel("bytes a partition", axis)
-        .line("in the tree", sizes.stream().mapToDouble(Size::tree).toArray())
-        .line("with the index of the groups", sizes.stream().mapToDouble(Size::whole).toArray())
-        .panel("millions of look-ups a second, of keys by chance, on one core", axis)
-        .line("floor", sizes.stream().mapToDouble(size -> size.lookups / 1e6).toArray())
+    new Chart("Partition map size and lookup rate")
+        .panel("bytes per partition", axis)
+        .line("tree only", sizes.stream().mapToDouble(Size::tree).toArray())
+        .line("tree and index by group ID", sizes.stream().mapToDouble(Size::whole).toArray())
+        .panel("millions of random-key lookups per second on one core", axis)
+        .line("floor lookup", sizes.stream().mapToDouble(size -> size.lookups / 1e6).toArray())
         .write(Path.of(arguments[0]).resolve("map-of-partitions.svg"));
   }
 

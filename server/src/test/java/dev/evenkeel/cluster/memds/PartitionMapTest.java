@@ -61,7 +61,7 @@ class PartitionMapTest {
     Partition partition = Partition.whole(TABLE);
     assertThat(map.learn(route(partition, 2, 5))).isTrue();
     assertThat(map.learn(route(partition, 1, 4))).isFalse();
-    assertThat(map.learn(route(partition, 2, 5))).as("heard before").isFalse();
+    assertThat(map.learn(route(partition, 2, 5))).as("the route is already known").isFalse();
     Configuration next = MEMBERS.without(node(3));
     assertThat(map.learn(new Route(partition, node(2), 5, next))).isTrue();
     assertThat(Objects.requireNonNull(map.find(TABLE)).configuration()).isEqualTo(next);

@@ -135,7 +135,7 @@ class MessageCodecTest {
         read += decodes(message.roundTrip, damaged) ? 1 : 0;
       }
     }
-    assertThat(read).as("still messages").isPositive();
+    assertThat(read).as("mutated inputs that still decode as messages").isPositive();
   }
 
   private boolean decodes(RoundTrip roundTrip, byte[] damaged) {

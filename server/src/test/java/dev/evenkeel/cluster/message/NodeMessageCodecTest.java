@@ -335,7 +335,7 @@ class NodeMessageCodecTest {
         read += decodes(damaged) ? 1 : 0;
       }
     }
-    assertThat(read).as("still messages").isPositive();
+    assertThat(read).as("mutated inputs that still decode as messages").isPositive();
   }
 
   /// Whether the bytes decode. Only an [IOException] may be thrown, and a decoded message must

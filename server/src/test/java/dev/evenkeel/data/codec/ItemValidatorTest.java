@@ -66,7 +66,7 @@ class ItemValidatorTest {
         read += reads(flipped) ? 1 : 0;
       }
     }
-    assertThat(read).as("still items").isPositive();
+    assertThat(read).as("mutated inputs that still parse as items").isPositive();
   }
 
   private static boolean reads(byte[] bytes) {

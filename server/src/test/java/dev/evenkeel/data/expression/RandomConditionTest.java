@@ -59,6 +59,6 @@ class RandomConditionTest {
       held += expected ? 1 : 0;
     }
     assertThat(evaluated).as("evaluated").isGreaterThan(ROUNDS / 5);
-    assertThat(held).as("held").isBetween(evaluated / 10, evaluated * 9 / 10);
+    assertThat(held).as("conditions that were true").isBetween(evaluated / 10, evaluated * 9 / 10);
   }
 }

@@ -86,7 +86,7 @@ class RandomExpressionCodecTest {
         }
       }
     }
-    assertThat(read).as("still conditions").isPositive();
+    assertThat(read).as("mutated inputs that still decode as conditions").isPositive();
   }
 
   @Test
@@ -107,7 +107,7 @@ class RandomExpressionCodecTest {
         }
       }
     }
-    assertThat(read).as("still updates").isPositive();
+    assertThat(read).as("mutated inputs that still decode as updates").isPositive();
   }
 
   private static boolean evaluates(byte[] bytes, BinaryItem item) {

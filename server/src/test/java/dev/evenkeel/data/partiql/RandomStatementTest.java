@@ -55,7 +55,7 @@ class RandomStatementTest {
       Random random = new Random(seed + round);
       parsed += assertParsedOrRejected(RandomStatements.words(random), seed + round);
     }
-    assertThat(parsed).as("statements that were read").isLessThan(ROUNDS);
+    assertThat(parsed).as("statements that were parsed").isLessThan(ROUNDS);
   }
 
   @Test
@@ -66,7 +66,7 @@ class RandomStatementTest {
       String text = RandomStatements.mutated(random, RandomStatements.statement(random));
       parsed += assertParsedOrRejected(text, seed + round);
     }
-    assertThat(parsed).as("statements that were read").isBetween(ROUNDS / 100, ROUNDS - 1);
+    assertThat(parsed).as("statements that were parsed").isBetween(ROUNDS / 100, ROUNDS - 1);
   }
 
   @Test

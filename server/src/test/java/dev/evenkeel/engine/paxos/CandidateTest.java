@@ -111,7 +111,7 @@ class CandidateTest {
     assertThat(subject.take(B, Message.Prepare.class))
         .containsExactly(new Message.Prepare(ballot, 2, null));
     subject.receive(B, head);
-    assertThat(subject.sent).as("a double asks for nothing").isEmpty();
+    assertThat(subject.sent).as("a duplicate promise triggers no request").isEmpty();
     subject.receive(B, new Message.Promise(ballot, 3, 0, 0, List.of(), true, 1));
     assertThat(subject.participant.leads()).as("slot 2 is missing").isFalse();
     subject.receive(B, new Message.Promise(ballot, 2, 0, 0, List.of(two), true, 1));
@@ -126,7 +126,9 @@ class CandidateTest {
     Entry two = new Entry(2, old, command("2"));
     subject.receive(C, subject.promise(1, 2, one, two));
     assertThat(subject.chosen).extracting(Entry::value).containsExactly(one.value(), two.value());
-    assertThat(subject.participant.last()).as("the barrier above").isEqualTo(3);
+    assertThat(subject.participant.last())
+        .as("the barrier follows the reported entries")
+        .isEqualTo(3);
   }
 
   private static Message.Promise promiseFromTruncatedLog(Subject subject) {
@@ -148,7 +150,7 @@ class CandidateTest {
   void doesNotYieldToLogReplica() {
     Subject subject = candidateWithLogReplica();
     subject.receive(C, promiseFromTruncatedLog(subject));
-    assertThat(subject.participant.leads()).as("says nothing of slot 1").isFalse();
+    assertThat(subject.participant.leads()).as("the promise does not cover slot 1").isFalse();
     assertThat(subject.take(B, Message.Resign.class)).isEmpty();
     subject.sent.clear();
     Entry[] entries = new Entry[4];
@@ -173,7 +175,9 @@ class CandidateTest {
     Ballot given = subject.ballot();
     subject.advance(Options.DEFAULT.lease());
     subject.tick();
-    assertThat(subject.ballot()).as("others have had a lease's time").isEqualTo(given);
+    assertThat(subject.ballot())
+        .as("other members get one lease duration to campaign")
+        .isEqualTo(given);
   }
 
   private static Subject candidateWithLogReplica() {
@@ -216,7 +220,7 @@ class CandidateTest {
       assertThat(subject.now - since).isGreaterThanOrEqualTo(Options.DEFAULT.lease().toNanos() / 4);
       pauses.add(subject.now - since);
     }
-    assertThat(pauses).as("they differ").hasSizeGreaterThan(1);
+    assertThat(pauses).as("the delays differ").hasSizeGreaterThan(1);
   }
 
   @Test

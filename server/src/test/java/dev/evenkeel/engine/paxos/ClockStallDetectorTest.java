@@ -24,7 +24,7 @@ class ClockStallDetectorTest {
     assertThat(detector.detectsStall(PEER_ORIGIN + BEAT, BEAT)).isFalse();
     assertThat(detector.detectsStall(PEER_ORIGIN + 3 * BEAT, BEAT + 1)).isTrue();
     assertThat(detector.detectsStall(PEER_ORIGIN + 4 * BEAT, 2 * BEAT + 1))
-        .as("said once")
+        .as("a stall is reported only once")
         .isFalse();
   }
 

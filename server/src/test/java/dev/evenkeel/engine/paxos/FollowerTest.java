@@ -68,7 +68,9 @@ class FollowerTest {
     subject.tick();
     long lost = subject.now;
     while (subject.take(C, Message.LeaderProbe.class).isEmpty()) {
-      assertThat(subject.now - lost).as("it asks nobody").isLessThan(LONG.toNanos());
+      assertThat(subject.now - lost)
+          .as("time until the follower sends a leader probe")
+          .isLessThan(LONG.toNanos());
       subject.advance(Duration.ofMillis(1));
       subject.tick();
     }
@@ -79,7 +81,7 @@ class FollowerTest {
   void doesNotCampaignWithoutQuorumWhileMemberReachesLeader() {
     Subject subject = abandoned();
     advance(subject, Options.DEFAULT.grayFailureTimeout().multipliedBy(3), true);
-    assertThat(subject.ballot()).as("C alone makes no quorum without it").isEqualTo(OF_B);
+    assertThat(subject.ballot()).as("there is no quorum without C").isEqualTo(OF_B);
     assertThat(subject.events).contains("paxos.candidacy-cancelled-by-hearsay");
   }
 

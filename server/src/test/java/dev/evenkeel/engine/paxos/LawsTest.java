@@ -153,8 +153,10 @@ class LawsTest {
     subject.sync();
     subject.receive(B, subject.accepted(2, 0));
     assertThat(subject.participant.configuration()).isEqualTo(next);
-    assertThat(subject.holdsLease()).as("C counts no more, B supports nobody").isFalse();
-    assertThat(before != null && before.holds(subject.now)).as("for whoever kept it").isFalse();
+    assertThat(subject.holdsLease()).as("C no longer counts, and B gives no support").isFalse();
+    assertThat(before != null && before.holds(subject.now))
+        .as("an earlier reference to the lease is also invalid")
+        .isFalse();
   }
 
   @Test
@@ -223,7 +225,7 @@ class LawsTest {
     assertThat(subject.participant.propose(new byte[1], subject.now)).isEqualTo(3);
     subject.sync();
     subject.receive(C, new Message.Accepted(subject.ballot(), 3, 4, false, 0, 0, 1));
-    assertThat(subject.chosen).as("C is no member any more").hasSize(2);
+    assertThat(subject.chosen).as("C is no longer a member").hasSize(2);
     subject.receive(B, subject.accepted(3, 0));
     assertThat(subject.chosen).hasSize(3);
   }
@@ -239,7 +241,7 @@ class LawsTest {
     assertThat(subject.participant.last()).isEqualTo(1);
     subject.sync();
     subject.receive(B, subject.accepted(1, 0));
-    assertThat(subject.participant.last()).as("and the barrier").isEqualTo(3);
+    assertThat(subject.participant.last()).as("the last slot includes the barrier").isEqualTo(3);
   }
 
   /// The leader's own log has a later entry from a lower ballot, which may have to be replaced by
@@ -257,7 +259,9 @@ class LawsTest {
     assertThat(subject.participant.leads()).isTrue();
     subject.receive(B, subject.accepted(0, 0));
     subject.sync();
-    assertThat(values(subject)).as("up to the change").containsExactly(change.value());
+    assertThat(values(subject))
+        .as("values up to the configuration change")
+        .containsExactly(change.value());
     subject.receive(B, subject.accepted(1, 0));
     assertThat(values(subject)).contains(higher.value()).doesNotContain(later.value());
   }

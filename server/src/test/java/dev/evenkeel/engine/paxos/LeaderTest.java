@@ -152,7 +152,7 @@ class LeaderTest {
     subject.receive(B, subject.accepted(2, 0));
     List<Message.Accept> remaining = subject.take(B, Message.Accept.class);
     assertThat(remaining).hasSize(1);
-    assertThat(remaining.getFirst().values()).as("all that gathered").hasSize(7);
+    assertThat(remaining.getFirst().values()).as("all queued values").hasSize(7);
   }
 
   /// Fills the open-bytes limit by proposing two commands of half that size.
@@ -171,7 +171,7 @@ class LeaderTest {
     assertThat(subject.participant.isBacklogged()).isTrue();
     assertThat(subject.participant.mayPropose()).as("it still leads").isTrue();
     assertThat(subject.participant.propose(new byte[1], subject.now))
-        .as("the rest of a request that has begun")
+        .as("a request in progress can still propose")
         .isPositive();
   }
 
@@ -181,7 +181,7 @@ class LeaderTest {
     fill(subject);
     subject.sync();
     subject.receive(B, subject.accepted(2, 0));
-    assertThat(subject.participant.isBacklogged()).as("slot 3 alone is open").isFalse();
+    assertThat(subject.participant.isBacklogged()).as("only slot 3 is open").isFalse();
     assertThat(subject.participant.propose(new byte[1], subject.now)).isEqualTo(4);
     subject.sync();
     subject.receive(B, subject.accepted(4, 0));
@@ -241,7 +241,9 @@ class LeaderTest {
     Subject subject = Subject.leader();
     fill(subject);
     subject.participant.resign(subject.now);
-    assertThat(subject.participant.isBacklogged()).as("it takes none at all").isFalse();
+    assertThat(subject.participant.isBacklogged())
+        .as("a former leader is not backlogged")
+        .isFalse();
     Ballot theirs = new Ballot(subject.ballot().round() + 1, B);
     List<Value> instead = List.of(new Value.Noop(), new Value.Noop());
     subject.receive(B, new Message.Accept(theirs, 2, instead, 3, 0, 0, true));
@@ -339,7 +341,7 @@ class LeaderTest {
     subject.advance(Options.DEFAULT.lease().plusMillis(1));
     reportDisks(subject, false, false);
     subject.participant.updateDiskState(false, false, subject.now);
-    assertThat(subject.participant.leads()).as("waits anew").isTrue();
+    assertThat(subject.participant.leads()).as("the wait restarts").isTrue();
   }
 
   @Test
@@ -349,13 +351,13 @@ class LeaderTest {
       makeUnableForOneLease(subject);
       reportDisks(subject, true, isFullAtC);
       subject.participant.updateDiskState(false, false, subject.now);
-      assertThat(subject.participant.leads()).as("C alone elects nobody").isTrue();
+      assertThat(subject.participant.leads()).as("C cannot elect a leader alone").isTrue();
       assertThat(subject.participant.isBlocked(subject.now)).isTrue();
     }
     Subject isolated = Subject.leader();
     makeUnableForOneLease(isolated);
     isolated.participant.updateDiskState(false, false, isolated.now);
-    assertThat(isolated.participant.leads()).as("nobody is there").isTrue();
+    assertThat(isolated.participant.leads()).as("no other member is reachable").isTrue();
   }
 
   @Test
@@ -412,11 +414,13 @@ class LeaderTest {
     Ballot ballot = subject.ballot();
     propose(subject, 1);
     assertThat(subject.participant.transfer(B, subject.now)).isTrue();
-    assertThat(subject.participant.mayPropose()).as("refused, not failed").isFalse();
+    assertThat(subject.participant.mayPropose())
+        .as("proposals are rejected rather than failed")
+        .isFalse();
     assertThat(subject.participant.leads()).isTrue();
     subject.sync();
     subject.receive(B, subject.accepted(2, 0));
-    assertThat(subject.chosen).as("what was proposed is chosen").hasSize(2);
+    assertThat(subject.chosen).as("the proposed entries are chosen").hasSize(2);
     assertThat(subject.participant.leads()).isFalse();
     assertThat(subject.take(B, Message.Resign.class))
         .containsExactly(new Message.Resign(ballot, B));
@@ -441,14 +445,16 @@ class LeaderTest {
     assertThat(subject.holdsLease()).isTrue();
     long sentAt = subject.support.heartbeat(subject.now).sent();
     subject.advance(Options.DEFAULT.lease());
-    assertThat(subject.holdsLease()).as("asleep for a lease").isFalse();
+    assertThat(subject.holdsLease()).as("suspended for one lease duration").isFalse();
     subject.advance(Duration.ofHours(1));
     subject.support.received(B, new Support.Supported(sentAt, 1), subject.now);
-    assertThat(subject.holdsLease()).as("an answer from before").isFalse();
+    assertThat(subject.holdsLease()).as("a stale response does not count").isFalse();
     subject.isSupportedBy(B, 2);
-    assertThat(subject.holdsLease()).as("B may have taken another ballot meanwhile").isFalse();
+    assertThat(subject.holdsLease())
+        .as("B may have accepted another ballot in the meantime")
+        .isFalse();
     subject.receive(B, new Message.Accepted(subject.ballot(), 1, 2, false, 0, 0, 2));
-    assertThat(subject.holdsLease()).as("B took it in the new epoch").isTrue();
+    assertThat(subject.holdsLease()).as("B accepted the ballot in the new epoch").isTrue();
   }
 
   @Test
@@ -499,9 +505,9 @@ class LeaderTest {
     subject.receive(D, subject.accepted(1, 1));
     assertThat(subject.participant.lag(D)).isNegative();
     subject.participant.removeJoiner(B);
-    assertThat(subject.participant.lag(B)).as("a member").isZero();
+    assertThat(subject.participant.lag(B)).as("B is still a member").isZero();
     subject.sent.clear();
     assertThat(subject.participant.reconfigure(THREE.with(D_LOG), subject.now)).isZero();
-    assertThat(subject.take(D, Message.Accept.class)).as("asked anew").hasSize(1);
+    assertThat(subject.take(D, Message.Accept.class)).as("the request is sent again").hasSize(1);
   }
 }

@@ -33,7 +33,9 @@ public class SplitTest {
     assertThat(subject.participant.split(CHILDREN, subject.now)).as("C is behind").isZero();
     subject.receive(C, subject.accepted(1, 1));
     assertThat(subject.participant.propose(command("a").bytes(), subject.now)).isEqualTo(END);
-    assertThat(subject.participant.split(CHILDREN, subject.now)).as("one is open").isZero();
+    assertThat(subject.participant.split(CHILDREN, subject.now))
+        .as("an entry is still open")
+        .isZero();
   }
 
   @Test
@@ -42,7 +44,7 @@ public class SplitTest {
     assertThat(subject.participant.split(CHILDREN, subject.now)).isEqualTo(END);
     assertThat(subject.participant.propose(command("a").bytes(), subject.now)).isZero();
     assertThat(subject.participant.split(CHILDREN, subject.now)).isZero();
-    assertThat(subject.holdsLease()).as("until it is chosen").isTrue();
+    assertThat(subject.holdsLease()).as("the lease holds until the split is chosen").isTrue();
   }
 
   @Test
@@ -58,7 +60,7 @@ public class SplitTest {
     subject.isSupportedBy(B, 2);
     subject.participant.supportChanged(B, subject.now);
     subject.receive(B, new Message.Accepted(subject.ballot(), END, END + 1, false, END, 1, 2));
-    assertThat(subject.holdsLease()).as("for good").isFalse();
+    assertThat(subject.holdsLease()).as("the lease has ended permanently").isFalse();
     assertThat(subject.participant.propose(command("a").bytes(), subject.now)).isZero();
   }
 
@@ -81,7 +83,9 @@ public class SplitTest {
     assertThat(child.participant.leads()).isTrue();
     assertThat(child.participant.ballot()).isEqualTo(new Ballot(3, ME));
     child.participant.durable(child.records.size() + 1L, child.now);
-    assertThat(child.holdsLease()).as("of support in the parent nothing is known here").isFalse();
+    assertThat(child.holdsLease())
+        .as("the child does not inherit support from the parent")
+        .isFalse();
     child.receive(B, child.accepted(END + 1, END));
     assertThat(child.holdsLease()).isTrue();
     assertThat(child.participant.propose(command("a").bytes(), child.now)).isEqualTo(END + 2);

@@ -45,7 +45,7 @@ class SupportTest {
 
   @Test
   void nextLapseIsEarliestExpiry() {
-    assertThat(support.untilLapse(START)).as("nobody was heard").isEqualTo(Long.MAX_VALUE);
+    assertThat(support.untilLapse(START)).as("no heartbeat was received").isEqualTo(Long.MAX_VALUE);
     support.onHeartbeat(A, heartbeat(1), START);
     support.onHeartbeat(B, heartbeat(1), START + 10);
     assertThat(support.lapsed(START + 10)).isEmpty();
@@ -167,7 +167,7 @@ class SupportTest {
     long again = support.heartbeat(sent).sent();
     assertThat(support.isInDoubt()).isFalse();
     assertThat(support.received(A, new Support.Supported(sent, 5), sent)).isFalse();
-    assertThat(support.isHeld(A, sent)).as("by an answer from before").isFalse();
+    assertThat(support.isHeld(A, sent)).as("a stale response does not count").isFalse();
     assertThat(support.received(A, new Support.Supported(again, 5), again)).isTrue();
     assertThat(support.isHeld(A, again)).isTrue();
   }
@@ -199,7 +199,7 @@ class SupportTest {
   void heartbeatAheadOfLocalClockRaisesDoubt() {
     support.onHeartbeat(A, new Support.Heartbeat(77, 1), START);
     support.onHeartbeat(A, new Support.Heartbeat(77 + LEASE / 20, 1), START);
-    assertThat(support.isInDoubt()).as("as much as a clock may lose").isFalse();
+    assertThat(support.isInDoubt()).as("within the allowed clock drift").isFalse();
     support.onHeartbeat(A, new Support.Heartbeat(77 + LEASE, 1), START);
     assertThat(support.isInDoubt()).isTrue();
   }
@@ -232,7 +232,7 @@ class SupportTest {
     long waits = Options.DEFAULT.restartWaitNanos();
     assertThat(restarted.mayPromise(START + waits - 1)).isFalse();
     assertThat(restarted.mayPromise(START + waits)).isTrue();
-    assertThat(support.mayPromise(START)).as("has given nothing before").isTrue();
+    assertThat(support.mayPromise(START)).as("no support was given earlier").isTrue();
     assertThat(Duration.ofNanos(waits)).isLessThan(Options.DEFAULT.lease().multipliedBy(2));
   }
 }

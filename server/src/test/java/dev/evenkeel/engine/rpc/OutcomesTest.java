@@ -36,7 +36,7 @@ class OutcomesTest {
         long last = -1;
         for (long number : node.numbers()) {
           assertThat(number).as("received again, or out of order").isGreaterThan(last);
-          assertThat(all.add(number)).as("received in two lives").isTrue();
+          assertThat(all.add(number)).as("received both before and after a restart").isTrue();
           last = number;
         }
       }

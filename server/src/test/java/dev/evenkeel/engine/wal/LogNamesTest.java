@@ -33,7 +33,7 @@ class LogNamesTest {
         openUntil(run, second);
         disk.crash(CrashLoss.EVERYTHING);
         assertThatCode(run::reopen)
-            .as("killed at operation %d, without power at %d", first, second)
+            .as("killed at operation %d, power lost at %d", first, second)
             .doesNotThrowAnyException();
       }
     }

@@ -89,7 +89,7 @@ class LogRangeTest {
         .hasMessageContaining("no log files were found in the directory log")
         .message()
         .doesNotContain("\n");
-    assertThat(run.world().files("")).as("nothing was begun").isEmpty();
+    assertThat(run.world().files("")).as("no file was created").isEmpty();
   }
 
   @Test

@@ -232,7 +232,7 @@ class LogTest {
     LogRun third = second.reopen();
     assertThat(run.model().group(1).lastReplayed).isEqualTo(durable);
     while (Arrays.equals(run.world().disk().contents(segment), damaged)) {
-      assertThat(run.world().step()).as("the copy takes the segment's place").isTrue();
+      assertThat(run.world().step()).as("the copy replaces the segment").isTrue();
     }
     third.reopen();
     assertThat(run.model().group(1).lastReplayed).isEqualTo(durable);

@@ -181,7 +181,9 @@ final class ExecuteStatementReadTest {
             "SELECT r FROM Tab WHERE h = 'a' AND r IN [1, 3, 5]")) {
       List<Integer> whole = sortKeys(run(statement));
       for (int limit = 1; limit <= 8; limit++) {
-        assertThat(inPages(statement, limit)).as("%s by %s", statement, limit).isEqualTo(whole);
+        assertThat(inPages(statement, limit))
+            .as("%s with limit %s", statement, limit)
+            .isEqualTo(whole);
       }
     }
   }

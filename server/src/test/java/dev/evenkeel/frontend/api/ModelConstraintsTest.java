@@ -42,7 +42,7 @@ final class ModelConstraintsTest {
         }
       }
     }
-    assertThat(wrong).as("of %s cases", cases).isEmpty();
+    assertThat(wrong).as("mismatches in %s cases", cases).isEmpty();
     assertThat(cases).isGreaterThan(CONSTRAINTS_MIN);
   }
 
@@ -71,7 +71,7 @@ final class ModelConstraintsTest {
         }
       }
     }
-    assertThat(wrong).as("of %s pairs", pairs).isEmpty();
+    assertThat(wrong).as("mismatches in %s pairs", pairs).isEmpty();
     assertThat(pairs).isGreaterThan(PAIRS_MIN);
   }
 
@@ -107,7 +107,7 @@ final class ModelConstraintsTest {
         }
       }
     }
-    assertThat(wrong).as("of %s cases", cases).isEmpty();
+    assertThat(wrong).as("mismatches in %s cases", cases).isEmpty();
     assertThat(cases).isGreaterThan(TYPES_MIN);
   }
 
@@ -126,7 +126,7 @@ final class ModelConstraintsTest {
         }
       }
     }
-    assertThat(wrong).as("of %s cases", cases).isEmpty();
+    assertThat(wrong).as("mismatches in %s cases", cases).isEmpty();
     assertThat(cases).isGreaterThan(VALUES_MIN);
   }
 

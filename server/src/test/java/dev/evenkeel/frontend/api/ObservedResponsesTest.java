@@ -52,7 +52,7 @@ final class ObservedResponsesTest {
     String reason = "";
     for (String line : new String(resource("differences.txt"), UTF_8).lines().toList()) {
       if (line.startsWith("  ")) {
-        assertThat(reasons.put(line.strip(), reason)).as("twice: %s", line).isNull();
+        assertThat(reasons.put(line.strip(), reason)).as("duplicate: %s", line).isNull();
       } else {
         reason = line;
       }

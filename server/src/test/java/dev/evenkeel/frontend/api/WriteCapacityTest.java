@@ -52,14 +52,16 @@ final class WriteCapacityTest {
     assertThat(put(",'s':{'S':'x'}")).isEqualTo("1.0,table 1.0");
     assertThat(put(",'s':{'S':'x'},'n':{'N':'1'}")).isEqualTo("3.0,table 1.0,all 1.0,keys 1.0");
     assertThat(update("SET v = :v", "':v':{'S':'w'}"))
-        .as("a change of what one index holds")
+        .as("a change to an attribute projected into one index")
         .isEqualTo("2.0,table 1.0,all 1.0");
     assertThat(update("SET n = :v", "':v':{'N':'2'}"))
-        .as("a change of an index's key is a deletion and a put")
+        .as("an index key change is a delete and a put")
         .isEqualTo("4.0,table 1.0,all 1.0,keys 2.0");
     assertThat(update("REMOVE n", "")).isEqualTo("3.0,table 1.0,all 1.0,keys 1.0");
     assertThat(consumed("DeleteItem", KEY)).isEqualTo("2.0,table 1.0,all 1.0");
-    assertThat(consumed("DeleteItem", KEY)).as("of nothing").isEqualTo("1.0,table 1.0");
+    assertThat(consumed("DeleteItem", KEY))
+        .as("deleting a nonexistent item")
+        .isEqualTo("1.0,table 1.0");
   }
 
   @Test

@@ -99,7 +99,7 @@ class SlowClientTest {
     long held = responses.bytes();
     harness.dispatcher.bodies.clear();
     harness.send(HttpHarness.post("Gather", "1000"));
-    assertThat(harness.dispatcher.bodies).as("not read from any more").isEmpty();
+    assertThat(harness.dispatcher.bodies).as("the connection is no longer read").isEmpty();
 
     HttpHarness other = new HttpHarness();
     other.channel.allowRead(0);

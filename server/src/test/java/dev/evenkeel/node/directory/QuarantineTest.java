@@ -62,7 +62,7 @@ class QuarantineTest {
         .hasMessageContaining("log/7 at offset 9")
         .hasMessageContaining("on the next start")
         .hasMessageContaining("damaged-1");
-    assertThat(home.resolve("node")).as("as yet").hasContent("first");
+    assertThat(home.resolve("node")).as("not quarantined yet").hasContent("first");
     assertThat(quarantine().isMarked()).isTrue();
     quarantine().quarantineIfMarked();
     assertQuarantined("damaged-1", "first");

@@ -71,7 +71,7 @@ class SelfFencingTest {
     reject(Reason.CLONED, true);
     advance(GRACE_PERIOD);
     reject(Reason.CLONED, true);
-    assertThat(stops).as("a refusal may pass").isEmpty();
+    assertThat(stops).as("a rejection may be temporary").isEmpty();
     advance(A_MOMENT);
     reject(Reason.NUMBER_TAKEN, true);
     assertThat(stops).containsExactly("because of NUMBER_TAKEN");

@@ -26,7 +26,7 @@ class SystemClockTest {
   void bootClockIsAvailableOnLinux() {
     assertThat(BootClock.isAvailable()).isTrue();
     long awake = System.nanoTime();
-    assertThat(BootClock.nanos()).as("since the machine's start").isGreaterThanOrEqualTo(awake);
+    assertThat(BootClock.nanos()).as("time since boot").isGreaterThanOrEqualTo(awake);
   }
 
   /// No thread may read a time earlier than one that another thread has already read.

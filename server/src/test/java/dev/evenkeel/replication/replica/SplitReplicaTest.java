@@ -91,7 +91,9 @@ public class SplitReplicaTest {
       }
       children.forEach(child -> {
         assertThat(child.state().items().count()).isPositive();
-        assertThat(child.state().appliedSlot()).as("goes on").isGreaterThan(slot);
+        assertThat(child.state().appliedSlot())
+            .as("the child's slots continue from the parent's")
+            .isGreaterThan(slot);
       });
     }
   }
@@ -126,10 +128,10 @@ public class SplitReplicaTest {
             .isInstanceOf(WriteOutcome.Rejected.class);
       }
       assertThat(send(node, new Request.Split(PARENT, MIDDLE, LEFT)))
-          .as("again")
+          .as("repeating the same split")
           .isInstanceOf(WriteOutcome.Applied.class);
       assertThat(send(node, new Request.Split(PARENT, new Bytes(new byte[] {1}), 30)))
-          .as("otherwise")
+          .as("a different split")
           .isInstanceOf(WriteOutcome.Rejected.class);
     }
   }

@@ -152,7 +152,7 @@ class EarlyMessagesTest {
     assertThat(NodeIdentity.node(second.self())).isEqualTo(1);
     new RealTime().await(() -> !sent.isEmpty() || !bugs.isEmpty());
     assertThat(bugs).isEmpty();
-    assertThat(sent).as("it answers the candidate").isNotEmpty();
+    assertThat(sent).as("the replica responds to the candidate").isNotEmpty();
     second.leave();
     second.close();
   }

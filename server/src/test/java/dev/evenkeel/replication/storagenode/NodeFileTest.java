@@ -54,7 +54,7 @@ class NodeFileTest {
     NodeFile first = open(2);
     assertThat(NodeIdentity.node(first.identity())).isEqualTo(2);
     assertThat(first.startCount()).isEqualTo(1);
-    assertThat(first.awaitsEarlierSupport()).as("nobody was supported before").isFalse();
+    assertThat(first.awaitsEarlierSupport()).as("no support was given earlier").isFalse();
     NodeFile second = open(2);
     assertThat(second.identity()).isEqualTo(first.identity());
     assertThat(second.startCount()).isEqualTo(2);
@@ -128,7 +128,7 @@ class NodeFileTest {
     assertThat(open(2).expected()).isEqualTo(ExpectedContents.SEGMENT);
     NodeFile again = open(2);
     assertThat(again.expected())
-        .as("as long as it was not begun here")
+        .as("unchanged until the node has started here")
         .isEqualTo(ExpectedContents.SEGMENT);
     again.markInitialized(environment);
     NodeFile next = open(2);

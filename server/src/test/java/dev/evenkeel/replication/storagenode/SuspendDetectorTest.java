@@ -43,7 +43,7 @@ class SuspendDetectorTest {
     clock.advance(Duration.ofHours(1), Duration.ofHours(1));
     assertThat(detector.detect()).isFalse();
     clock.advance(Duration.ZERO, LOSS_MAX);
-    assertThat(detector.detect()).as("as much as it may lose").isFalse();
+    assertThat(detector.detect()).as("within the allowed clock drift").isFalse();
   }
 
   @Test

@@ -26,6 +26,6 @@ class ChunkedObjectTest {
 
     assertThat(archive.list("backups/", "")).isEmpty();
     archive.put("log", record);
-    assertThat(archive.get("log")).as("its room is free at once").isEqualTo(record);
+    assertThat(archive.get("log")).as("its space is freed immediately").isEqualTo(record);
   }
 }

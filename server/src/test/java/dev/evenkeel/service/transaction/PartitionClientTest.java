@@ -171,7 +171,9 @@ class PartitionClientTest {
   }
 
   private static void assertInterrupted() {
-    assertThat(Thread.currentThread().isInterrupted()).as("the caller is told too").isTrue();
+    assertThat(Thread.currentThread().isInterrupted())
+        .as("the caller's interrupt flag is set")
+        .isTrue();
   }
 
   @Test

@@ -33,7 +33,7 @@ class TransactionRecoveryTest {
     inA.join();
     inB.join();
     assertThat(groups.environment.clock().monotonicNanos() - startNanos)
-        .as("patience with a coordinator that may be alive")
+        .as("time spent waiting for a coordinator that may be alive")
         .isGreaterThanOrEqualTo(TransactionRecovery.AGE_MAX.toNanos());
     assertThat(groups.pending()).isEmpty();
   }

@@ -15,22 +15,22 @@ class ArchiveBugsTest {
   static Stream<InjectedBug> bugs() {
     return Stream.of(
         new InjectedBug(
-            "takes preloaded items for durable before they are",
+            "treats preloaded items as durable too early",
             "replication/replica/Preload.java",
             "replica.progress().durableSlot() >= SLOT",
             "true"),
         new InjectedBug(
-            "leaves the last bulk of a preload out",
+            "omits the last batch of a preload",
             "replication/replica/Preload.java",
             "addToBulk(List.of(), 0);",
             ""),
         new InjectedBug(
-            "goes on with a preload that has lost items",
+            "continues a preload that has lost items",
             "replication/replica/Preload.java",
             "hasLostItems = true;",
             ""),
         new InjectedBug(
-            "skips an entry behind each batch",
+            "skips an entry after each batch",
             "service/archive/GroupArchiver.java",
             "advanceTo(batch.last(), batch.micros());",
             "advanceTo(batch.last() + 1, batch.micros());"),
@@ -40,32 +40,32 @@ class ArchiveBugsTest {
             "putInt(objects)",
             "putInt(objects - 1)"),
         new InjectedBug(
-            "takes a snapshot for older than it is",
+            "records too early a commit time for a snapshot",
             "service/archive/PartitionSnapshot.java",
             "snapshot.state().newestCommit(), snapshot",
             "snapshot.state().newestCommit() / 2, snapshot"),
         new InjectedBug(
-            "drops what a transaction has locked, whatever became of it",
+            "discards a transaction's locked writes regardless of its outcome",
             "service/backup/PointInTimeBackupBuilder.java",
             "OrphanedLocks.resolve(store, partition, outcomes::get);",
             "OrphanedLocks.resolve(store, partition, _ -> false);"),
         new InjectedBug(
-            "takes a transaction for done that was decided later",
+            "includes a transaction that committed after the restore time",
             "service/transaction/LedgerOutcome.java",
             "        && entry.commitMicros() <= micros;",
             "        && entry.commitMicros() > 0;"),
         new InjectedBug(
-            "has two regions in one place",
+            "gives two regions the same archive location",
             "cluster/catalogue/RegionId.java",
             "createIfAbsent(generator)",
             "createIfAbsent(() -> \"same\")"),
         new InjectedBug(
-            "commits by a clock that has jumped",
+            "takes commit times from a clock that has jumped",
             "replication/replica/Writes.java",
             "replica.clocks().wallMicros()",
             "environment.clock().wallMicros()"),
         new InjectedBug(
-            "lets the log go before it is archived",
+            "releases the log before it is archived",
             "replication/replica/StoreProgress.java",
             "Math.min(needed, archived.released())",
             "Math.max(needed, 0 * archived.released())"));

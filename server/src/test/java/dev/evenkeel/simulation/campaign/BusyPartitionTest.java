@@ -66,9 +66,9 @@ class BusyPartitionTest {
 
     assertThat(first).as("throttled at first").isBetween(0.05, 0.35);
     assertThat(then).as("throttled in the end").isZero();
-    assertThat(accepted).as("the others").isGreaterThan(WRITES_PER_SECOND);
+    assertThat(accepted).as("accepted writes").isGreaterThan(WRITES_PER_SECOND);
     assertThat(bounds())
-        .as("a table with local indexes is divided by hash")
+        .as("a table with local indexes is split by hash")
         .isNotEmpty()
         .allMatch(from -> from.length() == 2 * StoredKeys.HASH_BYTES);
   }

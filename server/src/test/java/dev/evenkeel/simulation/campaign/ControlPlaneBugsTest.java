@@ -31,7 +31,7 @@ class ControlPlaneBugsTest {
 
   private static final InjectedBug STALE_VIEW =
       new InjectedBug(
-          "changes tables by a stale view",
+          "changes tables based on a stale catalogue view",
           "frontend/api/StaleCatalogueRetry.java",
           "catalogue, !isReadOnly)",
           "catalogue, false)");
@@ -102,7 +102,7 @@ class ControlPlaneBugsTest {
             2,
             NOT_HEALTHY,
             new InjectedBug(
-                "overlooks the parents of splits",
+                "omits split parents from the survey",
                 "control/membership/Surveyor.java",
                 "partitioning.retained()",
                 "List.<Partition>of()"),

@@ -24,7 +24,7 @@ class DerivedDataBugsTest {
   static Stream<InjectedBug> bugs() {
     return Stream.of(
         new InjectedBug(
-            "a new leader does not know what its partition records",
+            "a new leader loses its partition's schema",
             "replication/partition/WriteEvaluator.java",
             "    schema = appliedSchema;\n",
             "    schema = PartitionSchema.NONE;\n"),
@@ -34,18 +34,18 @@ class DerivedDataBugsTest {
             "byte[] from = StoredKeys.successor(key(group, position));\n    long bytes",
             "byte[] from = key(group, position);\n    long bytes"),
         new InjectedBug(
-            "a reader goes on behind what its page left out",
+            "a reader skips records that did not fit in its page",
             "service/stream/StreamReader.java",
             "page.records().isEmpty() ? iterator.after() : page.records().getLast().position();",
             "page.records().isEmpty() ? iterator.after() : ChangePosition.endOf(page.applied());"),
         new InjectedBug(
-            "a deletion of what has expired has no record",
+            "a TTL deletion writes no stream record",
             "replication/partition/CommandBuilder.java",
             "boolean byService = write.change() instanceof ItemWrite.Change.Expire;\n      add(",
             "boolean byService = write.change() instanceof ItemWrite.Change.Expire;\n"
                 + "      if (!byService) add("),
         new InjectedBug(
-            "expiry deletes a renewed item",
+            "TTL deletes an item whose expiration time was extended",
             "replication/partition/CommandBuilder.java",
             "&& !ItemExpiry.isDue(before, state.schema.expiryAttribute(), now);",
             "&& before == null && now > 0;"));

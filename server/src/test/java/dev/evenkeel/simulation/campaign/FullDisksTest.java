@@ -94,7 +94,9 @@ class FullDisksTest {
       // Only writes make the leader check its deadlines.
       group.put(leader, 1);
       group.advance(POLL_NANOS);
-      assertThat(group.leader()).as("it may not be elected again").isSameAs(leader);
+      assertThat(group.leader())
+          .as("the leader stays, since it might not be re-elected")
+          .isSameAs(leader);
     }
     for (ZonedNode node : group.region.nodes()) {
       ClientResponse rejected = group.put(node, 2);

@@ -100,11 +100,11 @@ final class GrowingTraffic {
             PARTITIONS,
             (int) partitions[partitions.length - 1]));
     Axis time = Axis.time(BIN / 60.0, requested.length, 10, "min");
-    new Chart("An on-demand table grows from 500 to 8,000 writes a second")
-        .panel("writes a second", time)
-        .line("asked", requested)
+    new Chart("An on-demand table grows from 500 to 8,000 writes per second")
+        .panel("writes per second", time)
+        .line("requested", requested)
         .line("served", served)
-        .panel("throttled writes a second", time)
+        .panel("throttled writes per second", time)
         .line("throttled", throttled)
         .panel("partitions", time)
         .line("partitions", partitions)

@@ -16,7 +16,7 @@ class IndexBugsTest {
   static Stream<InjectedBug> bugs() {
     return Stream.of(
         new InjectedBug(
-            "leaves the old entry where an item moves in the index",
+            "keeps the old entry when an item's index key changes",
             "service/index/BatchBuilder.java",
             "    if (before != null && !before.equals(after)) {",
             "    if (before != null && after == null) {"),
@@ -26,38 +26,38 @@ class IndexBugsTest {
             "    if (before != null && !before.equals(after)) {",
             "    if (before != null && after != null && !before.equals(after)) {"),
         new InjectedBug(
-            "does not follow a change that leaves the keys as they are",
+            "does not propagate changes to non-key attributes",
             "service/index/BatchBuilder.java",
             "    if (after != null && !after.equals(before)) {",
             "    if (after != null && (before == null || !after.key().equals(before.key()))) {"),
         new InjectedBug(
-            "takes a batch wherever the index is",
+            "accepts a batch regardless of the index position",
             "replication/partition/IndexBatches.java",
             "    if (!IndexPosition.of(item).equals(batch.from())) {",
             "    if (batch.base() < 0) {"),
         new InjectedBug(
-            "takes a batch that begins behind where the index is",
+            "accepts a batch that starts before the index position",
             "replication/partition/IndexBatches.java",
             "    if (!IndexPosition.of(item).equals(batch.from())) {",
             "    if (IndexPosition.of(item).upTo().compareTo(batch.from().upTo()) < 0) {"),
         new InjectedBug(
-            "takes the same batch twice",
+            "applies the same batch twice",
             "replication/partition/IndexBatches.java",
             "    if (!IndexPosition.of(item).equals(batch.from())) {",
             "    if (!IndexPosition.of(item).equals(batch.from())\n"
                 + "        && !IndexPosition.of(item).equals(batch.to())) {"),
         new InjectedBug(
-            "lets records go before a new leader knows where the index is",
+            "releases records before a new leader has the index position",
             "service/index/Propagator.java",
             "        if (done == null) {\n          return null;\n        }",
             "        if (done == null) {\n          continue;\n        }"),
         new InjectedBug(
-            "counts an item twice that changes before it is filled",
+            "double-counts an item that changes before it is backfilled",
             "service/index/BatchBuilder.java",
             "    if (from.covers(key.array())) {",
             "    if (from.covers(key.array()) || key.compareTo(backfilledTo) >= 0) {"),
         new InjectedBug(
-            "fills with an item as it was before its newest change",
+            "backfills a stale version of an item",
             "service/index/BatchBuilder.java",
             "      backfillItems.put(key, after);",
             "      backfillItems.put(key, before == null ? after : before);"),
@@ -68,12 +68,12 @@ class IndexBugsTest {
             "      int whole = page.items().size() - (page.last() == null ? 0 : 1);\n"
                 + "      builder.backfill(page.items().subList(0, whole), end);"),
         new InjectedBug(
-            "takes an index for filled as soon as it is known",
+            "treats an index as backfilled once its position is known",
             "service/index/IndexFollower.java",
             "    return isPositionKnown && position.isBackfilled(base.partition());",
             "    return isPositionKnown;"),
         new InjectedBug(
-            "undoes what became of an index while its table was changed",
+            "a table update overwrites a concurrent index change",
             "cluster/catalogue/Catalogue.java",
             "      return entry != null && entry.value().equals(seen) && put(next, entry);",
             "      return entry != null && put(next, entry);"));

@@ -17,9 +17,9 @@ class InjectedBugsTest {
   private static final int SEEDS_MAX = 400;
   private static final Set<String> QUICK =
       Set.of(
-          "acknowledges before the sync has ended",
+          "acknowledges before the sync completes",
           "applies before the log is durable",
-          "evaluates on applied state, without what is in flight",
+          "ignores in-flight writes during evaluation",
           "skips the newest entry at recovery");
 
   /// Returns the bugs that are caught within the first few seeds.
@@ -30,27 +30,27 @@ class InjectedBugsTest {
   static Stream<InjectedBug> bugs() {
     return Stream.of(
         new InjectedBug(
-            "acknowledges before the sync has ended",
+            "acknowledges before the sync completes",
             "engine/wal/GroupCommit.java",
             "segment.file().sync(failed -> synced(segment, failed));",
             "segment.file().sync(failed -> {}); synced(segment, null);"),
         new InjectedBug(
-            "believes a failed sync",
+            "treats a failed sync as successful",
             "engine/wal/GroupCommit.java",
             "    syncing = false;\n    if (failed != null) {",
             "    syncing = false;\n    if (failed != null && options == null) {"),
         new InjectedBug(
-            "takes rot for a torn tail",
+            "mistakes corruption for a torn tail",
             "engine/wal/LogRecovery.java",
             "if (ordinal > end.batches()) {",
             "if (ordinal < 0) {"),
         new InjectedBug(
-            "trusts a record without its checksum",
+            "does not verify record checksums",
             "engine/wal/SegmentReader.java",
             "return segment.records().verifies(window, at, position);",
             "return at >= 0;"),
         new InjectedBug(
-            "serves what may be in the page cache only",
+            "serves data that may be only in the page cache",
             "engine/wal/Log.java",
             "      repair(recovered, tail);",
             "      commit.begin(null);\n      if (tail.end() < 0) {\n        throw new IOException();\n      }"),
@@ -70,17 +70,17 @@ class InjectedBugsTest {
             "      return participant.acceptor.contiguousDurable();",
             "      return participant.log.last();"),
         new InjectedBug(
-            "forgets which slot it applied",
+            "does not persist the applied slot",
             "replication/replica/Applier.java",
             "      }\n      batch.put(stateKey, next.encode());",
             "      }\n      batch.changes();"),
         new InjectedBug(
-            "evaluates on applied state, without what is in flight",
+            "ignores in-flight writes during evaluation",
             "replication/partition/SpeculativeState.java",
             "    if (newest != null) {",
             "    if (newest != null && newest.value == null) {"),
         new InjectedBug(
-            "answers a failed condition before what it saw is durable",
+            "reports a failed condition before the write it depends on is durable",
             "replication/replica/Writes.java",
             "    if (dependsOn != null) {",
             "    if (dependsOn != null && dependsOn.slot < 0) {"),
@@ -106,7 +106,7 @@ class InjectedBugsTest {
             "    prefix.putLong(0, segment.salt());\n",
             ""),
         new InjectedBug(
-            "leaves a record's place out of its checksum",
+            "leaves a record's position out of its checksum",
             "engine/wal/RecordFormat.java",
             "prefix.putLong(8, position).putInt(16, length);",
             "prefix.putInt(16, length);"),

@@ -44,7 +44,7 @@ class LostDiskTest {
 
     group.advance(10 * ZonedRegion.leaseNanos());
     assertThat(group.leader()).isNull();
-    assertThat(group.put(leader, 2).isOk()).as("a write that one disk of two has").isFalse();
+    assertThat(group.put(leader, 2).isOk()).as("a write stored on only one of two disks").isFalse();
 
     group.region.network().heal();
     group.await(() -> group.leader() != null && group.agreement.isQuiescent());

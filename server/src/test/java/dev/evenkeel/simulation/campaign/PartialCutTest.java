@@ -209,7 +209,7 @@ class PartialCutTest {
         .afterEachStep(() ->
             maxLed[0] = calls.simulator().nowNanos() < from ? 0 : Math.max(maxLed[0], led(1)));
     assertWritesSucceed();
-    assertThat(maxLed[0]).as("groups that it has led meanwhile").isZero();
+    assertThat(maxLed[0]).as("groups that the node led during the cut").isZero();
     region.network().heal();
     calls.await(() -> led(1) > 0);
   }

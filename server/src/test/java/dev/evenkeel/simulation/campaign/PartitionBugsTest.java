@@ -15,42 +15,42 @@ class PartitionBugsTest {
     return Stream.of(
         new ReplicaBugsTest.BugWithTest(
             new InjectedBug(
-                "deletes what the other partitions of a table have",
+                "deletes the data of sibling partitions",
                 "data/codec/PartitionKeys.java",
                 "    if (partition.isWhole()) {\n      return List.of(StoredKeys.everything(",
                 "    if (!partition.isWhole() || true) {\n      return List.of(StoredKeys.everything("),
             SiblingPartitionsTest.class),
         new ReplicaBugsTest.BugWithTest(
             new InjectedBug(
-                "leaves locks behind where a partition goes",
+                "leaves locks behind when a partition is deleted",
                 "data/codec/PartitionKeys.java",
                 "    ranges.add(locks(partition));\n",
                 ""),
             PartitionKeysTest.class),
         new ReplicaBugsTest.BugWithTest(
             new InjectedBug(
-                "seeks entries of local indexes by the wrong bytes",
+                "looks up local index entries at the wrong key offset",
                 "data/codec/PartitionKeys.java",
                 "? prefix + 1 : prefix;",
                 "? prefix : prefix;"),
             PartitionKeysTest.class),
         new ReplicaBugsTest.BugWithTest(
             new InjectedBug(
-                "ends a page where a partition ends",
+                "ends a page at a partition boundary",
                 "cluster/router/PageScanner.java",
                 "if (all.last() == null) {",
                 "if (all.last() == null && all.evaluated() == 0) {"),
             PageScannerTest.class),
         new ReplicaBugsTest.BugWithTest(
             new InjectedBug(
-                "writes what another partition keeps",
+                "writes a key that belongs to another partition",
                 "replication/partition/WriteEvaluator.java",
                 "if (!PartitionKeys.isIn(partition, key)) {",
                 "if (key.length == 0) {"),
             SiblingPartitionsTest.class),
         new ReplicaBugsTest.BugWithTest(
             new InjectedBug(
-                "reads what another partition keeps",
+                "reads a key that belongs to another partition",
                 "replication/replica/Reads.java",
                 " || !PartitionKeys.isIn(replica.partition(), key)",
                 ""),

@@ -67,7 +67,7 @@ class PreloadTest {
     calls.sleep(5 * RegionCalls.SECOND);
     assertThat(calls.call("DescribeTable", "{\"TableName\":\"copy\"}").body()).contains("CREATING");
     assertThat(nodes)
-        .as("those that were never told to read the backup have copies")
+        .as("nodes that were never asked to read the backup have replicas")
         .allMatch(
             node -> requested.stream().allMatch(group -> replica(node, group).state().isServing()));
 

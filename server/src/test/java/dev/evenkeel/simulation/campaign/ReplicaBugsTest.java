@@ -35,14 +35,14 @@ class ReplicaBugsTest {
     return Stream.of(
         withFaults(
             "LostDisk",
-            "acknowledges a write when its own log has it",
+            "acknowledges a write that is only in the local log",
             "replication/replica/StorageReplica.java",
             "        participant.durable(sequence - foreignAppends, now);",
             "        participant.durable(sequence - foreignAppends, now);\n"
                 + "        speculative.inSlotOrder().forEach(dev.evenkeel.replication.partition.Proposal::applied);"),
         withFaults(
             "ZonePartitions,Kills",
-            "applies at recovery what is accepted and not chosen",
+            "applies accepted but unchosen entries during recovery",
             "replication/replica/GroupRecovery.java",
             "while (!group.entries.isEmpty() && isSoleMember(state, self)) {",
             "while (!group.entries.isEmpty() && (isSoleMember(state, self) || state.isServing())) {"),
@@ -50,13 +50,13 @@ class ReplicaBugsTest {
         // the bug directly. The next bug shows only in the values that clients read.
         withFaults(
             "ZonePartitions",
-            "serves while its lease does not hold any more",
+            "serves requests after its lease expires",
             "replication/replica/StorageReplica.java",
             "            && lease.holds(environment.clock().monotonicNanos())\n        ? lease",
             "        ? lease"),
         withFaults(
             "ZonePartitions",
-            "takes its office for a lease when it reads",
+            "checks leadership instead of the lease on reads",
             "replication/replica/Reads.java",
             "Consumer<ReadOutcome> done) {\n    Lease lease = consistent ? replica.lease() : null;\n"
                 + "    if (cannotServe(consistent, lease) ||",
@@ -64,7 +64,7 @@ class ReplicaBugsTest {
                 + "    if (consistent && !replica.participant().leads() || !replica.state().isServing() ||"),
         withFaults(
             "ZonePartitions",
-            "answers a consistent read at any replica",
+            "serves a consistent read from any replica",
             "replication/replica/Reads.java",
             "Consumer<ReadOutcome> done) {\n    Lease lease = consistent ? replica.lease() : null;\n"
                 + "    if (cannotServe(consistent, lease) ||",
@@ -72,7 +72,7 @@ class ReplicaBugsTest {
                 + "    if (!replica.state().isServing() ||"),
         withFaults(
             "ColdStore",
-            "keeps items that it has read, and hears of no write",
+            "caches items and never invalidates them",
             "replication/replica/Reads.java",
             """
                 switch (store.lookup(key)) {
@@ -98,19 +98,19 @@ class ReplicaBugsTest {
             """),
         withFaults(
             "ZonePartitions,Kills",
-            "answers a failed condition before what it saw is chosen",
+            "reports a failed condition before the write it depends on is chosen",
             "replication/replica/Writes.java",
             "    if (dependsOn != null) {",
             "    if (dependsOn != null && dependsOn.slot < 0) {"),
         withFaults(
             "DiskErrors",
-            "takes what a log that failed leaves open for not done",
+            "reports pending writes as not applied after a log failure",
             "replication/replica/Applier.java",
             "    all.forEach(proposal -> proposal.lost(reason));",
             "    all.forEach(proposal -> proposal.displaced());"),
         withFaults(
             "BrokenConnections,Kills",
-            "asks again for a write that may have been heard",
+            "retries a write whose outcome is unknown",
             "cluster/router/RetryingCall.java",
             "if (reason.isUnknown() && request instanceof Request.Change) {",
             "if (reason.isUnknown() && request == null) {"),
@@ -122,49 +122,49 @@ class ReplicaBugsTest {
             "      store.gauges();\n      if (task.isStopped()) {\n        throw new IOException();\n      }"),
         withFaults(
             "LostDisk",
-            "comes back with an empty disk under its old identity",
+            "rejoins with an empty disk under its old identity",
             "replication/storagenode/NodeFile.java",
             "NodeIdentity.of(number, incarnation) :",
             "NodeIdentity.of(number, Math.min(incarnation, 1)) :"),
         withFaults(
             "LostDisk",
-            "takes a snapshot for as new as its last piece",
+            "takes a snapshot's applied slot from its last chunk",
             "replication/replica/SnapshotInstaller.java",
             ": state.restoring(state.appliedSlot(), state.totals(),",
             ": state.restoring(Math.max(state.appliedSlot(), chunk.applied()), state.totals(),"),
         withFaults(
             "LostDisk",
-            "takes a damaged piece of a snapshot",
+            "accepts a corrupt snapshot chunk",
             "replication/replica/SnapshotChunks.java",
             "            && checksum(chunk.pairs()) == chunk.checksum()",
             ""),
         withFaults(
             "LostDisk",
-            "begins the next piece of a snapshot one key late",
+            "skips a key between snapshot chunks",
             "replication/replica/SnapshotChunks.java",
             "          return cursor.key();",
             "          return StoredKeys.successor(cursor.key());"),
         withFaults(
             "LostDisk",
-            "forgets at a restore which leader's commands count",
+            "loses the command ordering state when installing a snapshot",
             "replication/replica/SnapshotInstaller.java",
             "new ReplicaState.Order(totals.getLong(), totals.getLong()),",
             "ReplicaState.Order.NONE,"),
         withFaults(
             "LostDisk",
-            "counts from nothing after a restore",
+            "resets partition statistics when installing a snapshot",
             "replication/replica/SnapshotInstaller.java",
             "                PartitionStats.decode(totals),",
             "                PartitionStats.decode(totals).encodedBytes() > 0 ? PartitionStats.NONE : null,"),
         withFaults(
             "LostDisk",
-            "heals a group by one member more, for ever",
+            "heals a group without removing the replaced member",
             "replication/storagenode/Healer.java",
             "participant.configuration().replacing(leaving, added)",
             "participant.configuration().with(added)"),
         withFaults(
             "OrderlyRestarts",
-            "applies by the clock of its own node",
+            "timestamps change records with the local clock",
             "replication/partition/Command.java",
             "ChangeRecord.encode(commitMicros, before,",
             "ChangeRecord.encode(System.nanoTime() / 1_000, before,"));
@@ -221,28 +221,28 @@ class ReplicaBugsTest {
     return Stream.of(
         new BugWithTest(
             new InjectedBug(
-                "shows what is left of it when it begins anew",
+                "serves leftover data after a replica is reset",
                 "replication/replica/ReplicaState.java",
                 "        Phase.RESTORING,\n        0,\n        PartitionStats.NONE,",
                 "        Phase.SERVING,\n        0,\n        PartitionStats.NONE,"),
             LaggingReplicaTest.class),
         new BugWithTest(
             new InjectedBug(
-                "lays a snapshot over what was there",
+                "installs a snapshot without clearing existing data",
                 "replication/replica/SnapshotInstaller.java",
                 "      if (first) {\n        preload",
                 "      if (first && at.isComplete()) {\n        preload"),
             LaggingReplicaTest.class),
         new BugWithTest(
             new InjectedBug(
-                "applies again what the store has taken",
+                "reapplies entries that are already in the store",
                 "replication/replica/SnapshotInstaller.java",
                 "        replica.applier().takeChosen();",
                 "        replica.applier().hasPendingTransactions();"),
             LaggingReplicaTest.class),
         new BugWithTest(
             new InjectedBug(
-                "saves what was applied before its turn",
+                "saves a state captured before its task runs",
                 "replication/replica/StoreProgress.java",
                 """
                     replica
@@ -259,42 +259,42 @@ class ReplicaBugsTest {
             StoreProgressTest.class),
         new BugWithTest(
             new InjectedBug(
-                "says nothing of the ballot of a replica that is gone",
+                "ignores leader probes for the ballot of a removed replica",
                 "replication/storagenode/ReplicaHandler.java",
                 "message instanceof Message.LeaderProbe(var ballot)\n        && ballot.node() == context.self()",
                 "message instanceof Message.LeaderProbe(var ballot)\n        && ballot.node() == 0"),
             FormerMemberTest.class),
         new BugWithTest(
             new InjectedBug(
-                "trusts its clock though the clocks of others have gone on",
+                "trusts its clock although its peers' clocks have moved ahead",
                 "engine/paxos/Support.java",
                 "peer.stallDetector.detectsStall(heartbeat.sent, now)",
                 "peer.stallDetector.detectsStall(heartbeat.sent, now) && peer.epoch < 0"),
             SuspendedLeaderTest.class),
         new BugWithTest(
             new InjectedBug(
-                "takes machines that were held before it for slow ones",
+                "mistakes peers that were suspended earlier for slow peers",
                 "engine/paxos/ClockStallDetector.java",
                 "if (isAsLate && isLeaseAgo) {",
                 "if (isAsLate && isLeaseAgo && lease < 0) {"),
             SuspendedLeaderTest.class),
         new BugWithTest(
             new InjectedBug(
-                "trusts its clock though the wall clock has gone on",
+                "trusts its clock although the wall clock has moved ahead",
                 "replication/storagenode/Ticker.java",
                 "    if (suspendDetector.detect()) {",
                 "    if (suspendDetector.detect() && closed) {"),
             SuspendedLeaderTest.class),
         new BugWithTest(
             new InjectedBug(
-                "forgets what a replica promised that is removed",
+                "loses the promise of a removed replica",
                 "replication/storagenode/ReplicaLifecycle.java",
                 "replica.state().withPromise(promised).removed()",
                 "replica.state().removed()"),
             DroppedReplicaTest.class),
         new BugWithTest(
             new InjectedBug(
-                "lets go of a replica that its store still has",
+                "stops tracking a replica that is still in the store",
                 "replication/storagenode/ReplicaLifecycle.java",
                 "          replicas.add(replica);\n",
                 ""),
@@ -315,7 +315,7 @@ class ReplicaBugsTest {
             RecreatedTableTest.class),
         new BugWithTest(
             new InjectedBug(
-                "forgets what it has promised to others when it is opened anew among them",
+                "an embedded node loses its promises to peers when reopened",
                 "node/topology/EmbeddedNode.java",
                 "number, true).forReopen();",
                 "number, true);"),
@@ -344,42 +344,42 @@ class ReplicaBugsTest {
         // detect it.
         new BugWithTest(
             new InjectedBug(
-                "does not look at its lease again after a read",
+                "does not recheck its lease after a read",
                 "replication/replica/Reads.java",
                 "    return isValid(lease) ? outcome : notLeader();",
                 "    return outcome;"),
             LeaseReadTest.class),
         new BugWithTest(
             new InjectedBug(
-                "takes a condition to hold of an item that has changed since it was judged",
+                "reuses a condition result after the item has changed",
                 "replication/partition/PendingEvaluation.java",
                 "if (item == null || !Objects.equals(item, state.item())) {",
                 "if (item == null) {"),
             PendingEvaluationTest.class),
         new BugWithTest(
             new InjectedBug(
-                "a leader with a full disk gives way to nobody",
+                "a leader with a full disk resigns when no other member can lead",
                 "engine/paxos/LeaderEligibility.java",
                 "now - unableSince >= participant.options.lease().toNanos() && canOthersLead(now)",
                 "now - unableSince >= participant.options.lease().toNanos()"),
             FullDisksTest.class),
         new BugWithTest(
             new InjectedBug(
-                "keeps for ever what a member had that gave way",
+                "never deletes the replica of a replaced member",
                 "replication/storagenode/ReplicaRemover.java",
                 ".forEach(other -> requestRemoval(replica, other));",
                 ".forEach(_ -> {});"),
             ZoneLossTest.class),
         new BugWithTest(
             new InjectedBug(
-                "keeps for ever a replica that has missed its removal",
+                "never deletes a replica that missed its removal",
                 "replication/storagenode/ReplicaRemover.java",
                 ".forEach(other -> probeLeader(replica, other));",
                 ".forEach(_ -> {});"),
             FormerMemberTest.class),
         new BugWithTest(
             new InjectedBug(
-                "sends a snapshot as fast as it can",
+                "sends a snapshot without rate limiting",
                 "replication/replica/SnapshotRateLimiter.java",
                 "    if (waitNanos > 0) {",
                 "    if (waitNanos < 0) {"),

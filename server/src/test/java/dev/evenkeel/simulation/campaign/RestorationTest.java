@@ -195,7 +195,7 @@ class RestorationTest {
     region.restore("tab", "copy", time);
 
     assertThat(region.simulator().nowNanos() - startNanos)
-        .as("virtual time for 8,000 units")
+        .as("virtual time for 8,000 capacity units")
         .isLessThan(4 * SECOND);
   }
 }

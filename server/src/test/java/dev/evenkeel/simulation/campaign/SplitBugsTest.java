@@ -22,32 +22,32 @@ class SplitBugsTest {
                 "      participant.endLease();\n    }\n    if (gate != 0",
                 "    }\n    if (gate != 0"),
             new InjectedBug(
-                "takes a lease again in a group that has ended",
+                "reacquires a lease in a group that has ended",
                 "engine/paxos/Leader.java",
                 "participant.learner.chosen() < barrier || participant.learner.hasEnded()",
                 "participant.learner.chosen() < barrier"),
             new InjectedBug(
-                "proposes behind a split that is open",
+                "proposes past a split that is not chosen",
                 "engine/paxos/Leader.java",
                 "return barrier != 0 && gate == 0 && !transfer.isInProgress();",
                 "return barrier != 0 && !transfer.isInProgress();"),
             new InjectedBug(
-                "splits a group whose members are not level",
+                "splits a group before all members have caught up",
                 "engine/paxos/Leader.java",
                 "if (!isSettled || !areAllCaughtUp()) {",
                 "if (!isSettled) {"),
             new InjectedBug(
-                "lets any leader that counts the split inherit",
+                "lets a leader of any ballot inherit leadership of the children",
                 "engine/paxos/Participant.java",
                 "return role instanceof Leader && split.first().equals(acceptor.promised());",
                 "return role instanceof Leader;"),
             new InjectedBug(
-                "speaks for a child before it is durable",
+                "sends messages for a child before it is durable",
                 "engine/paxos/Acceptor.java",
                 "      this.promiseRecord = 1;\n",
                 ""),
             new InjectedBug(
-                "forgets that the group has ended",
+                "does not recover the ended state of a group",
                 "engine/paxos/Participant.java",
                 "recovered.stage() == Recovered.Stage.ENDED",
                 "recovered.stage() == null"))
@@ -62,7 +62,7 @@ class SplitBugsTest {
                 "? PartitionKeys.ofGroup(replica.partition())",
                 "? PartitionKeys.everything(replica.partition())"),
             new InjectedBug(
-                "splits a partition where it does not reach",
+                "splits a partition at a key outside its range",
                 "replication/replica/SplitProposer.java",
                 "if (!PartitionKeys.isWithin(replica.partition(), request.at())) {",
                 "if (request.at() == null) {"))

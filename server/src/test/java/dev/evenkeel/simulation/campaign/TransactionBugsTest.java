@@ -16,27 +16,27 @@ class TransactionBugsTest {
   static Stream<InjectedBug> bugs() {
     return Stream.of(
         new InjectedBug(
-            "applies a transaction in one of its groups only",
+            "applies a transaction in only one of its groups",
             "service/transaction/TransactionResolver.java",
             "entry.transaction().id(), true, entry.commitMicros())",
             "entry.transaction().id(), entry.groups().getFirst() == group, entry.commitMicros())"),
         new InjectedBug(
-            "does not see what changed between two looks",
+            "misses changes between two reads",
             "replication/partition/RecentChanges.java",
             "return slot >= floor && slots[bucket(key)] <= slot;",
             "return slot >= floor || slots[bucket(key)] <= slot;"),
         new InjectedBug(
-            "lets a token have its effect again",
+            "re-executes a transaction with a used idempotency token",
             "service/transaction/Ledger.java",
             "attribute_not_exists(k) OR s = :canceled",
             "attribute_not_exists(k) OR attribute_exists(k) OR s = :canceled"),
         new InjectedBug(
-            "forgets locks when another leads",
+            "loses locks on a leader change",
             "replication/partition/WriteEvaluator.java",
             "    locks = appliedLocks.copy();",
             "    locks = new LockTable();"),
         new InjectedBug(
-            "commits at recovery what is canceled",
+            "commits a canceled transaction during recovery",
             "service/transaction/TransactionRecovery.java",
             "boolean commits = state == State.COMMITTED || state == State.DONE;",
             "boolean commits = state != State.BEGUN;"));

@@ -228,21 +228,21 @@ final class RegionAtScale implements RouterAtScale.Region {
     double[] unknownNow = Arrays.stream(unknown()).map(each -> each * BINS_PER_SECOND).toArray();
     Axis seconds = Axis.time(STEP, lookups.length, 10, "s");
     new Chart("1,000,000 partitions on 999 nodes, 200 routers")
-        .mark(CLEAR_AT, "every router forgets all")
-        .mark(LOSS_AT, "a zone is lost")
-        .panel("questions to MemDS a second", seconds)
-        .line("as it is", lookupRate)
-        .line("if routers asked only what they lack", unknownNow)
-        .panel("requests that go to their leader at once, %", seconds)
+        .mark(CLEAR_AT, "all router caches cleared")
+        .mark(LOSS_AT, "a zone fails")
+        .panel("MemDS lookups per second", seconds)
+        .line("actual", lookupRate)
+        .line("if routers looked up only cache misses", unknownNow)
+        .panel("requests routed directly to the leader, %", seconds)
         .line("share", direct())
-        .panel("groups that lack a member, %", seconds)
+        .panel("under-replicated groups, %", seconds)
         .line("groups", underReplicated)
         .write(directory.resolve("region-at-scale.svg"));
     Axis passed = Axis.time(0.25, 80, 2, "s");
-    new Chart("A third of 1,000,000 partitions gets another leader")
-        .panel("changes that are known, %", passed)
+    new Chart("A third of 1,000,000 partitions change leader")
+        .panel("changes propagated, %", passed)
         .line("to a MemDS server, since the change", share(serverDelays, 80, 250))
-        .line("to a router, since it went astray", share(routerDelays, 80, 250))
+        .line("to a router, since a misrouted call", share(routerDelays, 80, 250))
         .write(directory.resolve("news-at-scale.svg"));
   }
 }

@@ -19,11 +19,11 @@ final class ProtocolBugs {
       List.of(
           // Limit on open entries.
           bug(
-              "takes proposals however much is open",
+              "accepts proposals beyond the limit on open entries",
               "Participant",
               "return role instanceof Leader leader && !leader.hasCapacity();",
               "return false;"),
-          bug("counts as open what is chosen", "Learner", "      log.chosen(chosen);\n", ""),
+          bug("counts chosen entries as open", "Learner", "      log.chosen(chosen);\n", ""),
           // Durability.
           bug(
               "acknowledges before the entry is durable",
@@ -31,7 +31,7 @@ final class ProtocolBugs {
               "    for (Pending next = pending.peek(); next != null && next.record <= records; ) {",
               "    for (Pending next = pending.peek(); next != null; ) {"),
           bug(
-              "tells of a promise before it is durable",
+              "sends a promise before it is durable",
               "Acceptor",
               "    return durable >= promiseRecord;",
               "    return durable >= 0;"),
@@ -41,12 +41,12 @@ final class ProtocolBugs {
               "    append(new AcceptorRecord.Promised(ballot));\n    promiseRecord = appended;",
               "    promiseRecord = appended;"),
           bug(
-              "forgets at a restart what it promised",
+              "loses its promise on restart",
               "Participant",
               "new Acceptor(this, log, learner, recovered.promised(), isNewChild)",
               "new Acceptor(this, log, learner, Ballot.NONE, isNewChild)"),
           bug(
-              "asks for promises before its own is durable",
+              "requests promises before its own promise is durable",
               "Candidate",
               "    participant.acceptor.promise(ballot);\n  }",
               "    participant.acceptor.promise(ballot);\n    promises.put(participant.self, new Collected());\n"
@@ -57,7 +57,7 @@ final class ProtocolBugs {
               "      return participant.acceptor.contiguousDurable();",
               "      return participant.acceptor.contiguous();"),
           bug(
-              "begins a log anew without a record of it",
+              "resets the log to a base without recording the base",
               "Acceptor",
               "      append(new AcceptorRecord.Based(base.slot(), base.configuration()));\n",
               ""),
@@ -78,13 +78,13 @@ final class ProtocolBugs {
               "    return members.size() / 2 + 1;",
               "    return Math.max(1, members.size() / 2);"),
           bug(
-              "counts promises of whoever answers",
+              "counts promises from non-members",
               "Candidate",
               "      if (!configuration.isQuorum(this::isComplete)) {",
               "      if (promises.values().stream().filter(each -> each.complete).count()\n"
                   + "          < configuration.quorum()) {"),
           bug(
-              "counts acknowledgements of whoever answers",
+              "counts acknowledgements from non-members",
               "Leader",
               "    List<Member> members = participant.configurations.current().members();\n"
                   + "    long[] matches",
@@ -99,18 +99,18 @@ final class ProtocolBugs {
               long[] matches\
               """),
           bug(
-              "one acknowledgement is enough",
+              "chooses an entry after a single acknowledgement",
               "Leader",
               "matches[matches.length - participant.configurations.current().quorum()]",
               "matches[matches.length - 1]"),
           bug(
-              "an acknowledgement counts though something before it is missing",
+              "acknowledges a missing slot after a gap",
               "Acceptor",
               "            contiguousDurable,\n            contiguous + 1,",
               "            sawGap ? contiguousDurable + 1 : contiguousDurable,\n"
                   + "            contiguous + 1,"),
           bug(
-              "accepts entries behind a gap",
+              "accepts entries after a gap",
               "Acceptor",
               "    if (accept.first() > contiguous + 1) {",
               "    if (accept.first() > log.last() + 1) {"),
@@ -123,22 +123,22 @@ final class ProtocolBugs {
               "    if (ballot.isAbove(promised)) {"),
           // Phase 1.
           bug(
-              "takes any reported value, not that of the highest ballot",
+              "adopts the reported value with the lowest ballot",
               "Candidate",
               "entry.ballot().isAbove(known.ballot())",
               "known.ballot().isAbove(entry.ballot())"),
           bug(
-              "does not propose again what was reported",
+              "does not re-propose reported values",
               "Leader",
               "entry == null ? new Value.Noop() : entry.value()",
               "new Value.Noop()"),
           bug(
-              "a member's own log is no report",
+              "a candidate ignores its own accepted entries",
               "Candidate",
               "      own.accepted.addAll(participant.log.from(from(), participant.log.last(), Integer.MAX_VALUE));\n",
               ""),
           bug(
-              "takes a promise in pieces for whole",
+              "treats a partial promise as complete",
               "Candidate",
               "    collected.complete = promise.last() && hasNoGap;",
               "    collected.complete = hasNoGap;"),
@@ -148,12 +148,12 @@ final class ProtocolBugs {
               "    if (promise.truncated() >= from()) {",
               "    if (promise.truncated() < 0) {"),
           bug(
-              "asks no quorum of a configuration that was reported",
+              "does not require a quorum of a reported configuration",
               "Candidate",
               "    for (Configuration configuration : binding(chosen)) {",
               "    for (Configuration configuration : List.of(participant.configurations.current())) {"),
           bug(
-              "takes what one member accepted for chosen",
+              "treats entries accepted by one member as chosen",
               "Candidate",
               "    collected.chosen = promise.chosen();",
               """
@@ -162,7 +162,7 @@ final class ProtocolBugs {
               """),
           // Learning.
           bug(
-              "takes its own entry for chosen, whatever its ballot",
+              "treats a local entry as chosen regardless of its ballot",
               "Acceptor",
               "      learn(Math.min(accept.chosen(), contiguous), now);",
               "      learn(Math.min(accept.chosen(), log.last()), now);"),
@@ -178,17 +178,17 @@ final class ProtocolBugs {
               "    if (base.slot() > learner.chosen()) {",
               "    if (base.slot() >= 0) {"),
           bug(
-              "a base says nothing of the configuration",
+              "a base does not update the configuration",
               "Acceptor",
               "      participant.configurations.based(base.slot(), base.configuration());\n",
               ""),
           bug(
-              "a base leaves the store valid",
+              "a base does not invalidate the store",
               "Participant",
               "    restoring = true;",
               "    restoring = restoring || slot < 0;"),
           bug(
-              "a base reaches past what the log has forgotten",
+              "sends a base beyond the log's truncation point",
               "Leader",
               "    long slot = Math.max(participant.log.truncated(), participant.configurations.slot());\n"
                   + "    progress.sent(slot, now);",
@@ -200,17 +200,17 @@ final class ProtocolBugs {
               "    return barrier != 0 && gate == 0 && !transfer.isInProgress();",
               "    return barrier != 0 && !transfer.isInProgress();"),
           bug(
-              "sends what its log holds of lower ballots",
+              "sends log entries from lower ballots",
               "Leader",
               "    long proposed = participant.acceptor.contiguous();",
               "    long proposed = participant.log.last();"),
           bug(
-              "takes in who has not taken its ballot",
+              "adds a member that has not accepted the leader's ballot",
               "Leader",
               "contains(node) || (progress != null && progress.responded);",
               "contains(node) || node != 0;"),
           bug(
-              "proposes again past a configuration that is not chosen",
+              "re-proposes past a configuration that is not chosen",
               "Leader",
               "    while (gate == 0 && !reported.isEmpty()) {",
               "    while (!reported.isEmpty()) {"),
@@ -230,115 +230,115 @@ final class ProtocolBugs {
               "    return eligibility.mayLead() && !restoring && configurations.current().isStorage(self);",
               "    return configurations.current().contains(self);"),
           bug(
-              "gives a store to a member that lacks what log replicas forgot",
+              "adds a storage replica that needs entries log replicas discarded",
               "Leader",
               "progress.stored >= maxDiscardedSlot()",
               "progress.stored >= 0"),
           bug(
-              "log replicas forget what one store still lacks",
+              "log replicas discard entries that a storage replica still needs",
               "Leader",
               "        min = Math.min(min, storedAt(member.node()));",
               "        min = Math.max(min, storedAt(member.node()));"),
           bug(
-              "gives a store to a member that has stored nothing",
+              "adds a storage replica that has stored nothing",
               "Leader",
               "&& progress.responded && progress.stored > 0",
               "&& progress.responded"),
           bug(
-              "a member without a durable state says that it has stored where its log begins",
+              "a member without durable state reports its log base as stored",
               "Participant",
               "    this.stored = restoring ? 0 : recovered.applied();",
               "    this.stored = recovered.applied();"),
           bug(
-              "a member that waits for a snapshot says that it has stored",
+              "a member awaiting a snapshot still reports its stored slot",
               "Participant",
               "    restoring = true;\n    stored = 0;",
               "    restoring = true;"),
           // Leases and support.
           bug(
-              "time of support counts from the answer",
+              "measures support from the latest heartbeat, not the acknowledged one",
               "Support",
               "      long until = supported.sent + options.heldNanos();",
               "      long until = lastSent + options.heldNanos();"),
           bug(
-              "no margin for drift",
+              "leaves no margin for clock drift",
               "Options",
               "    return lease.toNanos() / (100 + DRIFT_PERCENT) * (100 - DRIFT_PERCENT);",
               "    return lease.toNanos();"),
           bug(
-              "support that lapsed is revived under its epoch",
+              "renews lapsed support without a new epoch",
               "Support",
               "        peer.epoch++;\n",
               ""),
           bug(
-              "the epoch of support is not compared",
+              "does not compare support epochs",
               "Lease",
               "held.epoch() == epochs[i] && held.isHeld(now)",
               "held.isHeld(now)"),
           bug(
-              "support that was missed for a while comes back unnoticed",
+              "does not detect that interrupted support has resumed",
               "Support",
               "      return renewed || (!wasHeld && peer.held.isHeld(now));",
               "      return renewed;"),
           bug(
-              "an answer from before this clock stood still counts",
+              "counts a response from before a local clock stall",
               "Support",
               "    countsFrom = lastSent + 1;\n",
               ""),
           bug(
-              "a lapse of what began after the last look is not seen",
+              "misses a lapse of support that began after the last poll",
               "Support",
               "    return peer.polledActive ? epochChanged || !active : epochChanged && !active;",
               "    return peer.polledActive && (epochChanged || !active);"),
           bug(
-              "epochs begin anew with each life",
+              "resets epochs on every restart",
               "Support",
               "      peer.epoch = incarnation << INCARNATION_SHIFT;",
               "      peer.epoch = 0;"),
           bug(
-              "a restarted node does not wait",
+              "a restarted node promises without waiting",
               "Support",
               "    return !waits || now - mayPromiseFrom >= 0;",
               "    return true;"),
           bug(
-              "a replica that comes again is bound by nothing",
+              "a reopened replica is not bound by earlier support",
               "Acceptor",
               "ownedByOtherNode ? participant.support.epochFor(promised.node()) : NO_EPOCH",
               "ownedByOtherNode ? NO_EPOCH : NO_EPOCH"),
           bug(
-              "promises another's ballot while its support stands",
+              "promises another node's ballot while supporting the leader",
               "Acceptor",
               "    return !participant.support.mayPromise(now) || supportsOwner(now);",
               "    return !participant.support.mayPromise(now);"),
           bug(
-              "accepts another's ballot while its support stands",
+              "accepts another node's ballot while supporting the leader",
               "Acceptor",
               "      if (isBound(ballot.node(), null, now)) {",
               "      if (isBound(ballot.node(), ballot, now) && released) {"),
           bug(
-              "campaigns while its support stands",
+              "campaigns while supporting the leader",
               "Follower",
               "      if (participant.acceptor.isBound(participant.self, null, now)) {",
               "      if (participant.acceptor.isBound(participant.self, null, now) && lostAt < 0) {"),
           bug(
-              "a leader promises in its own lease",
+              "a leader promises another ballot during its own lease",
               "Acceptor",
               "    return owner == participant.self ? participant.holdsLease(now) :",
               "    return owner == participant.self ? false :"),
-          bug("a lease outlives its office", "Lease", "    ended = true;", "    ended = false;"),
+          bug("a lease outlives leadership", "Lease", "    ended = true;", "    ended = false;"),
           bug(
-              "a lease outlives a change of the configuration",
+              "a lease outlives a configuration change",
               "Leader",
               "      if (reconfigured || participant.lease() == null) {",
               "      if (participant.lease() == null) {"),
           bug(
-              "leadership is handed over and the lease kept",
+              "keeps the lease after transferring leadership",
               "Participant",
               "    role = next;\n    endLease();",
               "    role = next;\n    if (lease != null && !next.contacts().isEmpty()) {\n"
                   + "      endLease();\n    }"),
           bug(
-              "a ballot that was given up is led on",
+              "keeps leading in a ballot that it has resigned",
               "Participant",
               "    boolean holds = mine && ballot.equals(acceptor.promised())"
                   + " && !(role instanceof Follower);",
@@ -350,44 +350,44 @@ final class ProtocolBugs {
                   + "    Configuration current",
               "    Configuration current"),
           bug(
-              "puts the barrier below what was reported",
+              "puts the barrier below the reported entries",
               "Leader",
               "            barrier,\n            current.quorum(),",
               "            0,\n            current.quorum(),"),
           bug(
-              "says that it gives up a ballot that is not durable",
+              "announces resignation of a ballot that is not durable",
               "Participant",
               "if (ballot.node() == self && acceptor.isPromiseDurable()) {",
               "if (ballot.node() == self) {"),
           // Liveness.
           bug(
-              "a candidate that stands down tells nobody",
+              "a candidate withdraws without notifying other members",
               "Participant",
               "      recipients.forEach(node -> effects.send(node, new Message.Resign(ballot,"
                   + " successor)));",
               "      recipients.clear();"),
           bug(
-              "candidates wait for nobody",
+              "candidates campaign without a delay",
               "Follower",
               "    due = now + nanos;",
               "    due = now + nanos - nanos;"),
           bug(
-              "candidates that lost wait equally long",
+              "losing candidates back off without jitter",
               "Participant",
               "    long pause = options.lease().toNanos() / 4 + random.nextLong(options.lease().toNanos() / 2);",
               "    long pause = options.lease().toNanos() / 4;"),
           bug(
-              "members take no turns",
+              "members do not stagger their campaigns",
               "Participant",
               "    return 3 * turn * stagger + random.nextLong(stagger);",
               "    return 0;"),
           bug(
-              "asks nobody whether the leader is heard",
+              "does not check whether other members can reach the leader",
               "Follower",
               "    if (ballot.node() == 0 || participant.acceptor.isReleased()",
               "    if (ballot.node() >= 0 || participant.acceptor.isReleased()"),
           bug(
-              "proposes nothing while a member has its fill",
+              "stops proposing while one member's send window is full",
               "Leader",
               "    return barrier != 0 && gate == 0 && !transfer.isInProgress();",
               "    return barrier != 0 && gate == 0 && !transfer.isInProgress()\n"
@@ -398,7 +398,7 @@ final class ProtocolBugs {
               "matches[matches.length - participant.configurations.current().quorum()]",
               "matches[0]"),
           bug(
-              "what was lost is never sent again",
+              "never resends lost entries",
               "Leader",
               "        progress.resume(progress.match + 1, now);\n      }",
               "        progress.requestedAt = now;\n      }"));
