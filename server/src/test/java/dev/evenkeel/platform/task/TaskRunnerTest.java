@@ -2,7 +2,6 @@ package dev.evenkeel.platform.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-/// Runs tasks in virtual time.
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.platform.telemetry.CapturedWarnings;
@@ -11,12 +10,14 @@ import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Simulator;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/// Runs tasks in virtual time.
 class TaskRunnerTest {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
@@ -37,7 +38,7 @@ class TaskRunnerTest {
             (environment, _) -> new TaskRunner(environment, telemetry, isLeader::get));
     node.start();
     simulator.runUntil(() -> node.service() != null, 1_000_000_000);
-    runner = node.service();
+    runner = Objects.requireNonNull(node.service());
   }
 
   @AfterEach

@@ -68,7 +68,7 @@ class ProtocolBugsTest {
   void allAreCaught() throws Exception {
     List<Detection> survivors = new ArrayList<>();
     System.out.printf(
-        "%-72s %-72s %4s  %s%n", "planted bug", "unit test", "seed", "the world says");
+        "%-72s %-72s %4s  %s%n", "injected bug", "unit test", "seed", "simulation failure");
     for (InjectedBug bug : ProtocolBugs.ALL) {
       Detection found = hunt(bug, SEEDS_FOR_REPORT);
       System.out.println(found.line());
