@@ -391,7 +391,7 @@ final class ProtocolBugs {
               "Leader",
               "    return barrier != 0 && gate == 0 && !transfer.isInProgress();",
               "    return barrier != 0 && gate == 0 && !transfer.isInProgress()\n"
-                  + "        && others.values().stream().allMatch(Progress::hasRoom);"),
+                  + "        && others.values().stream().allMatch(Progress::canSend);"),
           bug(
               "waits for the slowest member",
               "Leader",

@@ -53,6 +53,14 @@ class ProtocolBugsTest {
   }
 
   @Test
+  @Tag("extended")
+  void everyBugCompiles() {
+    assertThat(ProtocolBugs.ALL)
+        .allSatisfy(
+            bug -> assertThatCode(() -> MutantLoader.inject(bug)).doesNotThrowAnyException());
+  }
+
+  @Test
   @Tag("seeded")
   void someAreCaught() throws Exception {
     int first = Math.floorMod(TestSeed.VALUE, ProtocolBugs.ALL.size());
