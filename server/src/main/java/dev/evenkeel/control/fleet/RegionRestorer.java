@@ -169,7 +169,7 @@ public final class RegionRestorer {
     }
     if (others.isEmpty()) {
       throw ApiException.validation(
-          "The archive has no other region: was the lost region started with this --archive?");
+          "The archive contains no other region; pass the --archive that the lost cluster used");
     }
     throw ApiException.validation(
         "Specify the region to restore. The archive has "

@@ -34,7 +34,7 @@ public final class HealthProblems {
             + domain
             + " would stop "
             + text(groups)
-            + ": fix the problems of nodes, disks and links, wait for replicas that are being"
+            + ": repair failed nodes, disks or network links, wait for replicas that are being"
             + " rebuilt, or add a node",
         "the region would survive the loss of " + domain);
   }

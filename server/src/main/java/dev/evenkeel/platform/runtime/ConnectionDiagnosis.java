@@ -107,7 +107,7 @@ final class ConnectionDiagnosis {
           new ConnectionFailure(Kind.NO_RESPONSE, "no route to " + peer, cause);
       case ConnectException _ ->
           new ConnectionFailure(
-              Kind.REFUSED, "connection refused by " + peer + "; start the node", cause);
+              Kind.REFUSED, "nothing is listening at " + peer + "; start the node", cause);
       case NotSslRecordException _ ->
           new ConnectionFailure(
               Kind.TLS_MISMATCH,

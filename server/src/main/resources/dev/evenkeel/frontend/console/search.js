@@ -30,9 +30,9 @@ import { complaint } from './values.js';
 export const KEY_OPERATORS = {
   '=': 'equal to',
   '<': 'less than',
-  '<=': 'less than or equal to',
+  '<=': 'at most',
   '>': 'greater than',
-  '>=': 'greater than or equal to',
+  '>=': 'at least',
   between: 'between',
   begins_with: 'begins with',
 };

@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
       "  evenkeel import places places.csv --types zip=string --decimal comma",
       "  aws dynamodb scan --table-name old | evenkeel import new -",
       "",
-      "The format is detected from the content. Existing items with the same key are replaced; if a key repeats in the file, the last item wins. Rejected items are written with the reasons to FILE.refused.csv or FILE.refused.jsonl, and the command exits with status 6. To resume an interrupted import, run the same command again.",
+      "The format is detected from the content. Existing items with the same key are replaced; if a key repeats in the file, the last item wins. Rejected items are written with the reasons to a file next to the input (items.refused.csv for items.csv), and the command exits with status 6. To resume an interrupted import, run the same command again.",
     })
 public final class ImportCommand extends ClientCommand implements Import.Listener {
   /// Long enough that throttling or a server restart only delays the import.
