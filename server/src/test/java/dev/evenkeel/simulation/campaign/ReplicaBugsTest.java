@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(Silence.class)
 class ReplicaBugsTest {
   /// The number of seeds to try, since a scripted test does not expose its bug with every seed.
-  private static final int HISTORIES = 12;
+  private static final int HISTORIES = 40;
 
   private static final int SEEDS_MAX = 60;
 
