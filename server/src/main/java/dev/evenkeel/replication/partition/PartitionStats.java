@@ -36,7 +36,7 @@ public final class PartitionStats {
     return IntStream.range(0, values.length / 2).mapToObj(this::pair).toList();
   }
 
-  /// Returns these stats with the count and size added to one pair.
+  /// Returns these stats with `count` and `bytes` added to the totals at index `number`.
   public PartitionStats plus(int number, long count, long bytes) {
     long[] sum = Arrays.copyOf(values, Math.max(values.length, 2 * number + 2));
     sum[2 * number] += count;

@@ -248,7 +248,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     });
   }
 
-  /// Whether this replica may lead. During shutdown, a leader may until it has handed over.
+  /// Whether this replica may lead. A leader that is shutting down may lead until its transfer.
   private boolean mayLead() {
     return quiescence.isWritable() && (!isShuttingDown || participant.leads());
   }

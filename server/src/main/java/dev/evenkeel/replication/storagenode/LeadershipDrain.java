@@ -62,7 +62,7 @@ final class LeadershipDrain {
   /// Advances the group's transfer and returns whether it is still waiting for a new leader.
   private boolean advance(StorageReplica replica) {
     if (replica.state().isSplit()) {
-      // No request waits for the leader of a split group.
+      // A split parent takes no more requests, so its leadership need not be transferred.
       return false;
     }
     boolean leads = replica.leader() == node.self();
