@@ -18,7 +18,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("simulation")
 @ExtendWith(Silence.class)
 class SimulationCampaignTest {
-  private static final int RUNS = Integer.getInteger("simulation.runs", 300);
+  /// The default number of runs. A smaller campaign may not draw every fault, so its coverage is
+  /// not checked.
+  private static final int FULL_RUNS = 300;
+
+  private static final int RUNS = Integer.getInteger("simulation.runs", FULL_RUNS);
   private static final Long SEED = Long.getLong("simulation.seed");
 
   /// One in this many seeds runs twice and must produce the same trace.
@@ -78,7 +82,7 @@ class SimulationCampaignTest {
     System.out.println(
         "%d runs of a region from seed %d, %s, events: %s"
             .formatted(runs, first, pace, telemetry.probes().counts()));
-    if (runs >= REGION_RUNS && REGION_SEED == null && faults.areDrawn()) {
+    if (RUNS >= FULL_RUNS && REGION_SEED == null && faults.areDrawn()) {
       assertThat(telemetry.probes().missing(Coverage.regionEvents()))
           .as("events that never occurred")
           .isEmpty();
@@ -108,7 +112,7 @@ class SimulationCampaignTest {
     System.out.println(
         "%d runs from seed %d, %s, %d lives of the node, events: %s"
             .formatted(runs, first, pace, incarnations, telemetry.probes().counts()));
-    if (runs >= RUNS) {
+    if (runs >= FULL_RUNS) {
       assertThat(telemetry.probes().missing(Coverage.events()))
           .as("events that never occurred")
           .isEmpty();
