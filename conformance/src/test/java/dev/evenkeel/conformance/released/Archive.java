@@ -38,6 +38,11 @@ record Archive(Path file) {
     return Form.valueOf(name.replace(SUFFIX, "").toUpperCase(Locale.ROOT));
   }
 
+  /// Whether the release supported splits, backups and auto scaling, which the first one did not.
+  boolean isPartitioned() {
+    return form() != Form.KEYS && !toString().startsWith("fece347");
+  }
+
   /// @return the data directory under `target`, or the parent directory if there are several
   Path unpack(Path target) throws IOException {
     try (InputStream packed = Files.newInputStream(file);

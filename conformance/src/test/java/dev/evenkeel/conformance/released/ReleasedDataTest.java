@@ -68,6 +68,11 @@ final class ReleasedDataTest {
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory);
         DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret");
         DynamoDbStreamsClient streams = streams(region.endpoint())) {
+      assertThat(ddb.listTables().tableNames())
+          .isEqualTo(
+              archive.isPartitioned()
+                  ? List.of(KINDS, ORDERS, ReleasedPartitionsTest.PARCELS)
+                  : List.of(KINDS, ORDERS));
       assertItems(ddb);
       assertIndexes(ddb);
       assertSettings(ddb);
@@ -77,7 +82,6 @@ final class ReleasedDataTest {
   }
 
   private static void assertItems(DynamoDbClient ddb) {
-    assertThat(ddb.listTables().tableNames()).containsExactly(KINDS, ORDERS);
     assertSame(scan(ddb, r -> r.tableName(KINDS).consistentRead(true)), WrittenData.kinds());
     assertSame(scan(ddb, r -> r.tableName(ORDERS).consistentRead(true)), orders());
     List<Map<String, AttributeValue>> queried =

@@ -7,7 +7,9 @@ import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -16,9 +18,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /// A cluster that runs the current version on data written by a released version.
 record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable {
+  /// The name of the archive's directory, which is in or next to the data directories.
+  static final String ARCHIVE = "archive";
+
   private static final int NODES = 3;
 
   static ReleasedRegion start(Form form, Path directory) throws Exception {
@@ -31,6 +37,19 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
         });
   }
 
+  /// Starts a new cluster that shares a released version's archive.
+  static ReleasedRegion startEmpty(Path directory, Path archive) throws Exception {
+    return new ReleasedRegion(
+        List.of(start(SettingsFixture.of(directory, "zones=1", "archive=file:" + archive))));
+  }
+
+  /// Starts restoring the archived tables that do not exist in this cluster.
+  ///
+  /// @param at the time to restore to, or null for the latest
+  void restore(@Nullable Instant at) throws Exception {
+    processes.getFirst().restore("", at);
+  }
+
   URI endpoint() {
     return URI.create("http://127.0.0.1:" + processes.getFirst().address().getPort());
   }
@@ -41,8 +60,11 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
     List<Callable<Launcher.Running>> starts = new ArrayList<>();
     for (int number : nodes.keySet()) {
       Path home = directory.resolve("node-" + number);
-      starts.add(
-          () -> start(SettingsFixture.of(home, "node=" + number, SettingsFixture.nodes(nodes))));
+      List<String> flags = new ArrayList<>(List.of("node=" + number, SettingsFixture.nodes(nodes)));
+      if (Files.exists(directory.resolve(ARCHIVE))) {
+        flags.add("archive=file:" + directory.resolve(ARCHIVE));
+      }
+      starts.add(() -> start(SettingsFixture.of(home, flags.toArray(String[]::new))));
     }
     return runConcurrently(starts);
   }

@@ -6,8 +6,9 @@
 ///
 /// An archive's name identifies its contents ([Form]): a single-process cluster that was shut down
 /// gracefully or killed, a single-zone cluster, a three-process cluster, or access keys only. All
-/// clusters hold the same data, [WrittenData]. To cover another release, add a directory of its
-/// archives; no code changes are needed.
+/// clusters hold the same data, [WrittenData]. Releases from `08f59b2` on also hold the split table
+/// that [ReleasedPartitionsTest] checks. To cover another release, add a directory of its archives;
+/// no code changes are needed.
 @NullMarked
 package dev.evenkeel.conformance.released;
 
