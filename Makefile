@@ -18,13 +18,15 @@ JOBS  ?= 1
 CAUGHT := server/target/surefire-reports/*BugsTest-output.txt
 # The output of the simulation campaigns.
 SIMULATED := server/target/surefire-reports/*CampaignTest-output.txt
+# The output of the upgrade test, including the logs of all its processes.
+UPGRADED := chaos/target/surefire-reports/*.UpgradeTest-output.txt
 # In a short run, the optimizing JIT compiler uses more CPU time than it saves.
 SHORT_RUN := -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m
 # Reports the missing clients whose tests will be skipped.
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-extended format check simulate simulate-campaigns simulate-scenarios model mutants fuzz chaos conformance clients bench scale growth package dist dist-test clean
+.PHONY: help build test test-extended format check simulate simulate-campaigns simulate-scenarios model mutants fuzz chaos upgrade-test conformance clients bench scale growth package dist dist-test clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -36,7 +38,7 @@ test: ## run the unit, architecture, API and Java SDK tests, and two seeds of ea
 	$(MAVEN) test -Dtests.included='!extended' -Dtest.jvm.tuning='$(SHORT_RUN)' \
 	  -Djunit.jupiter.execution.timeout.default=5m
 
-test-extended: ## run the longer tests: all fixed seeds, cluster scenarios, other SDKs, the console
+test-extended: ## run the longer tests: all fixed seeds, cluster scenarios, other SDKs, the console, a short upgrade test
 	@$(SKIPPED)
 	$(MAVEN) test -Dtests.included=extended
 
@@ -92,6 +94,11 @@ chaos: ## test real processes under load with kills, network partitions, pauses 
 	@rm -f chaos/target/surefire-reports/*-output.txt
 	@$(MAVEN) test -Dtests.included=chaos -Dtests.excluded=none $(if $(LONG),-Dchaos.long=true) $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS)); \
 	  status=$$?; cd chaos/target/surefire-reports && grep '^chaos:' *-output.txt; exit $$status
+
+upgrade-test: ## upgrade a cluster from the previous release under load, roll it back, upgrade it again and finalize; SHORT=1 runs the form that CI runs
+	@rm -f $(UPGRADED)
+	@$(MAVEN) test -pl chaos -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest=UpgradeTest $(if $(SHORT),,-Dchaos.long=true); \
+	  status=$$?; grep -h '^chaos:' $(UPGRADED); exit $$status
 
 conformance: ## test with the AWS SDKs and CLI; ENDPOINT=http://host:port tests a running server
 	@$(SKIPPED)

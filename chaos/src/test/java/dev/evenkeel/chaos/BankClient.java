@@ -32,7 +32,7 @@ final class BankClient implements Runnable {
   @Override
   public void run() {
     try (sessions) {
-      while (!load.isStopped()) {
+      while (load.awaitTurn()) {
         load.counts().operations.incrementAndGet();
         sessions.home();
         if (random.nextInt(4) == 0) {

@@ -24,10 +24,16 @@ final class BankLoad implements Workload {
 
   private final long seed;
   private final RegionCounts counts = new RegionCounts();
-  private final ClientThreads threads = new ClientThreads();
+  private final ClientThreads threads;
   private final AtomicLongArray balances = new AtomicLongArray(Account.ALL);
 
   BankLoad(long seed) {
+    this(seed, Duration.ZERO);
+  }
+
+  /// @param pause how long a client waits before each operation
+  BankLoad(long seed, Duration pause) {
+    this.threads = new ClientThreads(pause);
     this.seed = seed;
   }
 
@@ -71,8 +77,8 @@ final class BankLoad implements Workload {
     return counts;
   }
 
-  boolean isStopped() {
-    return threads.isStopped();
+  boolean awaitTurn() {
+    return threads.awaitTurn();
   }
 
   /// Records a committed transfer.

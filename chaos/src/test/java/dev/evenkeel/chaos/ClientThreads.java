@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -9,7 +10,17 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class ClientThreads {
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+  private final Duration pause;
   private volatile boolean stopped;
+
+  ClientThreads() {
+    this(Duration.ZERO);
+  }
+
+  /// @param pause how long a client waits before each operation
+  ClientThreads(Duration pause) {
+    this.pause = pause;
+  }
 
   /// @param client must return soon after [#isStopped] becomes true; any exception fails the test
   void start(String name, Runnable client) {
@@ -23,6 +34,12 @@ final class ClientThreads {
 
   boolean isStopped() {
     return stopped;
+  }
+
+  /// Waits until a client's next operation is due. Returns false if the client must stop.
+  boolean awaitTurn() {
+    Await.sleep(pause);
+    return !stopped;
   }
 
   /// Stops all clients and waits for them to finish.

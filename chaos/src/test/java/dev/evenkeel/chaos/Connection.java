@@ -26,9 +26,17 @@ final class Connection implements AutoCloseable {
           "ListNodes",
           "DrainNode",
           "DecommissionNode",
-          "ListJobs");
+          "ListJobs",
+          "DescribeSafeToStop",
+          "DescribeUpgrade");
+  private static final Set<String> SCALING_OPERATIONS =
+      Set.of(
+          "RegisterScalableTarget",
+          "DescribeScalableTargets",
+          "PutScalingPolicy",
+          "DescribeScalingPolicies");
   private static final String AUTHORIZATION =
-      "AWS4-HMAC-SHA256 Credential=chaos/20260101/local/dynamodb/aws4_request,"
+      "AWS4-HMAC-SHA256 Credential=chaos/20260101/local/%s/aws4_request,"
           + " SignedHeaders=host;x-amz-date, Signature="
           + "0".repeat(64);
 
@@ -81,16 +89,18 @@ final class Connection implements AutoCloseable {
   }
 
   void send(String operation, String body) throws IOException {
+    boolean isScaling = SCALING_OPERATIONS.contains(operation);
     byte[] payload = body.getBytes(StandardCharsets.UTF_8);
     String head =
         String.join(
             "\r\n",
             "POST / HTTP/1.1",
             "Host: localhost",
-            "Content-Type: application/x-amz-json-1.0",
+            "Content-Type: application/x-amz-json-" + (isScaling ? "1.1" : "1.0"),
             "X-Amz-Target: " + service(operation) + "." + operation,
             "X-Amz-Date: 20260101T000000Z",
-            "Authorization: " + AUTHORIZATION,
+            "Authorization: "
+                + AUTHORIZATION.formatted(isScaling ? "application-autoscaling" : "dynamodb"),
             "Content-Length: " + payload.length,
             "",
             "");
@@ -103,6 +113,9 @@ final class Connection implements AutoCloseable {
   private static String service(String operation) {
     if (ADMIN_OPERATIONS.contains(operation)) {
       return "EvenkeelAdmin_1";
+    }
+    if (SCALING_OPERATIONS.contains(operation)) {
+      return "AnyScaleFrontendService";
     }
     return STREAM_OPERATIONS.contains(operation) ? "DynamoDBStreams_20120810" : "DynamoDB_20120810";
   }

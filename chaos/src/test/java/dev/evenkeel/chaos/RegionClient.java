@@ -27,7 +27,7 @@ final class RegionClient implements Runnable {
   @Override
   public void run() {
     try (session) {
-      while (!load.isStopped()) {
+      while (load.awaitTurn()) {
         if (session.isOpen()) {
           operate(load.key(random.nextInt()));
         } else {

@@ -88,6 +88,10 @@ final class RegionFaults {
     return region;
   }
 
+  Random random() {
+    return random;
+  }
+
   RegionCounts counts() {
     return counts;
   }

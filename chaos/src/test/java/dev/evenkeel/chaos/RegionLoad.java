@@ -2,6 +2,7 @@ package dev.evenkeel.chaos;
 
 import dev.evenkeel.simulation.invariant.Operation;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,9 +25,15 @@ final class RegionLoad implements Workload {
   private final AtomicReferenceArray<SharedKey> live = new AtomicReferenceArray<>(KEYS);
   private final Queue<SharedKey> all = new ConcurrentLinkedQueue<>();
   private final RegionCounts counts = new RegionCounts();
-  private final ClientThreads threads = new ClientThreads();
+  private final ClientThreads threads;
 
   RegionLoad(long seed) {
+    this(seed, Duration.ZERO);
+  }
+
+  /// @param pause how long a client waits before each operation
+  RegionLoad(long seed, Duration pause) {
+    this.threads = new ClientThreads(pause);
     this.seed = seed;
     for (int i = 0; i < KEYS; i++) {
       live.set(i, newKey(i));
@@ -54,8 +61,8 @@ final class RegionLoad implements Workload {
     return counts;
   }
 
-  boolean isStopped() {
-    return threads.isStopped();
+  boolean awaitTurn() {
+    return threads.awaitTurn();
   }
 
   /// Returns a key for the next operation. A key whose history is full is replaced by a new one.
@@ -72,7 +79,7 @@ final class RegionLoad implements Workload {
   @Override
   public void start(RegionProcesses region) {
     for (int i = 0; i < CLIENTS; i++) {
-      int node = i % region.count();
+      int node = i % region.processes();
       Session session = new Session(() -> region.connect(node));
       threads.start("client-" + i, new RegionClient(this, session, seed + i));
     }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ final class RegionProcesses implements AutoCloseable {
   private final int[] peerPorts;
 
   private final @Nullable ServerProcess[] nodes;
+  private final Executable[] executables;
 
   /// One disk per node, or empty if the cluster does not use volatile disks.
   private final List<VolatileDisk> disks = new ArrayList<>();
@@ -53,16 +55,26 @@ final class RegionProcesses implements AutoCloseable {
   }
 
   RegionProcesses(Path directory, RegionSetup setup) throws IOException {
+    this(directory, setup, 0);
+  }
+
+  /// @param routers the number of router-only processes. They are indexed after the nodes, and use
+  ///   the first node's network and arguments.
+  RegionProcesses(Path directory, RegionSetup setup, int routers) throws IOException {
     this.directory = directory;
     this.setup = setup;
-    this.ports = new int[count()];
+    this.ports = new int[count() + routers];
     this.peerPorts = new int[count()];
-    this.nodes = new ServerProcess[count()];
+    this.nodes = new ServerProcess[processes()];
+    this.executables = new Executable[processes()];
+    Arrays.fill(executables, Executable.CURRENT);
+    for (int i = 0; i < processes(); i++) {
+      ports[i] = ServerProcess.freePort();
+    }
     for (int i = 0; i < count(); i++) {
       if (setup.usesVolatileDisks()) {
         disks.add(VolatileDisk.in(directory.resolve("machine-" + (i + 1))));
       }
-      ports[i] = ServerProcess.freePort();
       peerPorts[i] = ServerProcess.freePort();
     }
   }
@@ -70,6 +82,28 @@ final class RegionProcesses implements AutoCloseable {
   /// Returns the number of nodes that the cluster is bootstrapped with.
   int count() {
     return setup.networks().size();
+  }
+
+  /// Returns the number of nodes and routers.
+  int processes() {
+    return ports.length;
+  }
+
+  boolean isRouter(int process) {
+    return process >= count();
+  }
+
+  /// Sets the build that a process runs from its next start.
+  void install(int process, Executable executable) {
+    executables[process] = executable;
+  }
+
+  Executable executable(int process) {
+    return executables[process];
+  }
+
+  private ProcessNetwork network(int process) {
+    return setup.networks().get(isRouter(process) ? 0 : process);
   }
 
   /// Returns the value of `--nodes` for the given peer ports.
@@ -92,7 +126,7 @@ final class RegionProcesses implements AutoCloseable {
 
   /// Connects to a node's current process.
   Connection connect(int node) throws IOException {
-    return Connection.open(setup.networks().get(node), ports[node]);
+    return Connection.open(network(node), ports[node]);
   }
 
   Path directory(int node) {
@@ -110,16 +144,18 @@ final class RegionProcesses implements AutoCloseable {
 
   /// Starts a node without waiting for it.
   ServerProcess launch(int node) throws IOException {
-    return launch(node, setup.arguments().get(node));
+    return launch(node, setup.arguments().get(isRouter(node) ? 0 : node));
   }
 
   /// Starts a node with the given arguments instead of its configured ones, without waiting for it.
   ServerProcess launch(int node, List<String> arguments) throws IOException {
-    List<String> more = arguments(node, peerPorts);
+    List<String> more =
+        new ArrayList<>(isRouter(node) ? routerArguments() : arguments(node, peerPorts));
     more.addAll(arguments);
     ServerProcess process =
         ServerProcess.launch(
-            setup.networks().get(node),
+            executables[node],
+            network(node),
             directory(node),
             ports[node],
             more,
@@ -174,23 +210,24 @@ final class RegionProcesses implements AutoCloseable {
 
   /// Starts a router-only process in the given network, without waiting for it.
   ServerProcess launchRouter(ProcessNetwork place) throws IOException {
+    return ServerProcess.launch(
+        place, directory.resolve("router"), ServerProcess.freePort(), routerArguments(), Map.of());
+  }
+
+  /// Returns the arguments that start a router of this cluster.
+  List<String> routerArguments() {
     String nodes =
         IntStream.range(0, count())
-            .mapToObj(i -> setup.networks().get(i).host() + ":" + peerPorts[i])
+            .mapToObj(i -> network(i).host() + ":" + peerPorts[i])
             .collect(Collectors.joining(","));
-    return ServerProcess.launch(
-        place,
-        directory.resolve("router"),
-        ServerProcess.freePort(),
-        List.of("--roles", "router", "--zone", "a", "--join", nodes),
-        Map.of());
+    return List.of("--roles", "router", "--zone", "a", "--join", nodes);
   }
 
   void start() throws Exception {
-    for (int i = 0; i < count(); i++) {
+    for (int i = 0; i < processes(); i++) {
       launch(i);
     }
-    for (int i = 0; i < count(); i++) {
+    for (int i = 0; i < processes(); i++) {
       node(i).awaitReady();
     }
   }

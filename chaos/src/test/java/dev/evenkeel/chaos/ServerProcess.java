@@ -1,8 +1,7 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.platform.runtime.ReservedPort;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,10 +92,23 @@ final class ServerProcess implements AutoCloseable {
       List<String> more,
       Map<String, String> environment)
       throws IOException {
+    return launch(Executable.CURRENT, network, dataDirectory, port, more, environment);
+  }
+
+  /// Starts a server of the given build, without waiting for it.
+  static ServerProcess launch(
+      Executable executable,
+      ProcessNetwork network,
+      Path dataDirectory,
+      int port,
+      List<String> more,
+      Map<String, String> environment)
+      throws IOException {
     Path directory = Files.createTempDirectory("evenkeel-chaos");
     Path errors = directory.resolve("errors");
     List<String> command = new ArrayList<>(network.prefix());
-    command.addAll(command(directory, dataDirectory, port, more));
+    command.addAll(executable.command(directory));
+    command.addAll(arguments(dataDirectory, port, more));
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(directory.toFile())
@@ -109,20 +121,8 @@ final class ServerProcess implements AutoCloseable {
     return new ServerProcess(builder.start(), network, port, directory, errors);
   }
 
-  private static List<String> command(
-      Path directory, Path dataDirectory, int port, List<String> more) {
+  private static List<String> arguments(Path dataDirectory, int port, List<String> more) {
     List<String> command = new ArrayList<>();
-    command.add(java());
-    command.addAll(
-        List.of(
-            "-Xmx512m",
-            "-XX:+UseCompactObjectHeaders",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-Djava.io.tmpdir=" + directory,
-            "-cp",
-            classPath(),
-            MAIN));
     command.addAll(
         List.of("start", "--port", Integer.toString(port), "--data-dir", dataDirectory.toString()));
     if (!more.contains("--partitions")) {
@@ -144,9 +144,7 @@ final class ServerProcess implements AutoCloseable {
 
   /// Returns a port that is currently unused.
   static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
+    return ReservedPort.next();
   }
 
   private boolean respondsOrExited() {
@@ -197,6 +195,15 @@ final class ServerProcess implements AutoCloseable {
 
   boolean exitsWithin(Duration limit) throws InterruptedException {
     return process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /// Returns the URL that clients in the server's network use.
+  String endpoint() {
+    return "http://127.0.0.1:" + port;
   }
 
   int exitCode() {

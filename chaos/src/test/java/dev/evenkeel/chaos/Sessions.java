@@ -16,8 +16,8 @@ final class Sessions implements AutoCloseable {
 
   /// @param first selects the client's own node, modulo the number of nodes
   Sessions(RegionProcesses region, int first) {
-    for (int i = 0; i < RegionProcesses.NODES; i++) {
-      int node = (first + i) % RegionProcesses.NODES;
+    for (int i = 0; i < region.processes(); i++) {
+      int node = (first + i) % region.processes();
       nodes.add(new Session(() -> region.connect(node)));
     }
   }

@@ -20,9 +20,16 @@ final class SplittingLoad implements Workload {
   private final List<String> targets;
   private final ClientThreads threads = new ClientThreads();
   private final Random random;
+  private final Duration pause;
 
   /// @param targets request bodies that name the table or index to split
   SplittingLoad(long seed, Workload load, List<String> targets) {
+    this(seed, load, targets, PAUSE);
+  }
+
+  /// @param pause the time between splits
+  SplittingLoad(long seed, Workload load, List<String> targets, Duration pause) {
+    this.pause = pause;
     this.load = load;
     this.targets = targets;
     this.random = new Random(seed);
@@ -41,7 +48,7 @@ final class SplittingLoad implements Workload {
 
   private void split(RegionProcesses region) {
     while (!threads.isStopped() && counts().splits.get() < SPLITS_MAX) {
-      int node = random.nextInt(region.count());
+      int node = random.nextInt(region.processes());
       try (Session session = new Session(() -> region.connect(node))) {
         Response response =
             session.isOpen()
@@ -51,7 +58,7 @@ final class SplittingLoad implements Workload {
           counts().splits.incrementAndGet();
         }
       }
-      Await.sleep(PAUSE);
+      Await.sleep(pause);
     }
   }
 

@@ -19,6 +19,7 @@ final class StreamFollower {
   private final Consumer<Map<?, ?>> receiver;
   private final Map<String, Shard> shards = new LinkedHashMap<>();
   private final AtomicLong interruptions = new AtomicLong();
+  private @Nullable Session session;
   private String stream = "";
 
   /// Whether the shard list must be refreshed because a shard has been read to its end.
@@ -48,7 +49,7 @@ final class StreamFollower {
     this.receiver = receiver;
   }
 
-  /// Returns the number of requests that got an error or no response.
+  /// Returns how often the consumer had to continue on another node.
   long interruptions() {
     return interruptions.get();
   }
@@ -138,14 +139,18 @@ final class StreamFollower {
 
   /// Returns a successful response. On failure, switches to another node and returns null.
   private @Nullable Response call(String operation, String body) {
-    Response response = sessions.open().call(operation, body);
+    Session previous = session;
+    session = sessions.open();
+    if (previous != null && !previous.equals(session)) {
+      interruptions.incrementAndGet();
+    }
+    Response response = session.call(operation, body);
     if (response != null && response.isSuccess()) {
       return response;
     }
     if (response != null) {
       response.assertServerError();
     }
-    interruptions.incrementAndGet();
     sessions.next();
     return null;
   }

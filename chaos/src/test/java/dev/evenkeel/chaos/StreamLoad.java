@@ -28,13 +28,20 @@ final class StreamLoad implements Workload {
 
   private final long seed;
   private final RegionCounts counts = new RegionCounts();
-  private final ClientThreads writing = new ClientThreads();
-  private final ClientThreads following = new ClientThreads();
+  private final ClientThreads writing;
+  private final ClientThreads following;
   private final List<StreamWriter> writers = new ArrayList<>();
   private final StreamRecords records = new StreamRecords();
   private @Nullable StreamFollower consumer;
 
   StreamLoad(long seed) {
+    this(seed, Duration.ZERO);
+  }
+
+  /// @param pause how long a client waits before each operation
+  StreamLoad(long seed, Duration pause) {
+    this.writing = new ClientThreads(pause);
+    this.following = new ClientThreads(pause);
     this.seed = seed;
   }
 
@@ -62,7 +69,7 @@ final class StreamLoad implements Workload {
 
   private void follow(Sessions sessions, StreamFollower follower) {
     try (sessions) {
-      while (!following.isStopped()) {
+      while (following.awaitTurn()) {
         if (follower.poll() == 0) {
           Await.sleep(IDLE);
         }
@@ -75,8 +82,8 @@ final class StreamLoad implements Workload {
     return counts;
   }
 
-  boolean isStopped() {
-    return writing.isStopped();
+  boolean awaitTurn() {
+    return writing.awaitTurn();
   }
 
   /// Stops the writers. The consumer continues until it has received everything.
@@ -106,10 +113,13 @@ final class StreamLoad implements Workload {
           "the index is what the table is",
           () -> Table.entries(connection, INDEX).equals(Table.entries(connection, "")));
       int items = 0;
+      int mutations = 0;
       for (StreamWriter writer : writers) {
         items += verify(writer, Table.query(connection, writer.owner()));
+        for (String name : writer.items().keySet()) {
+          mutations += records.of(writer.owner(), name).size();
+        }
       }
-      int mutations = records.size() - writers.size();
       long interruptions = consumer == null ? 0 : consumer.interruptions();
       assertThat(interruptions).as("interruptions of the consumer").isPositive();
       counts.report(

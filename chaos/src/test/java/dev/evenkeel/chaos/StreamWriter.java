@@ -49,7 +49,7 @@ final class StreamWriter implements Runnable {
   @Override
   public void run() {
     try (sessions) {
-      while (!load.isStopped()) {
+      while (load.awaitTurn()) {
         int index = random.nextInt(KEYS);
         Mutations item = items.get(live[index]);
         if (item == null || !item.isCertain() || item.size() >= MUTATIONS_MAX) {

@@ -28,6 +28,8 @@
 ///   [LossTest], [CopiedDirectoryTest], [SplitTest], [MutualTlsTest], [BankTest], [StreamTest],
 ///   [StreamConsumerTest].
 /// - Membership changes: [JoiningTest], [GrowingRegionTest] and the nine-node [FleetTest].
+/// - [UpgradeTest] switches each process between two [Executable]s with a [RollingRestart]. Its
+///   [MixedLoad] includes an [ApplicationLoad], whose [RetryingClient]s must never fail.
 ///
 /// Runs are not fully deterministic: a seed reproduces the requests and their timing, but not the
 /// operating system's scheduling. A failure prints the seed and the command to rerun it.

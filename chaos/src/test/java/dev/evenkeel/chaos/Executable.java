@@ -1,0 +1,90 @@
+package dev.evenkeel.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A build of Evenkeel.
+///
+/// @param version the newest cluster version that the build supports
+/// @param options additional JVM options
+record Executable(String name, int version, String classPath, List<String> options) {
+  static final Executable CURRENT =
+      new Executable("the current build", 3, ServerProcess.classPath(), List.of());
+
+  private static final String PREVIOUS_COMMIT = "08f59b2";
+  private static final int PREVIOUS_VERSION = 2;
+
+  /// The exit status of `scripts/build-release` if the Git history does not contain the commit.
+  private static final int NO_HISTORY = 3;
+
+  /// The exit status of a command, and its standard output and standard error combined.
+  record Result(int status, String output) {}
+
+  /// Returns the previous release, which is built from the Git history unless the property
+  /// `chaos.previous` names its jar. Skips the test if the history does not contain the release.
+  static Executable previous() throws IOException, InterruptedException {
+    String jar = System.getProperty("chaos.previous");
+    if (jar == null) {
+      Result build = run(List.of("../scripts/build-release", PREVIOUS_COMMIT, "target/releases"));
+      if (build.status() == NO_HISTORY) {
+        System.out.println("chaos: skipped: " + build.output());
+        abort(build.output());
+      }
+      assertThat(build.status()).as("cannot build the release: %s", build.output()).isZero();
+      jar = Path.of("target/releases", PREVIOUS_COMMIT, "evenkeel.jar").toAbsolutePath().toString();
+    }
+    return new Executable(PREVIOUS_COMMIT, PREVIOUS_VERSION, jar, List.of());
+  }
+
+  /// Returns this build without the optimizing JIT compiler, which costs a short-lived process more
+  /// CPU time than it saves.
+  Executable shortLived() {
+    return new Executable(
+        name, version, classPath, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+  }
+
+  /// Returns the command line up to Evenkeel's own arguments.
+  ///
+  /// @param temporary the directory for temporary files
+  List<String> command(Path temporary) {
+    List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
+    command.addAll(options);
+    command.addAll(
+        List.of(
+            "-Xmx512m",
+            "-XX:+UseCompactObjectHeaders",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-Djava.io.tmpdir=" + temporary,
+            "-cp",
+            classPath,
+            ServerProcess.MAIN));
+    return command;
+  }
+
+  /// Runs a CLI command and waits for it to exit.
+  Result run(String... arguments) throws IOException, InterruptedException {
+    List<String> command = shortLived().command(Path.of(System.getProperty("java.io.tmpdir")));
+    command.addAll(List.of(arguments));
+    return run(command);
+  }
+
+  private static Result run(List<String> command) throws IOException, InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().keySet().removeIf(variable -> variable.startsWith("EVENKEEL_"));
+    Process process = builder.start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Result(process.waitFor(), output.strip());
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

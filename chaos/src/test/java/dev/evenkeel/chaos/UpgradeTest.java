@@ -1,0 +1,147 @@
+package dev.evenkeel.chaos;
+
+import static dev.evenkeel.chaos.RollingRestart.Signal.SIGKILL;
+import static dev.evenkeel.chaos.RollingRestart.Signal.SIGTERM;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Upgrades three nodes and a router from the previous release under load, rolls them back,
+/// upgrades them again and finalizes the upgrade. In each pass, one node is killed instead of shut
+/// down.
+///
+/// With `-Dchaos.long=true`, the load is heavier, every mix of versions runs for a while, and a
+/// random process is also killed in every mix.
+@Tag("extended")
+class UpgradeTest {
+  private static final boolean LONG = Boolean.getBoolean("chaos.long");
+  private static final Duration CLIENT_PAUSE = Duration.ofMillis(LONG ? 50 : 200);
+  private static final Duration SPLIT_PAUSE = Duration.ofSeconds(LONG ? 10 : 6);
+  private static final Duration SOAK = Duration.ofSeconds(10);
+  private static final int ROUTER = RegionProcesses.NODES;
+  private static final List<String> SPLIT =
+      List.of(
+          "{\"TableName\": \"" + Table.NAME + "\"}",
+          "{\"TableName\": \"%s\", \"IndexName\": \"%s\"}".formatted(Table.NAME, StreamLoad.INDEX),
+          "{\"TableName\": \"" + Account.TABLES.getFirst() + "\"}");
+
+  @TempDir private Path directory;
+
+  @Test
+  void upgradeRollbackAndFinalizationLoseNothing() throws Exception {
+    Executable previous = Executable.previous().shortLived();
+    String archive = "--archive=file:" + Files.createDirectory(directory.resolve("archive"));
+    RegionSetup setup = RegionSetup.plain().withEach(List.of(archive, "--partitions", "2"));
+    RegionProcesses region = new RegionProcesses(directory, setup, 1);
+    for (int process = 0; process < region.processes(); process++) {
+      region.install(process, previous);
+    }
+    RegionRun.of(
+        UpgradeTest.class,
+        region,
+        seed -> new SplittingLoad(seed, new MixedLoad(seed, CLIENT_PAUSE), SPLIT, SPLIT_PAUSE),
+        faults -> new Scenario(faults, previous).run());
+  }
+
+  /// A backup and the items that it must contain.
+  private record Backup(String arn, Map<String, String> items) {}
+
+  private static final class Scenario {
+    private final Executable current = Executable.CURRENT.shortLived();
+    private final Executable previous;
+    private final RegionFaults faults;
+    private final RegionProcesses region;
+    private final RollingRestart restarts;
+    private final Random random;
+
+    /// A table whose settings must never change. It gains items after each restart.
+    private final ConfiguredTable table = new ConfiguredTable("settings");
+
+    private final Map<String, String> items = new TreeMap<>();
+
+    Scenario(RegionFaults faults, Executable previous) {
+      this.previous = previous;
+      this.faults = faults;
+      this.region = faults.region();
+      this.restarts = new RollingRestart(region, faults.counts());
+      this.random = faults.random();
+    }
+
+    void run() throws Exception {
+      try (RetryingClient client = new RetryingClient(region, ROUTER)) {
+        table.create(client);
+        checkSettings();
+        Backup byPrevious = backUp(client);
+
+        int killed = random.nextInt(RegionProcesses.NODES);
+        replace(List.of(ROUTER, 0, 1, 2), current, killed);
+        assertRestores(client, byPrevious);
+        Backup byCurrent = backUp(client);
+
+        replace(List.of(2, 1, 0, ROUTER), previous, (killed + 1) % RegionProcesses.NODES);
+        assertRestores(client, byCurrent);
+
+        replace(List.of(1, 2, 0, ROUTER), current, (killed + 2) % RegionProcesses.NODES);
+        // FINAL
+        restarts.assertAllRunning();
+      } finally {
+        restarts.printLogs();
+      }
+    }
+
+    /// Restarts the processes in order with another build.
+    ///
+    /// @param killed the process to stop with SIGKILL
+    private void replace(List<Integer> processes, Executable executable, int killed)
+        throws Exception {
+      for (int process : processes) {
+        restarts.stop(process, process == killed ? SIGKILL : SIGTERM);
+        restarts.start(process, executable);
+        checkSettings();
+        faults.awaitWrites();
+        if (LONG) {
+          Await.sleep(SOAK);
+          int victim = random.nextInt(region.processes());
+          restarts.stop(victim, SIGKILL);
+          Await.sleep(Duration.ofMillis(random.nextLong(SOAK.toMillis())));
+          restarts.start(victim, region.executable(victim));
+        }
+      }
+    }
+
+    /// Has every process rewrite the table's record and report the table's settings.
+    private void checkSettings() throws Exception {
+      for (int process = 0; process < region.processes(); process++) {
+        try (RetryingClient client = new RetryingClient(region, process)) {
+          String key = "item-" + items.size();
+          table.put(client, key, region.executable(process).name());
+          items.put(key, region.executable(process).name());
+          table.retag(client);
+          table.assertSettings(client);
+          assertThat(table.items(client)).isEqualTo(items);
+        }
+      }
+    }
+
+    private Backup backUp(RetryingClient client) throws Exception {
+      return new Backup(table.backUp(client), Map.copyOf(items));
+    }
+
+    private void assertRestores(RetryingClient client, Backup backup) throws Exception {
+      ConfiguredTable copy = new ConfiguredTable("copy-at-" + items.size());
+      copy.restoreBackup(client, backup.arn());
+      copy.awaitActive(client);
+      assertThat(copy.items(client)).as("the restored items").isEqualTo(backup.items());
+      restarts.report("restored a backup of " + backup.items().size() + " items");
+    }
+  }
+}
