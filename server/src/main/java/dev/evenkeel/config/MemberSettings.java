@@ -1,5 +1,6 @@
 package dev.evenkeel.config;
 
+import dev.evenkeel.platform.environment.Network;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -35,9 +36,6 @@ public record MemberSettings(
   static final int NUMBER_MAX = 65_535;
 
   static final int PORT_MAX = 65_535;
-
-  /// Routers without a configured number get a random number starting at this value.
-  private static final int RANDOM_NUMBER_MIN = 32_768;
 
   static final String ZONE = "[a-z0-9][a-z0-9-]{0,30}";
 
@@ -168,7 +166,8 @@ public record MemberSettings(
   /// @param number the node number, or 0 to pick one at random
   static MemberSettings router(
       int number, String zone, List<InetSocketAddress> joins, @Nullable Tls tls) {
-    int own = number == 0 ? new SecureRandom().nextInt(RANDOM_NUMBER_MIN, NUMBER_MAX + 1) : number;
+    int own =
+        number == 0 ? new SecureRandom().nextInt(Network.FIRST_ROUTER, NUMBER_MAX + 1) : number;
     return new MemberSettings(
         own, new TreeMap<>(Map.of(own, new Peer(zone, "", 0))), joins, tls, Roles.ROUTER, null);
   }

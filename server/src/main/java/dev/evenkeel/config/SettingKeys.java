@@ -54,6 +54,11 @@ public final class SettingKeys {
   public static final SettingKey<Boolean> IN_MEMORY =
       toggle("in-memory", "Keep all data in memory. It is lost when the process exits.");
 
+  public static final SettingKey<Boolean> KEEP_VERSION =
+      toggle(
+          "keep-version",
+          "Do not finalize an upgrade at startup, so that the previous release can still open the data.");
+
   public static final SettingKey<String> REGION =
       define(
           Kind.VALUE,

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tls the TLS files for client connections, or null for plain HTTP
 /// @param member this node's settings in a multi-node cluster, or null for a single-process cluster
 /// @param corsOrigins origins besides loopback that may use a server without access keys, or `*`
+/// @param keepsVersion whether a single-process cluster stays at its cluster version at startup
 public record Settings(
     String bind,
     int port,
@@ -43,7 +44,8 @@ public record Settings(
     ArchiveLimits archiveLimits,
     @Nullable ServerTls tls,
     @Nullable MemberSettings member,
-    Set<String> corsOrigins) {
+    Set<String> corsOrigins,
+    boolean keepsVersion) {
   /// The archive's subdirectory within the data directory of a single-process cluster.
   private static final String ARCHIVE = "archive";
 
@@ -54,6 +56,16 @@ public record Settings(
     return dataDirectory == null
         ? new ArchiveLocation.Memory()
         : new ArchiveLocation.Directory(dataDirectory.resolve(ARCHIVE).toAbsolutePath());
+  }
+
+  /// Whether this process is a router, which stores nothing.
+  public boolean isRouterOnly() {
+    return member != null && member.isRouterOnly();
+  }
+
+  /// Whether the process keeps data in `dataDirectory`.
+  public boolean usesDisk() {
+    return !inMemory && !isRouterOnly();
   }
 
   /// Whether the archive location was configured explicitly.

@@ -18,6 +18,7 @@ import static dev.evenkeel.config.SettingKeys.EXIT_WITH_PARENT;
 import static dev.evenkeel.config.SettingKeys.INDEX_WAIT;
 import static dev.evenkeel.config.SettingKeys.IN_MEMORY;
 import static dev.evenkeel.config.SettingKeys.JOIN;
+import static dev.evenkeel.config.SettingKeys.KEEP_VERSION;
 import static dev.evenkeel.config.SettingKeys.KEY;
 import static dev.evenkeel.config.SettingKeys.LISTEN;
 import static dev.evenkeel.config.SettingKeys.NODE;
@@ -111,7 +112,8 @@ public final class SettingsReader {
         archiveLimits(archive),
         serverTls(),
         member,
-        get(CORS_ORIGIN));
+        get(CORS_ORIGIN),
+        get(KEEP_VERSION));
   }
 
   /// @throws CommandException if a value is invalid; the message names its source
@@ -182,7 +184,7 @@ public final class SettingsReader {
       return null;
     }
     require(List.of(NODE, NODES), "--node and --nodes must be used together");
-    rejectIfSet(List.of(ZONES, IN_MEMORY), SINGLE_PROCESS_ONLY);
+    rejectIfSet(List.of(ZONES, IN_MEMORY, KEEP_VERSION), SINGLE_PROCESS_ONLY);
     int number = get(NODE);
     SortedMap<Integer, MemberSettings.Peer> all = get(NODES);
     if (!all.containsKey(number)) {
@@ -204,7 +206,7 @@ public final class SettingsReader {
 
   private MemberSettings joining() throws CommandException {
     rejectIfSet(List.of(NODES), " bootstraps a cluster and cannot be used with --join");
-    rejectIfSet(List.of(ZONES, IN_MEMORY), SINGLE_PROCESS_ONLY);
+    rejectIfSet(List.of(ZONES, IN_MEMORY, KEEP_VERSION), SINGLE_PROCESS_ONLY);
     MemberSettings.Roles roles = get(ROLES);
     if (roles == MemberSettings.Roles.ROUTER) {
       return router();
@@ -240,12 +242,7 @@ public final class SettingsReader {
       throw CommandException.usage(
           "--roles router requires --zone, because a router prefers replicas in its own zone");
     }
-    MemberSettings.@Nullable Tls tls = nodeTls();
-    if (tls != null && !isSet(NODE)) {
-      throw CommandException.usage(
-          "--node is missing: it must match the node number in the certificate");
-    }
-    return MemberSettings.router(getOr(NODE, 0), get(ZONE), get(JOIN), tls);
+    return MemberSettings.router(getOr(NODE, 0), get(ZONE), get(JOIN), nodeTls());
   }
 
   private MemberSettings.@Nullable Tls nodeTls() throws CommandException {

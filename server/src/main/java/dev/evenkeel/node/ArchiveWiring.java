@@ -116,9 +116,9 @@ final class ArchiveWiring {
     return new Options(
         objects,
         log.withVerifyInterval(settings.archiveLimits().verifyInterval()),
-        settings.inMemory()
-            ? ScratchStore::inMemory
-            : new ScratchDirectory(settings.dataDirectory().toAbsolutePath()));
+        settings.usesDisk()
+            ? new ScratchDirectory(settings.dataDirectory().toAbsolutePath())
+            : ScratchStore::inMemory);
   }
 
   /// The archive's object store and settings.

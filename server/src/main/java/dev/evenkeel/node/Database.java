@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.health.VerdictService;
@@ -7,8 +8,10 @@ import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.admin.Upgrades;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.Lifecycle;
@@ -34,6 +37,8 @@ public final class Database implements AutoCloseable {
   private final RegionFleet fleet;
   private final ArchiveStatus archive;
   private final Readiness readiness;
+  private final Upgrades upgrades;
+  private final Catalogue catalogue;
 
   /// Settings for a database.
   ///
@@ -45,6 +50,7 @@ public final class Database implements AutoCloseable {
   /// @param partitionBytesMax the size above which a partition is split; 0 for no limit
   /// @param capacity whether table throughput limits are enforced
   /// @param archive the archive for logs and backups; null if there is none
+  /// @param affiliation the cluster that this process belongs to; shared with its messenger
   public record Options(
       String region,
       TableOperations.Endpoint endpoint,
@@ -55,7 +61,8 @@ public final class Database implements AutoCloseable {
       int partitions,
       long partitionBytesMax,
       CapacityMode capacity,
-      ArchiveWiring.@Nullable Options archive) {}
+      ArchiveWiring.@Nullable Options archive,
+      Affiliation affiliation) {}
 
   Database(
       Lifecycle lifecycle,
@@ -65,7 +72,11 @@ public final class Database implements AutoCloseable {
       Propagator propagator,
       RegionFleet fleet,
       ArchiveStatus archive,
-      Readiness readiness) {
+      Readiness readiness,
+      Upgrades upgrades,
+      Catalogue catalogue) {
+    this.upgrades = upgrades;
+    this.catalogue = catalogue;
     this.readiness = readiness;
     this.archive = archive;
     this.fleet = fleet;
@@ -118,6 +129,15 @@ public final class Database implements AutoCloseable {
 
   public Readiness readiness() {
     return readiness;
+  }
+
+  Upgrades upgrades() {
+    return upgrades;
+  }
+
+  /// Whether no table has ever been created. Blocks.
+  boolean isUnused() {
+    return catalogue.isUnused();
   }
 
   ArchiveStatus archive() {

@@ -10,6 +10,7 @@ import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionHealth;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
@@ -62,6 +63,10 @@ final class Node implements Launcher.Running {
 
   private static final int KEY_POLLS_PER_REQUEST = 20;
   private static final Duration KEY_POLL_INTERVAL = Duration.ofMillis(50);
+
+  /// The reason with which a node stops in order to be opened again.
+  static final String RESTART = "the node is restarting to join its cluster";
+
   private static final String STOPPED_EARLY = "the node was stopped during startup";
 
   /// How long in-flight requests may drain. Together with the leadership transfer, this leaves
@@ -131,18 +136,21 @@ final class Node implements Launcher.Running {
   }
 
   private void openComponents(InetSocketAddress bind) throws IOException, CommandException {
-    Path directory = directory();
+    @Nullable DataDirectory locked =
+        settings.usesDisk() ? lifecycle.add(DataDirectory.open(settings.dataDirectory())) : null;
+    Path directory = locked == null ? settings.dataDirectory().toAbsolutePath() : locked.path();
     MemberSettings member = settings.member();
     boolean isMissingKeys =
         !bind.getAddress().isLoopbackAddress()
-            && !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS));
+            && (settings.isRouterOnly()
+                || !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS)));
     if (isMissingKeys) {
       // An initial member that replaces a lost node gets its keys from the cluster, as a joining
       // node does.
       requireKeys(member != null && member.isMultiNode());
       LOGGER.log(
           System.Logger.Level.INFO,
-          "no access keys in the data directory; the endpoint stays closed until they arrive from the cluster");
+          "no access keys yet; the endpoint stays closed until they arrive from the cluster");
     }
     @Nullable ServerTls files = settings.tls();
     tls = files == null ? null : EndpointTls.open(files.certificate(), files.key());
@@ -156,19 +164,32 @@ final class Node implements Launcher.Running {
     // Opened before all its users, so that it is closed after them.
     @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
     Topology topology = topology(directory);
-    Topology.Opened opened = topology.open();
+    Rejoin rejoin = lifecycle.add(new Rejoin(topology));
+    Topology.Opened opened =
+        topology.open(locked == null ? _ -> Affiliation.inMemory() : locked::affiliation);
     Database database =
         lifecycle.add(
             Database.over(
-                opened.environment(), opened.nodes(), topology.zones(), options(archive)));
+                opened.environment(),
+                opened.nodes(),
+                topology.zones(),
+                options(archive, opened.affiliation())));
     lifecycle.add(topology);
     fleet = database.fleet();
     RealEnvironment environment = opened.environment();
+    if (member == null && !settings.keepsVersion()) {
+      finalizeUpgrade(database);
+    }
     AccessKeys accessKeys =
-        AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
+        settings.isRouterOnly()
+            ? AccessKeys.inMemory(environment.clock())
+            : AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
     keys = accessKeys;
     TaskRunner runner = lifecycle.add(new TaskRunner(environment, telemetry));
-    topology.shareKeys(accessKeys, runner);
+    if (member != null && !member.isMultiNode()) {
+      lifecycle.add(rejoin.watch(database, opened.affiliation(), runner, () -> mustStop(RESTART)));
+    }
+    topology.shareKeys(accessKeys, environment.tasks(), runner);
     if (isMissingKeys) {
       requireKeys(awaitKeys(topology, accessKeys, environment));
     }
@@ -217,7 +238,7 @@ final class Node implements Launcher.Running {
     runner.start(
         BackgroundTask.every(
             "access-key-reloader", KEY_RELOAD_INTERVAL, () -> reloadKeys(accessKeys, topology)));
-    if (archive != null && settings.isArchiveConfigured()) {
+    if (archive != null && settings.isArchiveConfigured() && !settings.isRouterOnly()) {
       ArchivedKeys archived = new ArchivedKeys(accessKeys, archive);
       runner.start(
           BackgroundTask.every("access-key-archiver", KEY_RELOAD_INTERVAL, archived::save));
@@ -234,6 +255,15 @@ final class Node implements Launcher.Running {
     // Added last so that it runs first on shutdown, while the node still serves requests.
     AutoCloseable drainLeadership = database::drainLeadership;
     lifecycle.add(drainLeadership);
+  }
+
+  /// A failure, such as a full disk, must not keep the data from being read.
+  private static void finalizeUpgrade(Database database) {
+    try {
+      database.upgrades().finalizeUpgrade(false);
+    } catch (ApiException e) {
+      LOGGER.log(System.Logger.Level.WARNING, "cannot finalize the upgrade: " + e.getMessage());
+    }
   }
 
   private Topology topology(Path directory) throws IOException {
@@ -270,12 +300,6 @@ final class Node implements Launcher.Running {
       opening.interrupt();
     }
     return opening != null;
-  }
-
-  private Path directory() throws CommandException {
-    return settings.inMemory()
-        ? settings.dataDirectory().toAbsolutePath()
-        : lifecycle.add(DataDirectory.open(settings.dataDirectory())).path();
   }
 
   private static void reloadKeys(AccessKeys keys, Topology topology) throws IOException {
@@ -316,7 +340,8 @@ final class Node implements Launcher.Running {
     }
   }
 
-  private Database.Options options(@Nullable ObjectStore archive) throws IOException {
+  private Database.Options options(@Nullable ObjectStore archive, Affiliation affiliation)
+      throws IOException {
     LogOptions log = settings.inMemory() ? LogOptions.DEFAULT.inMemory() : LogOptions.DEFAULT;
     return new Database.Options(
         settings.region(),
@@ -328,7 +353,8 @@ final class Node implements Launcher.Running {
         settings.partitions(),
         settings.partitionBytesMax(),
         settings.capacity(),
-        archive == null ? null : ArchiveWiring.options(settings, archive));
+        archive == null ? null : ArchiveWiring.options(settings, archive),
+        affiliation);
   }
 
   /// Checks that the archive is reachable. The node can serve without it, but the operator should
@@ -478,6 +504,11 @@ final class Node implements Launcher.Running {
         lifecycle.close();
       }
     }
+  }
+
+  /// Closes a node that has stopped with [#RESTART].
+  void closeForRestart() {
+    lifecycle.close();
   }
 
   private void awaitAbandoned() {

@@ -29,7 +29,7 @@ public final class NodeLauncher implements Launcher {
     // Without this, Netty would load SLF4J on every start. SLF4J is present only for the archive's
     // library.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
-    return Node.open(settings, resolve(settings.bind()), stoppable);
+    return RestartingNode.open(settings, resolve(settings.bind()), stoppable);
   }
 
   @Override

@@ -5,12 +5,14 @@ import dev.evenkeel.cluster.admission.UsageReporter;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.KeyUsage;
+import dev.evenkeel.cluster.message.UpgradeMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.autoadmin.Autoadmin;
@@ -23,10 +25,12 @@ import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.Readiness;
+import dev.evenkeel.control.upgrade.UpgradeService;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Dispatcher;
@@ -36,6 +40,7 @@ import dev.evenkeel.frontend.api.Operations;
 import dev.evenkeel.frontend.api.StaleCatalogueRetry;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
 import dev.evenkeel.frontend.api.admin.ListHotKeys;
+import dev.evenkeel.frontend.api.admin.Upgrades;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.api.item.ItemOperations;
@@ -70,7 +75,6 @@ import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
@@ -157,6 +161,7 @@ final class Wiring {
             refresher::isGroup);
     transactions.start(runner);
     NodeRegistry nodeRegistry = followRegion();
+    Upgrades upgrades = followVersion(nodeRegistry);
     Propagator propagator =
         new Propagator(
             environment,
@@ -167,7 +172,7 @@ final class Wiring {
             options.telemetry());
     IndexReadBarrier readBarrier =
         new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait());
-    startPartitionTasks(propagator);
+    startPartitionTasks(propagator, nodeRegistry);
     TableAdmission admission = startAdmission();
     RegionFleet fleet =
         new RegionFleet(
@@ -190,7 +195,7 @@ final class Wiring {
             router,
             admission,
             (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()));
-    Dispatcher dispatcher = operations(items, transactions, fleet, admission);
+    Dispatcher dispatcher = operations(items, transactions, fleet, upgrades, admission);
     ArchiveStatus archive = startArchive();
     return new Database(
         lifecycle,
@@ -200,7 +205,9 @@ final class Wiring {
         propagator,
         fleet,
         archive,
-        new Readiness(environment, catalogue, router));
+        new Readiness(environment, catalogue, router),
+        upgrades,
+        catalogue);
   }
 
   /// Starts tracking catalogue changes made by other processes and the region's node list.
@@ -217,8 +224,17 @@ final class Wiring {
     return nodeRegistry;
   }
 
+  private Upgrades followVersion(NodeRegistry nodeRegistry) {
+    UpgradeService service =
+        new UpgradeService(
+            environment.tasks(), region, nodeRegistry, startupState.version, options.affiliation());
+    nodes.first().dispatcher().register(UpgradeMessage.class, service);
+    runner.start(service.task());
+    return service;
+  }
+
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
-  private void startPartitionTasks(Propagator propagator) {
+  private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry) {
     ChangeRetention retention = new ChangeRetention(nodes, environment);
     propagator.start(runner);
     retention.add(propagator);
@@ -228,6 +244,7 @@ final class Wiring {
     if (storesReplicas()) {
       autoadmin.start(
           runner,
+          nodeRegistry,
           List.of(
               propagator::isDoneWith,
               streams::isDoneWith,
@@ -258,6 +275,7 @@ final class Wiring {
       ItemService items,
       TransactionService transactions,
       RegionFleet fleet,
+      Upgrades upgrades,
       TableAdmission admission) {
     Tasks tasks = environment.tasks();
     TableService tables =
@@ -280,7 +298,8 @@ final class Wiring {
             router,
             group -> replicas.place(group, zones),
             autoadmin.splits()::plan,
-            fleet));
+            fleet,
+            upgrades));
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
     if (isMultiProcess) {
       all.replaceAll(each -> new StaleCatalogueRetry(each, tasks, refresher));
@@ -346,6 +365,7 @@ final class Wiring {
   /// @param ledger the partitioning of the transaction ledger
   /// @param region the region's ID
   private record StartupState(
+      ClusterVersion version,
       Catalogue catalogue,
       Tombstones tombstones,
       boolean enforces,
@@ -354,21 +374,33 @@ final class Wiring {
     /// Reads the state, initializing it in a new region. Blocks.
     ///
     /// @throws ApiException if the system partition does not respond
+    /// @throws IOException if the system partition belongs to another cluster
     static StartupState of(
-        SystemPartition system, Options options, boolean isMultiProcess, RandomGenerator random) {
+        SystemPartition system, Options options, boolean isMultiProcess, RandomGenerator random)
+        throws IOException {
+      ClusterIdentity cluster = options.affiliation().identity();
+      ClusterVersion version = new ClusterVersion(system);
+      if (cluster.stage() == ClusterIdentity.Stage.BOOTSTRAPPING) {
+        version.raise(new ClusterVersion.State(cluster.versionMin(), cluster.versionMin()));
+      }
+      String region =
+          RegionId.of(system, () -> cluster.hasId() ? cluster.id() : RegionId.random(random));
+      options.affiliation().confirm(region);
+      version.refresh();
       Tombstones tombstones = new Tombstones(system);
       tombstones.initialize();
       boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
       Partitioning ledger = LedgerBootstrap.decide(system, options.partitions());
-      String region = RegionId.of(system, () -> HexFormat.of().toHexDigits(random.nextLong()));
-      return new StartupState(Catalogue.open(system), tombstones, enforces, ledger, region);
+      return new StartupState(
+          version, Catalogue.open(system), tombstones, enforces, ledger, region);
     }
   }
 
   /// Waits until the system partition exists and has a leader, then reads the startup state.
   private StartupState awaitStartupState() throws IOException {
     try {
-      new Bootstrap(nodes.first(), zones, SystemPartition.ID).run(environment.tasks()::pause);
+      new Bootstrap(environment, options.affiliation(), nodes.first(), zones, SystemPartition.ID)
+          .run();
       LogThrottle logThrottle = new LogThrottle();
       RandomGenerator random = environment.entropy().stream("region-id");
       while (true) {

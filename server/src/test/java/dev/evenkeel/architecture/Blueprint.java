@@ -52,7 +52,7 @@ final class Blueprint {
     allowOnly("engine.paxos");
     allowOnly("engine.storage");
     allowOnly("engine.wal", "platform.environment", "platform.telemetry");
-    allowOnly("engine.rpc", "platform.environment", "platform.telemetry", "platform.task");
+    allow("engine.rpc");
 
     allow("cluster.message", "engine.paxos", "engine.rpc", "data.expression");
     allow("cluster.admission", "cluster.message");
@@ -106,6 +106,7 @@ final class Blueprint {
         "control.autoadmin.balance",
         "control.autoadmin.scaling");
     allow("control.health", "control.membership");
+    allow("control.upgrade", "control.membership", "frontend.api.admin");
     allow(
         "control.fleet",
         "control.autoadmin",

@@ -42,7 +42,8 @@ class SettingsReaderTest {
                 new ArchiveLimits(0, 10L << 30, false, Duration.ofDays(7)),
                 null,
                 null,
-                Set.of()));
+                Set.of(),
+                false));
   }
 
   @Test

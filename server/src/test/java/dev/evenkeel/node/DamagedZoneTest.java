@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.storage.ItemStore;
@@ -42,7 +43,7 @@ class DamagedZoneTest {
                   new Telemetry(),
                   stopHandlers,
                   lifecycle)
-              .open()
+              .open(_ -> Affiliation.inMemory())
               .nodes();
       List<Long> identities = new ArrayList<>();
       for (StorageNode node : nodes) {
@@ -101,7 +102,7 @@ class DamagedZoneTest {
                   new Telemetry(),
                   stopHandlers,
                   lifecycle)
-              .open()
+              .open(_ -> Affiliation.inMemory())
               .nodes();
       ItemStore store = nodes.get(2).store();
       byte[] key = {1, 2, 3};

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.LocalExchange;
 import dev.evenkeel.engine.rpc.LocalMessenger;
 import dev.evenkeel.engine.rpc.RpcLimits;
@@ -35,6 +36,7 @@ public final class DatabaseBuilder {
   private final Duration indexWait;
   private final long partitionBytesMax;
   private int partitions;
+  private Affiliation affiliation = Affiliation.inMemory();
   private CapacityMode capacity = CapacityMode.COUNT;
   private ArchiveWiring.@Nullable Options archive;
 
@@ -80,6 +82,11 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  public DatabaseBuilder withAffiliation(Affiliation cluster) {
+    affiliation = cluster;
+    return this;
+  }
+
   public DatabaseBuilder withCapacity(CapacityMode mode) {
     capacity = mode;
     return this;
@@ -102,7 +109,8 @@ public final class DatabaseBuilder {
         partitions,
         partitionBytesMax,
         capacity,
-        archive);
+        archive,
+        affiliation);
   }
 
   /// Opens a single-zone region on one disk, recovering the state of any previous run. Blocks.

@@ -11,6 +11,7 @@ import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.node.topology.SingleProcessTopology;
 import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.task.Lifecycle;
@@ -42,7 +43,7 @@ class NodeGaugesTest {
                 telemetry,
                 stopHandlers,
                 lifecycle)
-            .open()
+            .open(_ -> Affiliation.inMemory())
             .nodes();
     RegionStatus.registerGauges(
         telemetry, new LocalNodes(nodes), new Zones(Map.of(1, "a", 2, "b", 3, "c")));

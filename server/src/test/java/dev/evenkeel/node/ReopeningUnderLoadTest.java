@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.LocalExchange;
 import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.storage.StoreMemory;
@@ -60,6 +61,7 @@ class ReopeningUnderLoadTest {
     EmbeddedNode.Shared shared =
         new EmbeddedNode.Shared(
             "local",
+            Affiliation.inMemory(),
             zones,
             StorageOptions.DEFAULT,
             memory,

@@ -17,6 +17,7 @@ import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.Message;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.LocalExchange;
 import dev.evenkeel.engine.rpc.LocalMessenger;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -86,6 +87,7 @@ public class StoreReopenerTest {
     EmbeddedNode.Shared shared =
         new EmbeddedNode.Shared(
             "local",
+            Affiliation.inMemory(),
             new Zones(Map.of(1, "a")),
             StorageOptions.DEFAULT,
             memory,

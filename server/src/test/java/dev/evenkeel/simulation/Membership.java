@@ -59,9 +59,11 @@ final class Membership {
           saved = zones.published();
           zones.places().keySet().stream().filter(wanted::add).forEach(messenger::connect);
           saved.removed().stream().filter(wanted::remove).forEach(messenger::forget);
-          messenger
-              .connected()
-              .forEach(peer -> messenger.send(peer, new GossipMessage.Nodes(saved)));
+          if (!zone.isEmpty()) {
+            messenger
+                .connected()
+                .forEach(peer -> messenger.send(peer, new GossipMessage.Nodes(saved)));
+          }
         };
     zones.onChange(follow);
     follow.run();

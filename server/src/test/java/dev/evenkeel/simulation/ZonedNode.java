@@ -6,6 +6,9 @@ import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.engine.rpc.Affiliation;
+import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.engine.rpc.Hello;
 import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.RpcLimits;
@@ -45,6 +48,10 @@ public final class ZonedNode {
   private boolean stopping;
 
   private boolean stopped;
+
+  private int version = Feature.NEWEST;
+  private int nextVersion = Feature.NEWEST;
+  private ClusterIdentity cluster = ClusterIdentity.NEW;
 
   /// Null unless the region is [ZonedRegion#growing].
   private @Nullable Membership membership;
@@ -121,21 +128,55 @@ public final class ZonedNode {
     return machine.service() != null && !closing;
   }
 
+  /// Runs a release that supports cluster versions up to the given one, from the next start on.
+  public void runVersion(int version) {
+    nextVersion = version;
+  }
+
+  /// Returns the highest cluster version that the latest incarnation supports.
+  public int version() {
+    return version;
+  }
+
+  /// Returns the cluster identity that is saved in the node's data directory.
+  public ClusterIdentity savedCluster() {
+    return cluster;
+  }
+
+  private Affiliation affiliation() {
+    version = nextVersion;
+    if (zone().isEmpty()) {
+      cluster = ClusterIdentity.NEW;
+    }
+    if (cluster.versionMin() > version) {
+      throw new AssertionError("node %d cannot open its data directory".formatted(number));
+    }
+    if (Feature.CLUSTER_IDENTITY.isIn(version)) {
+      return new Affiliation(cluster, version, saved -> cluster = saved);
+    }
+    // Such a release neither reads nor writes the identity.
+    cluster = cluster.hasId() ? cluster : ClusterIdentity.UNIDENTIFIED;
+    return new Affiliation(ClusterIdentity.UNIDENTIFIED, version, _ -> {});
+  }
+
   private Database open(Environment environment, ItemStore store) throws IOException {
     NodeFile file = NodeFile.open(environment, ZonedRegion.NAME, number, false);
-    Hello hello =
-        Hello.of(
+    Hello.Sender hello =
+        new Hello.Sender(
             ZonedRegion.NAME,
             file.identity(),
             file.startCount(),
-            environment.entropy().stream("process").nextLong());
+            environment.entropy().stream("process").nextLong(),
+            zone().isEmpty());
+    Affiliation affiliation = affiliation();
     NetworkMessenger<NodeMessage> messenger =
         new NetworkMessenger<>(
             environment,
             region.telemetry(),
             new ReceivedMessages(message -> received.apply(region.received(message))),
             RpcLimits.DEFAULT,
-            hello);
+            hello,
+            affiliation);
     Zones zones = membership == null ? region.zones() : membership.open();
     StorageNode opened =
         StorageNode.open(
@@ -172,6 +213,7 @@ public final class ZonedNode {
                   region.partitions(),
                   region.partitionBytesMax())
               .withCapacity(region.capacity())
+              .withAffiliation(affiliation)
               .withArchive(region.archive(), region.archived(), ScratchStore::inMemory)
               .options());
     } catch (ApiException e) {
@@ -298,6 +340,7 @@ public final class ZonedNode {
   public void resume(boolean withEmptyDisk) {
     if (withEmptyDisk) {
       machine.wipe();
+      cluster = ClusterIdentity.NEW;
       if (membership != null) {
         membership.forget();
       }

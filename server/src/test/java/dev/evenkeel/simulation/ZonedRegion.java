@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.Database;
@@ -150,11 +151,17 @@ public final class ZonedRegion implements FaultTarget {
   ///
   /// @param zone empty for a router
   public ZonedNode join(String zone) {
+    return join(zone, Feature.NEWEST);
+  }
+
+  /// @param version the highest cluster version that the process supports
+  public ZonedNode join(String zone, int version) {
     int number = zones.zones().size() + ++joined;
     network.place(number, zone.isEmpty() ? "a" : zone);
     ZonedNode node = new ZonedNode(this, network, number);
     node.enableDiscovery(zone.isEmpty() ? Map.of() : Map.of(number, zone), zone);
     nodes.put(number, node);
+    node.runVersion(version);
     node.start();
     return node;
   }

@@ -224,6 +224,11 @@ public final class Catalogue {
     listeners.add(listener);
   }
 
+  /// Whether no table has ever been created. Blocks.
+  public boolean isUnused() {
+    return items.get(IDS) == null;
+  }
+
   /// Allocates a new ID for a table or global index.
   public long newTableId() {
     return newTableId(1);

@@ -17,8 +17,8 @@ public record Job(
     long total,
     long sinceMillis,
     String reason) {
-  /// The type of job. Do not add constants: released nodes crash on an unknown kind in the item
-  /// `jobs`. Store a new kind under a new key, and report it through its own [JobSource].
+  /// The type of job. Nodes stop when they read an unknown kind, so a new kind needs a
+  /// [dev.evenkeel.data.model.Feature].
   public enum Kind {
     /// Moves a partition's replica from one node to another.
     MOVE,

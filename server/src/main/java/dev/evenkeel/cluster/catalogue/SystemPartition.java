@@ -118,7 +118,7 @@ public final class SystemPartition implements SystemTable {
         key -> gone.contains(new Bytes(storedKey(key))));
   }
 
-  private static byte[] storedKey(String key) {
+  static byte[] storedKey(String key) {
     return StoredKeys.item(ID, new AttributeValue.S(key), null);
   }
 

@@ -2,6 +2,7 @@ package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -14,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// writer therefore cannot change a record that was deleted and created again.
 public final class SystemRecord<T> {
   /// Converts a value to and from an item's attributes, other than the key and the version. A write
-  /// drops attributes that the codec does not know, so a node of an earlier release may erase a
-  /// newly added attribute.
+  /// keeps the attributes that the codec does not know; see [UnknownAttributes].
   public record Codec<T>(Function<T, ItemFields> encoder, Function<ItemFields, T> decoder) {
     /// Stores a number in one attribute.
     public static Codec<Long> number(String name) {
@@ -117,10 +117,18 @@ public final class SystemRecord<T> {
   /// @param seen null if the record must not exist
   /// @return the new state, or null if the record has changed
   public @Nullable Stored<T> replace(@Nullable Stored<T> seen, T next) {
-    @Nullable BinaryItem expected = seen == null ? null : seen.item();
-    long version = expected == null ? 1 : SystemTable.version(expected) + 1;
-    BinaryItem item = codec.encode(key, version, next).toItem();
-    return items.putIf(item, expected) ? new Stored<>(next, item) : null;
+    BinaryItem item = seen == null ? codec.encode(key, 1, next).toItem() : successor(seen, next);
+    return items.putIf(item, seen == null ? null : seen.item()) ? new Stored<>(next, item) : null;
+  }
+
+  private BinaryItem successor(Stored<T> seen, T next) {
+    long version = SystemTable.version(seen.item());
+    AttributeValue merged =
+        UnknownAttributes.keep(
+            ItemFields.of(seen.item()).toValue(),
+            codec.encode(key, version, seen.value()).toValue(),
+            codec.encode(key, version + 1, next).toValue());
+    return ItemFields.of(merged).toItem();
   }
 
   /// Deletes the record if it is unchanged since it was read, and returns whether it did.

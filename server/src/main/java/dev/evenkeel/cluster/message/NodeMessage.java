@@ -12,4 +12,5 @@ public sealed interface NodeMessage
         PlacementMessage,
         RoutingMessage,
         AdmissionMessage,
-        MonitoringMessage {}
+        MonitoringMessage,
+        UpgradeMessage {}

@@ -18,6 +18,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       case RoutingMessage routing -> RoutingMessageCodec.encode(routing, out);
       case AdmissionMessage admission -> AdmissionMessageCodec.encode(admission, out);
       case MonitoringMessage monitoring -> MonitoringMessageCodec.encode(monitoring, out);
+      case UpgradeMessage upgrade -> UpgradeMessageCodec.encode(upgrade, out);
     }
   }
 
@@ -71,6 +72,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           MonitoringMessageCodec.GET_VERDICT,
           MonitoringMessageCodec.VERDICT_REPORT ->
           MonitoringMessageCodec.decode(kind, in);
+      case UpgradeMessageCodec.GET_VERSIONS, UpgradeMessageCodec.VERSIONS ->
+          UpgradeMessageCodec.decode(kind, in);
       default -> throw MessageFields.unknownKind(kind);
     };
   }

@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param map the node's role in distributing the partition map
 /// @param admits whether the node is a global admission control server
 /// @param archiveReport null if the node does not archive
-/// @param version the message version that the node understands; it closes the connection on a
-///   message that it does not know
+/// @param version [#VERSION], or 0 if the node has not reported yet
 /// @param lossy whether the node's network is losing packets, so that other nodes should lead
 public record NodeReport(
     String zone,
@@ -29,10 +28,9 @@ public record NodeReport(
     @Nullable ArchiveReport archiveReport,
     int version,
     boolean lossy) {
-  /// The message version of this release. Version 1 added usage reports, grants and bulk-load
-  /// writes; 2 added preloads; 3 added hot keys and archive reports; 4 added replica inventories,
-  /// the health verdict and forwarded requests.
-  public static final int VERSION = 4;
+  /// The message version that release `08f59b2` expects from its peers. Later messages are
+  /// negotiated in the handshake instead; see [dev.evenkeel.data.model.Feature].
+  public static final int VERSION = 3;
 
   /// The value in `shed` that represents 100 %.
   public static final long WHOLE_SHARE = 1_000;
@@ -42,24 +40,9 @@ public record NodeReport(
       new NodeReport(
           "", 0, 0, new TreeMap<>(), new TreeMap<>(), MapRole.LEGACY, false, null, 0, false);
 
-  /// Whether the node understands every message that this release sends.
-  public boolean isCurrent() {
-    return version >= VERSION;
-  }
-
-  /// Whether the node accepts usage reports.
-  public boolean supportsUsageReports() {
-    return version >= 1;
-  }
-
-  /// Whether the node preloads replicas from the archive and reads Zstandard objects.
-  public boolean supportsPreloads() {
-    return version >= 2;
-  }
-
-  /// Whether the node reports its hot keys and whether it has an archive.
-  public boolean reportsKeysAndArchive() {
-    return version >= 3;
+  /// Whether this is a node's own report and not the placeholder.
+  public boolean isReported() {
+    return version > 0;
   }
 
   /// How a node learns where partitions are. The numbers are the wire values.

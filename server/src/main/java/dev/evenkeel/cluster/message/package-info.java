@@ -39,7 +39,7 @@
 /// 28 admits (varint)      29 version (varint)
 /// 30 shed (bytes: (table (8) ‖ thousandths (8))*)
 /// 31 archive (bytes: lag (8) ‖ verified at (8) ‖ compared (varint) ‖ problem (text))
-/// 40 lossy (varint)
+/// 40 lossy (varint)       41 peer (message)
 /// ```
 ///
 /// Fields 17 to 21, 23, 27 to 31 and 40 are omitted when they have their default value. Each kind
@@ -88,11 +88,14 @@
 /// 44 InventoryReport  body: inventory
 /// 45 GetVerdict       flag: fresh, number: hops left
 /// 46 VerdictReport    body: verdict
+/// 47 GetVersions
+/// 48 Versions         number: required version, peers
 ///
 /// route   group, configuration, node: leader, number: generation, table, from, to
 ///         (the last three are omitted if the group holds the whole table with the same ID)
 /// range   from: prefix, replicas: entries, target: hash
 /// query   group, from: key, target: stamp
+/// peer    node: number, text: zone, number: highest version
 /// ```
 ///
 /// Messages between routers and global admission control use fields in a fixed order

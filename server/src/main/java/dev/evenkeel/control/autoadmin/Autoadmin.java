@@ -21,6 +21,7 @@ import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.control.autoadmin.table.OrphanReplicaCleaner;
 import dev.evenkeel.control.autoadmin.table.RegionPartitionAdmin;
 import dev.evenkeel.control.autoadmin.table.TableLifecycle;
+import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.Backup;
@@ -149,7 +150,10 @@ public final class Autoadmin {
   /// Starts the loops.
   ///
   /// @param dropConditions conditions that must all hold before a split parent is dropped
-  public void start(TaskRunner runner, List<Predicate<StorageReplica>> dropConditions) {
+  public void start(
+      TaskRunner runner,
+      NodeRegistry nodeRegistry,
+      List<Predicate<StorageReplica>> dropConditions) {
     RegionView region = setup.region;
     LocalNodes nodes = region.localNodes();
     Catalogue catalogue = region.catalogue();
@@ -171,6 +175,7 @@ public final class Autoadmin {
     runner.start(new ScalingLoop(clock, region, scalingStore, setup.tombstones).task());
     runner.start(new SplitParentCleaner(nodes, splits, dropConditions).task());
     runner.start(
-        new Rebalancer(clock, region, setup.router, jobs, surveyor, setup.rebalances).task());
+        new Rebalancer(clock, region, setup.router, jobs, surveyor, nodeRegistry, setup.rebalances)
+            .task());
   }
 }

@@ -9,6 +9,7 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Survey;
 import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -130,7 +131,7 @@ public final class VerdictService {
       return noLeader();
     }
     long node = likelyLeader.get();
-    if (!region.peers().status(node).report().isCurrent()) {
+    if (!self.messenger().supports(node, Feature.HEALTH_SURVEYS)) {
       return computed(isFresh);
     }
     CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();

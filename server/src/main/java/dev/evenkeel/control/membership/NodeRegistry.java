@@ -57,6 +57,11 @@ public final class NodeRegistry {
     }
   }
 
+  /// Reads the latest list. Blocks.
+  public void refresh() {
+    zones.learn(record.getOrElse(Roster.NONE));
+  }
+
   /// Updates the list. Blocks.
   ///
   /// @param change computes the new list from the latest one

@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.message.Inventory;
 import dev.evenkeel.cluster.message.MonitoringMessage;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
@@ -94,7 +95,8 @@ public final class Surveyor {
     for (long node : new TreeSet<>(region.connected())) {
       boolean isLocal = region.localNodes().stream().anyMatch(each -> each.self() == node);
       if (!region.zones().of(node).isEmpty() && (isLocal || self.isReachable(node))) {
-        (isLocal || region.peers().status(node).report().isCurrent() ? current : older).add(node);
+        (isLocal || self.messenger().supports(node, Feature.HEALTH_SURVEYS) ? current : older)
+            .add(node);
       }
     }
     Map<Long, Inventory> nodes = new TreeMap<>();

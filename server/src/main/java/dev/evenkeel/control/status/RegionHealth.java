@@ -162,7 +162,7 @@ public final class RegionHealth {
     if (steady.values().stream().anyMatch(each -> each.report().archiveReport() != null)) {
       steady.forEach((identity, status) -> {
         NodeReport report = status.report();
-        if (report.reportsKeysAndArchive()
+        if (report.isReported()
             && report.archiveReport() == null
             && !zones.of(identity).isEmpty()) {
           String node = "node " + NodeIdentity.node(identity);

@@ -1,5 +1,7 @@
 package dev.evenkeel.engine.rpc;
 
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.engine.rpc.ClusterIdentity.Stage;
 import dev.evenkeel.engine.rpc.HandshakeRejection.Reason;
 import dev.evenkeel.platform.environment.Network;
 import java.io.IOException;
@@ -15,8 +17,9 @@ final class Handshake {
   static final int FIRST_SEED = NodeIdentity.NODES_MAX;
 
   private static final String VERSION_MISMATCH_ADVICE =
-      ": stop all nodes, keep a copy of their data directories, and start the same release"
-          + " everywhere";
+      ": run the newer release on both; see Upgrades in the manual";
+
+  private static final String FOREIGN_ADVICE = ": check --data-dir, --nodes and --join";
 
   private final Hello ours;
 
@@ -27,18 +30,11 @@ final class Handshake {
   /// @param expected the node that this side dialed, or [#ANY_NODE]
   /// @return the reason to reject the peer, or null to accept it
   @Nullable HandshakeRejection evaluate(Hello theirs, int expected, Network.Connection connection) {
-    if (!theirs.region().equals(ours.region())) {
-      return rejection(
-          Reason.OTHER_REGION,
-          String.format(
-              Locale.ROOT,
-              "%s belongs to region '%s', %s to region '%s'",
-              describe(theirs),
-              theirs.region(),
-              describe(ours),
-              ours.region()));
+    @Nullable String foreign = whyForeign(theirs);
+    if (foreign != null) {
+      return rejection(Reason.OTHER_REGION, foreign);
     }
-    if (theirs.versionMin() > ours.versionMax() || theirs.versionMax() < ours.versionMin()) {
+    if (!sharesVersion(theirs)) {
       return rejection(
           Reason.UNKNOWN_VERSION,
           String.format(
@@ -49,7 +45,8 @@ final class Handshake {
               describe(ours),
               versions(ours)));
     }
-    if (theirs.process() == ours.process() && theirs.identity() == ours.identity()) {
+    if (theirs.sender().process() == ours.sender().process()
+        && theirs.identity() == ours.identity()) {
       return rejection(
           Reason.OTHER_NODE,
           String.format(
@@ -60,6 +57,56 @@ final class Handshake {
     }
     @Nullable HandshakeRejection sameNumber = evaluateNumber(theirs);
     return sameNumber == null ? evaluateAddress(theirs, expected, connection) : sameNumber;
+  }
+
+  /// Returns why the two processes are not in the same cluster, or null if they may be.
+  private @Nullable String whyForeign(Hello theirs) {
+    if (!theirs.sender().region().equals(ours.sender().region())) {
+      return String.format(
+          Locale.ROOT,
+          "%s belongs to region '%s', %s to region '%s'",
+          describe(theirs),
+          theirs.sender().region(),
+          describe(ours),
+          ours.sender().region());
+    }
+    if (theirs.cluster().conflictsWith(ours.cluster())) {
+      return belongs(theirs) + ", but " + belongs(ours) + FOREIGN_ADVICE;
+    }
+    if (ours.cluster().stage() == Stage.NEW && theirs.cluster().hasId() && !claims(theirs)) {
+      return belongs(theirs) + ", but " + describe(ours) + " has not joined a cluster yet";
+    }
+    @Nullable String unidentified = whyUnidentified(theirs, ours);
+    return unidentified != null ? unidentified : whyUnidentified(ours, theirs);
+  }
+
+  /// Every node of a cluster has its ID before the cluster version enables IDs. A directory without
+  /// one is therefore from another cluster, or an outdated copy.
+  private static @Nullable String whyUnidentified(Hello node, Hello member) {
+    return node.cluster().stage() == Stage.UNIDENTIFIED
+            && Feature.CLUSTER_IDENTITY.isIn(node.versionMax())
+            && Feature.CLUSTER_IDENTITY.isIn(member.cluster().versionMin())
+        ? describe(node)
+            + " has data of an earlier release without a cluster ID, but "
+            + belongs(member)
+            + FOREIGN_ADVICE
+        : null;
+  }
+
+  /// Whether the peer is a storage node that counts this process as part of its cluster.
+  boolean claims(Hello theirs) {
+    return theirs.cluster().hasId()
+        && !theirs.sender().isRouter()
+        && theirs.target() == ours.node();
+  }
+
+  boolean sharesVersion(Hello theirs) {
+    return theirs.cluster().versionMin() <= ours.versionMax()
+        && theirs.versionMax() >= ours.cluster().versionMin();
+  }
+
+  private static String belongs(Hello hello) {
+    return describe(hello) + " belongs to cluster " + hello.cluster().id();
   }
 
   private @Nullable HandshakeRejection evaluateNumber(Hello theirs) {
@@ -107,7 +154,7 @@ final class Handshake {
     if (theirs.identity() != known.identity()) {
       return connected ? numberTaken(theirs, known) : null;
     }
-    if (theirs.startCount() < known.startCount()) {
+    if (theirs.sender().startCount() < known.sender().startCount()) {
       return rejection(
           Reason.STALE_START_COUNT,
           String.format(
@@ -115,12 +162,12 @@ final class Handshake {
                   "%s reports %d starts, but %d starts are known: it runs on an old copy"
                       + " of its",
                   describe(theirs),
-                  theirs.startCount(),
-                  known.startCount())
+                  theirs.sender().startCount(),
+                  known.sender().startCount())
               + " data directory");
     }
-    boolean isOtherProcess = theirs.process() != known.process();
-    if (theirs.startCount() == known.startCount() && isOtherProcess) {
+    boolean isOtherProcess = theirs.sender().process() != known.sender().process();
+    if (theirs.sender().startCount() == known.sender().startCount() && isOtherProcess) {
       return cloned(theirs);
     }
     return isOtherProcess && connected && responsive ? cloned(theirs) : null;
@@ -139,6 +186,12 @@ final class Handshake {
             describe(theirs)));
   }
 
+  static HandshakeRejection routerWithNodeNumber(Hello router) {
+    return rejection(
+        Reason.NUMBER_TAKEN,
+        describe(router) + " has the number of a storage node: give it another number");
+  }
+
   private static HandshakeRejection numberTaken(Hello theirs, Hello known) {
     return rejection(
         Reason.NUMBER_TAKEN,
@@ -154,13 +207,14 @@ final class Handshake {
   }
 
   private static String describe(Hello hello) {
-    return "node " + NodeIdentity.text(hello.identity());
+    return (hello.sender().isRouter() ? "router " : "node ") + NodeIdentity.text(hello.identity());
   }
 
   private static String versions(Hello hello) {
-    return hello.versionMin() == hello.versionMax()
-        ? "protocol version " + hello.versionMin()
-        : "protocol versions " + hello.versionMin() + " to " + hello.versionMax();
+    int min = hello.cluster().versionMin();
+    return min == hello.versionMax()
+        ? "cluster version " + min
+        : "cluster versions " + min + " to " + hello.versionMax();
   }
 
   static void encode(HandshakeRejection rejection, MessageOutput out) {

@@ -7,7 +7,7 @@ package dev.evenkeel.engine.rpc;
 public record HandshakeRejection(Reason reason, boolean byPeer, String message) {
   /// Rejection reasons and their codes on the wire.
   public enum Reason {
-    /// The nodes belong to different regions.
+    /// The nodes belong to different regions or clusters.
     OTHER_REGION(1),
     /// The peer has the same identity as this node, so one of them runs on a copy of the data
     /// directory.
@@ -20,7 +20,7 @@ public record HandshakeRejection(Reason reason, boolean byPeer, String message) 
     STALE_START_COUNT(4),
     /// Another data directory is connected under the same node number.
     NUMBER_TAKEN(5),
-    /// The nodes have no protocol version in common.
+    /// The nodes have no cluster version in common.
     UNKNOWN_VERSION(6),
     /// The address or the certificate belongs to a different node.
     OTHER_NODE(7);

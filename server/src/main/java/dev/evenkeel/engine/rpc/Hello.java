@@ -1,57 +1,58 @@
 package dev.evenkeel.engine.rpc;
 
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.engine.rpc.ClusterIdentity.Stage;
 import java.io.IOException;
 
 /// The first message that two nodes exchange. Fields are only ever added, and unknown fields are
 /// ignored.
 ///
-/// @param region the region ID; nodes from other regions are rejected
-/// @param identity see [NodeIdentity]
-/// @param startCount the number of times this data directory has been started
-/// @param process a random number chosen at each start, which distinguishes processes running on
-///   copies of one directory
-/// @param versionMin the oldest supported protocol version
-/// @param versionMax the newest supported protocol version
-/// @param relays whether the node understands [RelayFrame]s
-public record Hello(
-    String region,
-    long identity,
-    long startCount,
-    long process,
-    int versionMin,
-    int versionMax,
-    boolean relays) {
-  /// The protocol version of this release. Since version 2, a group may hold only part of a table;
-  /// a version 1 node would mistake such a group for an orphan.
-  static final int VERSION = 2;
-
-  public Hello {
-    if (versionMin < 1 || versionMax < versionMin) {
-      throw new IllegalArgumentException(
-          "invalid version range: " + versionMin + " to " + versionMax);
+/// @param cluster the sender's cluster when the connection was made
+/// @param versionMax the highest cluster version that the sender supports
+/// @param target the number of the node that the sender means to reach, or 0 if it does not know
+public record Hello(Sender sender, ClusterIdentity cluster, int versionMax, int target) {
+  /// The part of a hello that stays the same while a process runs.
+  ///
+  /// @param region the region name
+  /// @param identity see [NodeIdentity]
+  /// @param startCount the number of times this data directory has been started
+  /// @param process a random number chosen at each start, which distinguishes processes running on
+  ///   copies of one directory
+  /// @param isRouter whether the process stores nothing; always false before cluster version 3
+  public record Sender(
+      String region, long identity, long startCount, long process, boolean isRouter) {
+    int node() {
+      return NodeIdentity.node(identity);
     }
   }
 
-  /// Returns the hello of a node running this release.
-  ///
-  /// @param process a random number chosen at this start
-  public static Hello of(String region, long identity, long startCount, long process) {
-    return new Hello(region, identity, startCount, process, VERSION, VERSION, true);
+  public Hello {
+    if (cluster.versionMin() < 1 || versionMax < cluster.versionMin()) {
+      throw new IllegalArgumentException(
+          "invalid version range: " + cluster.versionMin() + " to " + versionMax);
+    }
   }
 
   int node() {
-    return NodeIdentity.node(identity);
+    return sender.node();
+  }
+
+  long identity() {
+    return sender.identity;
   }
 
   void encode(MessageOutput out) {
-    out.text(1, region);
-    out.fixed64(2, identity);
-    out.varint(3, startCount);
-    out.fixed64(4, process);
-    out.varint(5, versionMin);
+    out.text(1, sender.region);
+    out.fixed64(2, sender.identity);
+    out.varint(3, sender.startCount);
+    out.fixed64(4, sender.process);
+    out.varint(5, cluster.versionMin());
     out.varint(6, versionMax);
-    if (relays) {
-      out.flag(7, true);
+    if (Feature.CLUSTER_IDENTITY.isIn(versionMax)) {
+      out.flag(8, sender.isRouter);
+      out.varint(9, cluster.stage().number());
+      out.text(10, cluster.id());
+      out.varint(11, target);
     }
   }
 
@@ -62,7 +63,10 @@ public record Hello(
     long process = 0;
     int versionMin = 0;
     int versionMax = 0;
-    boolean relays = false;
+    boolean isRouter = false;
+    Stage stage = Stage.UNIDENTIFIED;
+    String id = "";
+    int target = 0;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> region = in.text();
@@ -71,13 +75,20 @@ public record Hello(
         case 4 -> process = in.fixed64();
         case 5 -> versionMin = in.count();
         case 6 -> versionMax = in.count();
-        case 7 -> relays = in.flag();
+        case 8 -> isRouter = in.flag();
+        case 9 -> stage = Stage.of(in.count());
+        case 10 -> id = in.text();
+        case 11 -> target = in.count();
         default -> {}
       }
     }
     if (versionMin < 1 || versionMax < versionMin) {
       throw new IOException("invalid version range in hello: " + versionMin + " to " + versionMax);
     }
-    return new Hello(region, identity, startCount, process, versionMin, versionMax, relays);
+    return new Hello(
+        new Sender(region, identity, startCount, process, isRouter),
+        new ClusterIdentity(stage, id, versionMin),
+        versionMax,
+        target);
   }
 }

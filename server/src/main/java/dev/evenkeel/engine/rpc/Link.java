@@ -1,5 +1,6 @@
 package dev.evenkeel.engine.rpc;
 
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.CallOutcome.Failed;
 import dev.evenkeel.engine.rpc.CallOutcome.Reason;
 import dev.evenkeel.platform.environment.ConnectionFailure;
@@ -53,6 +54,9 @@ final class Link<M> implements Network.ConnectionListener {
 
   /// The peer's hello. Set when the link is established.
   private volatile @Nullable Hello theirs;
+
+  /// Whether the hello that this side sent had a cluster ID.
+  private volatile boolean sentClusterId;
 
   private volatile boolean ended;
 
@@ -108,6 +112,15 @@ final class Link<M> implements Network.ConnectionListener {
     return hello.identity();
   }
 
+  /// Returns the peer's hello, or null if the link is not established yet.
+  @Nullable Hello hello() {
+    return theirs;
+  }
+
+  boolean sentClusterId() {
+    return sentClusterId;
+  }
+
   /// Whether the peer initiated the connection.
   boolean isIncoming() {
     return expected == Handshake.ANY_NODE;
@@ -134,7 +147,11 @@ final class Link<M> implements Network.ConnectionListener {
   /// Whether tunnels may run over this link.
   boolean mayCarry() {
     Hello hello = theirs;
-    return hello != null && hello.relays() && !isRelayed() && !ended && !isSilent();
+    return hello != null
+        && Feature.RELAYS.isIn(hello.versionMax())
+        && !isRelayed()
+        && !ended
+        && !isSilent();
   }
 
   boolean isOpen() {
@@ -156,13 +173,15 @@ final class Link<M> implements Network.ConnectionListener {
     if (ended) {
       opened.close();
     } else if (!isIncoming()) {
-      sendHello();
+      sendHello(expected < Handshake.FIRST_SEED ? expected : 0);
     }
   }
 
-  private void sendHello() {
+  private void sendHello(int target) {
+    Hello ours = messenger.hello(target);
+    sentClusterId = ours.cluster().hasId();
     MessageOutput out = Frame.begin();
-    messenger.hello().encode(out);
+    ours.encode(out);
     sendFrame(Frame.seal(out, Frame.Kind.HELLO, 0));
   }
 
@@ -201,8 +220,7 @@ final class Link<M> implements Network.ConnectionListener {
     if (current == null) {
       throw new IllegalStateException("frame received before the connection was opened");
     }
-    @Nullable HandshakeRejection rejection =
-        messenger.handshake().evaluate(hello, expected, current);
+    @Nullable HandshakeRejection rejection = messenger.evaluate(hello, expected, current);
     Peer.Verdict verdict =
         rejection == null ? messenger.establish(this, hello) : new Peer.Verdict(false, rejection);
     if (verdict.rejection() != null) {
@@ -228,7 +246,7 @@ final class Link<M> implements Network.ConnectionListener {
   /// other frame.
   void establish(Hello hello) {
     if (isIncoming()) {
-      sendHello();
+      sendHello(hello.node());
     }
     theirs = hello;
     pingLater();

@@ -1,5 +1,6 @@
 package dev.evenkeel.engine.rpc;
 
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.environment.Network.PacketCounts;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,6 +49,16 @@ public interface Messenger<M> extends AutoCloseable {
 
   /// Returns the nodes to which messages can currently be sent.
   SortedSet<Long> connected();
+
+  /// Returns the highest cluster version that a node supports, or 0 if it is not connected.
+  default int versionMax(long node) {
+    return Feature.NEWEST;
+  }
+
+  /// Whether the node is connected and understands the feature's messages.
+  default boolean supports(long node, Feature feature) {
+    return feature.isIn(versionMax(node));
+  }
 
   /// Returns the packet counts of the current connection to `node`.
   default PacketCounts packets(long node) {

@@ -2,6 +2,7 @@ package dev.evenkeel.engine.rpc;
 
 import static java.util.stream.Collectors.toCollection;
 
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.CallOutcome.Failed;
 import dev.evenkeel.engine.rpc.CallOutcome.Reason;
 import dev.evenkeel.engine.rpc.RpcMetrics.Drop;
@@ -29,8 +30,8 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   private final MessageCodec<M> codec;
   private final RpcLimits limits;
   private final RpcMetrics metrics;
-  private final Hello hello;
-  private final Handshake handshake;
+  private final Hello.Sender sender;
+  private final Affiliation affiliation;
   private final Tunnels<M> tunnels;
 
   /// Keyed by node number.
@@ -43,26 +44,27 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   private Network.@Nullable Listening listening;
   private volatile boolean open;
 
-  /// @param hello the hello that identifies this node to its peers
+  /// @param sender identifies this process to its peers
   public NetworkMessenger(
       Environment environment,
       Telemetry telemetry,
       MessageCodec<M> codec,
       RpcLimits limits,
-      Hello hello) {
+      Hello.Sender sender,
+      Affiliation affiliation) {
     this.environment = environment;
     this.codec = codec;
     this.limits = limits;
     this.metrics = new RpcMetrics(telemetry);
-    this.hello = hello;
-    this.handshake = new Handshake(hello);
-    this.tunnels = new Tunnels<>(this, hello);
+    this.sender = sender;
+    this.affiliation = affiliation;
+    this.tunnels = new Tunnels<>(this, sender);
     RpcMetrics.gaugePeers(telemetry, this);
   }
 
   @Override
   public long self() {
-    return hello.identity();
+    return sender.identity();
   }
 
   @Override
@@ -92,6 +94,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     if (receiver == null) {
       throw new IllegalStateException("no receiver is set");
     }
+    affiliation.onChange(() -> links().forEach(this::endIfOutdated));
     open = true;
     listening = environment.network().listen(new InboundAcceptor());
   }
@@ -111,7 +114,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   /// Maintains a link to `node` from now on, even if it is currently unreachable. Other nodes may
   /// still connect to this one. Must be called after [#start].
   public void connect(int node) {
-    if (!open || node == hello.node()) {
+    if (!open || node == node()) {
       throw new IllegalStateException("messenger is not open, or the target is this node: " + node);
     }
     peer(node).maintainLink();
@@ -193,6 +196,16 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   }
 
   @Override
+  public int versionMax(long node) {
+    if (node == self()) {
+      return affiliation.versionMax();
+    }
+    @Nullable Link<M> link = link(node);
+    @Nullable Hello hello = link == null ? null : link.hello();
+    return hello == null || hello.identity() != node ? 0 : hello.versionMax();
+  }
+
+  @Override
   public Network.PacketCounts packets(long node) {
     @Nullable Link<M> link = link(node);
     return link == null ? Network.PacketCounts.UNKNOWN : link.packets();
@@ -209,7 +222,9 @@ public final class NetworkMessenger<M> implements Messenger<M> {
 
   /// Returns the links that can carry a tunnel.
   List<Link<M>> carriers() {
-    return hello.relays() ? links().filter(Link::mayCarry).toList() : List.of();
+    return Feature.RELAYS.isIn(affiliation.versionMax())
+        ? links().filter(Link::mayCarry).toList()
+        : List.of();
   }
 
   boolean isWanted(int node) {
@@ -248,6 +263,53 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     peers.values().forEach(Peer::close);
   }
 
+  /// Returns the reason to reject a peer, or null to accept it. A new process joins the cluster of
+  /// the first storage node that it accepts.
+  @Nullable HandshakeRejection evaluate(Hello theirs, int expected, Network.Connection connection) {
+    Handshake handshake = new Handshake(hello(0));
+    @Nullable HandshakeRejection rejection = handshake.evaluate(theirs, expected, connection);
+    if (rejection == null && theirs.sender().isRouter() && isWanted(theirs.node())) {
+      return Handshake.routerWithNodeNumber(theirs);
+    }
+    if (handshake.claims(theirs)) {
+      if (rejection == null && affiliation.join(theirs.cluster())) {
+        environment.tasks().fork("save-cluster-id", this::saveAffiliation);
+      } else if (theirs.cluster().conflictsWith(affiliation.identity())
+          && theirs.sender().region().equals(sender.region())
+          && connection.mayBe(theirs.node())) {
+        affiliation.claimed();
+      }
+    }
+    return rejection;
+  }
+
+  private void saveAffiliation() {
+    try {
+      affiliation.save();
+    } catch (IOException _) {
+      // It is saved again when the system partition has responded, which reports a failure.
+    }
+  }
+
+  /// Ends a link whose handshake no longer holds because this process's identity has changed. A new
+  /// peer has to connect again to learn the cluster's ID.
+  private void endIfOutdated(Link<M> link) {
+    @Nullable Hello theirs = link.hello();
+    Hello ours = hello(0);
+    if (theirs == null) {
+      return;
+    }
+    boolean isUninformed =
+        theirs.cluster().stage() == ClusterIdentity.Stage.NEW
+            && ours.cluster().hasId()
+            && !link.sentClusterId();
+    if (isUninformed
+        || theirs.cluster().conflictsWith(ours.cluster())
+        || !new Handshake(ours).sharesVersion(theirs)) {
+      link.end();
+    }
+  }
+
   Peer.Verdict establish(Link<M> link, Hello theirs) {
     Peer<M> peer = peer(theirs.node());
     Peer.Verdict verdict = peer.establish(link, theirs);
@@ -255,6 +317,8 @@ public final class NetworkMessenger<M> implements Messenger<M> {
       // A concurrent close may have visited this peer before it had the link.
       peer.close();
     }
+    // The identity may have changed during the handshake.
+    endIfOutdated(link);
     return verdict;
   }
 
@@ -300,12 +364,13 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     return metrics;
   }
 
-  Hello hello() {
-    return hello;
+  /// @param target see [Hello#target]
+  Hello hello(int target) {
+    return new Hello(sender, affiliation.identity(), affiliation.versionMax(), target);
   }
 
-  Handshake handshake() {
-    return handshake;
+  int node() {
+    return sender.node();
   }
 
   Tunnels<M> tunnels() {

@@ -147,7 +147,7 @@ final class Peer<M> {
     if (closed || !wanted || direct() != null || attempt != null || retry != null) {
       return;
     }
-    long grace = messenger.hello().node() < node ? 0 : GRACE_NANOS;
+    long grace = messenger.node() < node ? 0 : GRACE_NANOS;
     long held = link == null ? 0 : Math.max(0, linkedAtNanos + holdNanos - now());
     long maxDelay = failures == 0 ? RETRY_NANOS_MIN / 10 : BACKOFF.delay(failures).toNanos();
     long delay = held + grace + maxDelay / 2 + random.nextLong(maxDelay / 2);
@@ -254,7 +254,7 @@ final class Peer<M> {
       if (rejection != null) {
         return new Verdict(false, rejection);
       }
-      boolean isSameProcess = theirs.equals(known);
+      boolean isSameProcess = known != null && theirs.sender().equals(known.sender());
       if (losesRace(next) || (isSameProcess && isLateTunnel(next))) {
         return Verdict.REDUNDANT;
       }
@@ -284,7 +284,7 @@ final class Peer<M> {
   /// Whether an inbound link raced with an outbound one that takes precedence because this node has
   /// the lower number.
   private boolean losesRace(Link<M> next) {
-    if (messenger.hello().node() > node || !next.isIncoming()) {
+    if (messenger.node() > node || !next.isIncoming()) {
       return false;
     }
     @Nullable Link<M> current = link;

@@ -28,7 +28,7 @@ final class Tunnels<M> {
   /// The tunnels that end at this node, by id.
   private final Map<Long, Tunnel> open = new ConcurrentSkipListMap<>();
 
-  Tunnels(NetworkMessenger<M> messenger, Hello self) {
+  Tunnels(NetworkMessenger<M> messenger, Hello.Sender self) {
     this.messenger = messenger;
     this.lastId = new AtomicLong((self.process() ^ self.identity()) * SPREAD);
   }

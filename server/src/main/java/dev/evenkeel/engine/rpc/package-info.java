@@ -68,8 +68,8 @@
 /// tunnel through a third node that has a direct link to both ([Tunnels]). The tunnel carries an
 /// ordinary link, handshake included, so every guarantee above holds and the layers above see only
 /// a reconnection. A frame is forwarded at most once. Direct attempts continue, and a direct link
-/// replaces the tunnel. Calls in flight on a replaced link may still complete. Only nodes whose
-/// hello advertises relaying take part. A node that is reached through a tunnel is reported as both
+/// replaces the tunnel. Calls in flight on a replaced link may still complete. Only nodes that
+/// support cluster version 3 take part. A node that is reached through a tunnel is reported as both
 /// connected and unreachable.
 ///
 /// For a node that should be connected but is not, [UnreachablePeer] reports the start time and the

@@ -25,7 +25,9 @@ public final class AccessKeys {
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
   private static final int SECRET_CHARS = 40;
 
-  private final KeyFiles files;
+  /// Null if the keys are kept only in memory.
+  private final @Nullable KeyFiles files;
+
   private final Clock clock;
   private final SecureRandom random;
   private final ReentrantLock lock = new ReentrantLock();
@@ -39,7 +41,7 @@ public final class AccessKeys {
   /// The version of the key file when it was last read. Guarded by `lock`.
   private @Nullable Object version;
 
-  private AccessKeys(KeyFiles files, Clock clock, SecureRandom random) {
+  private AccessKeys(@Nullable KeyFiles files, Clock clock, SecureRandom random) {
     this.files = files;
     this.clock = clock;
     this.random = random;
@@ -54,6 +56,11 @@ public final class AccessKeys {
     AccessKeys keys = new AccessKeys(new KeyFiles(directory, random), clock, random);
     keys.refresh();
     return keys;
+  }
+
+  /// Returns an empty set of keys that is never stored.
+  public static AccessKeys inMemory(Clock clock) {
+    return new AccessKeys(null, clock, new SecureRandom());
   }
 
   /// Whether `directory` contains at least one key.
@@ -110,7 +117,7 @@ public final class AccessKeys {
 
   /// Reads the master key, which is created by the first change to the keys. Blocks on disk I/O.
   byte[] masterKey() throws IOException {
-    return files.masterKey();
+    return Objects.requireNonNull(files).masterKey();
   }
 
   /// Returns the key with this ID, or null.
@@ -140,6 +147,9 @@ public final class AccessKeys {
   ///
   /// @throws IOException if the files are unusable; the loaded keys remain unchanged
   public boolean refresh() throws IOException {
+    if (files == null) {
+      return false;
+    }
     lock.lock();
     try {
       Object current = files.version();
@@ -161,6 +171,12 @@ public final class AccessKeys {
     boolean[] changed = new boolean[1];
     lock.lock();
     try {
+      if (files == null) {
+        KeyRing before = ring;
+        ring = change.apply(before);
+        keys = ring.keys();
+        return !ring.equals(before);
+      }
       files.exclusively(() -> {
         refresh();
         KeyRing next = change.apply(ring);

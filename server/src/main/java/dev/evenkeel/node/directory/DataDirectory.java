@@ -1,6 +1,9 @@
 package dev.evenkeel.node.directory;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.engine.rpc.Affiliation;
+import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.platform.runtime.DurableDirectories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,12 +19,21 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A data directory that this process holds exclusively until it is closed.
+///
+/// ```
+/// evenkeel.format   the cluster version that a release must support to open the directory;
+///                   releases before version 3 know only format 1
+/// cluster           the [ClusterIdentity]: its stage and ID; missing before version 3
+/// ```
 public final class DataDirectory implements AutoCloseable {
   /// Name of the file that identifies an Evenkeel data directory.
   static final String MARKER = "evenkeel.format";
@@ -31,15 +43,18 @@ public final class DataDirectory implements AutoCloseable {
   /// Name of the access key directory, which may exist before the first start.
   public static final String KEYS = "keys";
 
-  private static final String MARKER_NEW = MARKER + ".new";
-
+  private static final String CLUSTER = "cluster";
+  private static final String NEW = ".new";
   private static final String FORMAT = "evenkeel data directory, format ";
-  private static final int VERSION = 1;
+  private static final int FIRST_FORMAT = 1;
+  private static final Pattern MARKER_TEXT = Pattern.compile(FORMAT + "([1-9][0-9]{0,5})");
+  private static final Pattern CLUSTER_TEXT =
+      Pattern.compile("(new)|(bootstrapping|member) ([0-9a-z]+)");
 
   /// Entries allowed in an uninitialized directory: access keys, leftovers of a start that got no
   /// further than locking, and files that file systems and desktops create.
   private static final Set<String> ALLOWED_WHEN_NEW =
-      Set.of(LOCK, MARKER_NEW, KEYS, "lost+found", ".DS_Store");
+      Set.of(LOCK, MARKER + NEW, KEYS, "lost+found", ".DS_Store");
 
   private final Path path;
   private final FileChannel lockFile;
@@ -58,7 +73,13 @@ public final class DataDirectory implements AutoCloseable {
     try {
       FileChannel lockFile = lock(path);
       try {
-        checkFormat(path);
+        if (!Files.exists(path.resolve(MARKER))) {
+          write(path, MARKER, FORMAT + FIRST_FORMAT);
+        }
+        // Sync even an existing marker, because its writer may have crashed before syncing.
+        DurableDirectories.sync(path);
+        // The previous holder of the lock may have raised the format.
+        readFormat(path);
       } catch (IOException | CommandException e) {
         lockFile.close();
         throw e;
@@ -72,7 +93,8 @@ public final class DataDirectory implements AutoCloseable {
   /// Durably creates the directory if necessary, without locking it.
   ///
   /// @return the absolute path
-  /// @throws CommandException if it is not an Evenkeel directory or cannot be created
+  /// @throws CommandException if it is not an Evenkeel directory, has another format or cannot be
+  ///   created
   public static Path requireValid(Path given) throws CommandException {
     Path path = given.toAbsolutePath().normalize();
     try {
@@ -88,6 +110,44 @@ public final class DataDirectory implements AutoCloseable {
     return path;
   }
 
+  /// Loads the identity of the cluster that the directory belongs to.
+  ///
+  /// @param hasData whether a node has its files here; without them, the directory belongs to no
+  ///   cluster
+  public Affiliation affiliation(boolean hasData) throws IOException, CommandException {
+    if (!hasData) {
+      save(ClusterIdentity.NEW);
+    }
+    return new Affiliation(readCluster().requiring(readFormat(path)), Feature.NEWEST, this::save);
+  }
+
+  private ClusterIdentity readCluster() throws IOException {
+    Path file = path.resolve(CLUSTER);
+    if (!Files.exists(file)) {
+      return ClusterIdentity.UNIDENTIFIED;
+    }
+    Matcher text = CLUSTER_TEXT.matcher(read(file));
+    if (!text.matches()) {
+      throw new IOException(file + " is damaged; copy it from another node of the cluster");
+    }
+    return text.group(1) != null
+        ? ClusterIdentity.NEW
+        : new ClusterIdentity(
+            ClusterIdentity.Stage.valueOf(text.group(2).toUpperCase(Locale.ROOT)),
+            text.group(3),
+            Feature.OLDEST);
+  }
+
+  /// Writes the marker first, so that an ID is never read with too low a version.
+  private void save(ClusterIdentity cluster) throws IOException {
+    int format = cluster.versionMin() == Feature.OLDEST ? FIRST_FORMAT : cluster.versionMin();
+    write(path, MARKER, FORMAT + format);
+    if (cluster.stage() != ClusterIdentity.Stage.UNIDENTIFIED) {
+      String stage = cluster.stage().name().toLowerCase(Locale.ROOT);
+      write(path, CLUSTER, (stage + " " + cluster.id()).strip());
+    }
+  }
+
   @Override
   public void close() throws IOException {
     lockFile.close();
@@ -95,6 +155,7 @@ public final class DataDirectory implements AutoCloseable {
 
   private static void rejectForeign(Path path) throws IOException, CommandException {
     if (Files.exists(path.resolve(MARKER))) {
+      readFormat(path);
       return;
     }
     Set<String> names = new TreeSet<>();
@@ -145,38 +206,43 @@ public final class DataDirectory implements AutoCloseable {
     return pid.isEmpty() ? "" : " (" + pid + ")";
   }
 
-  private static void checkFormat(Path path) throws IOException, CommandException {
-    Path marker = path.resolve(MARKER);
-    if (!Files.exists(marker)) {
-      writeMarker(path, marker);
-    }
-    // Sync even an existing marker, because its writer may have crashed before syncing.
-    DurableDirectories.sync(path);
-    String text = Files.readString(marker, StandardCharsets.UTF_8).strip();
-    if (!text.equals(FORMAT + VERSION)) {
+  private static int readFormat(Path path) throws IOException, CommandException {
+    String text = read(path.resolve(MARKER));
+    Matcher format = MARKER_TEXT.matcher(text);
+    if (!format.matches() || Integer.parseInt(format.group(1)) > Feature.NEWEST) {
       throw CommandException.failure(
           "data directory "
               + path
               + " is marked as '"
               + text
-              + "'; this version of Evenkeel reads format "
-              + VERSION
-              + " only");
+              + "'; this version of Evenkeel reads formats up to "
+              + Feature.NEWEST
+              + ", so start a newer release");
     }
+    return Integer.parseInt(format.group(1));
   }
 
-  private static void writeMarker(Path path, Path marker) throws IOException {
-    Path fresh = path.resolve(MARKER_NEW);
-    try (FileChannel file =
-        FileChannel.open(
-            fresh,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      file.write(bytes(FORMAT + VERSION + "\n"));
-      file.force(true);
+  private static String read(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+  }
+
+  /// Replaces a file atomically and durably, unless it already has this content.
+  private static void write(Path path, String name, String line) throws IOException {
+    Path target = path.resolve(name);
+    if (!Files.exists(target) || !read(target).equals(line)) {
+      Path fresh = path.resolve(name + NEW);
+      try (FileChannel file =
+          FileChannel.open(
+              fresh,
+              StandardOpenOption.CREATE,
+              StandardOpenOption.TRUNCATE_EXISTING,
+              StandardOpenOption.WRITE)) {
+        file.write(bytes(line + "\n"));
+        file.force(true);
+      }
+      Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
     }
-    Files.move(fresh, marker, StandardCopyOption.ATOMIC_MOVE);
+    DurableDirectories.sync(path);
   }
 
   private static ByteBuffer bytes(String text) {

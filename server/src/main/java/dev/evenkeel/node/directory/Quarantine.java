@@ -10,6 +10,7 @@ import dev.evenkeel.platform.runtime.DurableDirectories;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -125,6 +126,12 @@ public final class Quarantine {
         damage);
   }
 
+  /// Has the files moved aside at the next start, although they are intact. The node must be
+  /// closed.
+  public void retire(String reason) throws IOException {
+    mark(reason);
+  }
+
   private void mark(String reason) throws IOException {
     if (!isMarked()) {
       Path mark = directory.resolve(MARKER_NEW);
@@ -138,6 +145,21 @@ public final class Quarantine {
       Files.move(mark, directory.resolve(MARKER), StandardCopyOption.ATOMIC_MOVE);
       DurableDirectories.sync(directory);
     }
+  }
+
+  /// Whether the node has any files from an earlier run.
+  public boolean hasData() throws IOException {
+    for (String name : CONTENTS) {
+      Path path = directory.resolve(name);
+      if (Files.exists(path)) {
+        try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
+          if (files.anyMatch(Files::isRegularFile)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   public boolean isMarked() {
@@ -163,7 +185,7 @@ public final class Quarantine {
     DurableDirectories.sync(directory);
     LOGGER.log(
         System.Logger.Level.WARNING,
-        "moved the damaged data to "
+        "moved the node's previous data to "
             + quarantineDirectory
             + "; rebuilding the node from its peers");
   }

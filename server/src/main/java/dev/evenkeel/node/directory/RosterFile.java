@@ -1,6 +1,7 @@
 package dev.evenkeel.node.directory;
 
 import dev.evenkeel.cluster.message.Roster;
+import dev.evenkeel.platform.runtime.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -25,6 +26,11 @@ public record RosterFile(Path directory) {
       LOGGER.log(System.Logger.Level.WARNING, "ignoring the damaged file '" + NAME + "'");
       return Roster.NONE;
     }
+  }
+
+  public void delete() throws IOException {
+    Files.deleteIfExists(directory.resolve(NAME));
+    DurableDirectories.sync(directory);
   }
 
   public void write(Roster roster) throws IOException {

@@ -1,5 +1,7 @@
 package dev.evenkeel.node.directory;
 
+import dev.evenkeel.cluster.catalogue.RegionId;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Opens a node's store directory. Never creates a new store in place of one that existed before.
 public final class StoreDirectory {
@@ -29,8 +32,30 @@ public final class StoreDirectory {
   ///
   /// @param quarantine the node's directory, which contains the store
   /// @param stopped see [Quarantine#open]
-  /// @throws IOException if a previously initialized store is missing or the store cannot be opened
+  /// @throws IOException if a previously initialized store is missing, or the store cannot be
+  ///   opened or belongs to another cluster
   public static ItemStore open(
+      NodeFile node,
+      Affiliation affiliation,
+      Quarantine quarantine,
+      StoreMemory memory,
+      Consumer<StoppedStoreException> stopped)
+      throws IOException {
+    ItemStore store = open(node, quarantine, memory, stopped);
+    try {
+      // This identifies data of an earlier release before the node meets any peer.
+      byte @Nullable [] region = store.get(RegionId.storedKey());
+      if (region != null) {
+        affiliation.confirm(RegionId.decode(region));
+      }
+      return store;
+    } catch (IOException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  private static ItemStore open(
       NodeFile node,
       Quarantine quarantine,
       StoreMemory memory,

@@ -2,6 +2,7 @@ package dev.evenkeel.node.topology;
 
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.LocalExchange;
 import dev.evenkeel.engine.rpc.LocalMessenger;
 import dev.evenkeel.engine.rpc.RpcLimits;
@@ -42,6 +43,7 @@ public final class EmbeddedNode implements AutoCloseable {
   /// @param fatal called with the first unexpected exception
   public record Shared(
       String region,
+      Affiliation affiliation,
       Zones zones,
       StorageOptions storage,
       @Nullable StoreMemory memory,
@@ -102,7 +104,7 @@ public final class EmbeddedNode implements AutoCloseable {
     ItemStore store =
         memory == null
             ? Objects.requireNonNull(items, "the in-memory store is not initialized")
-            : StoreDirectory.open(file, quarantine, memory, stopped);
+            : StoreDirectory.open(file, shared.affiliation, quarantine, memory, stopped);
     Telemetry telemetry = shared.telemetry.ofNode(number);
     StorageNode node =
         StorageNode.open(

@@ -4,7 +4,9 @@ import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeMessageCodec;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.Hello;
 import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -19,6 +21,7 @@ import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.node.directory.Quarantine;
 import dev.evenkeel.node.directory.RosterFile;
 import dev.evenkeel.node.directory.StoreDirectory;
+import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.runtime.NetworkOptions;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.BackgroundTask;
@@ -40,8 +43,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// One node of a multi-node cluster. A router-only node keeps no log or store on disk and gets a
-/// new identity on each start.
+/// One node of a multi-node cluster. A router-only node uses no directory, and gets a new identity
+/// and learns the cluster's ID, nodes and access keys on each start.
 ///
 /// ```
 /// <data directory>/ nodes  keys/  node  log/  store/
@@ -54,18 +57,25 @@ public final class MultiProcessTopology implements Topology {
   private static final long ROUTER_BYTES = 64L << 20;
 
   private static final Duration KEY_RESEND_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration KEY_FETCH_INTERVAL = Duration.ofMillis(100);
 
   private final Setup setup;
   private final MemberSettings member;
   private final StopHandlers stopHandlers;
   private final Lifecycle lifecycle;
-  private final RosterFile rosterFile;
+
+  /// Null for a router.
+  private final @Nullable RosterFile rosterFile;
+
   private final Zones zones;
 
   /// This field and the next are set when the node opens.
   private @Nullable PeerDiscovery discovery;
 
   private @Nullable StorageNode storage;
+
+  /// Whether the system partition has responded.
+  private volatile boolean isReady;
 
   /// The settings of the node.
   ///
@@ -88,9 +98,11 @@ public final class MultiProcessTopology implements Topology {
     this.member = setup.member;
     this.stopHandlers = stopHandlers;
     this.lifecycle = lifecycle;
-    this.rosterFile = new RosterFile(setup.directory);
+    this.rosterFile = member.isRouterOnly() ? null : new RosterFile(setup.directory);
     this.zones = Zones.of(configuredRoster(), member.self().zone());
-    zones.learn(rosterFile.read());
+    if (rosterFile != null) {
+      zones.learn(rosterFile.read());
+    }
   }
 
   private Roster configuredRoster() {
@@ -112,25 +124,40 @@ public final class MultiProcessTopology implements Topology {
   }
 
   @Override
-  public Opened open() throws IOException {
+  public Opened open(AffiliationSource affiliations) throws IOException, CommandException {
     if (member.isRouterOnly()) {
+      Affiliation affiliation = affiliations.load(false);
       RealEnvironment environment =
           lifecycle.add(RealEnvironment.inMemory(ROUTER_BYTES, network(), stopHandlers.fatal()));
       LogOptions log = LogOptions.DEFAULT.inMemory();
-      return opened(environment, open(environment, _ -> MemoryItemStore.create(), log));
+      return opened(
+          environment,
+          open(environment, affiliation, _ -> MemoryItemStore.create(), log),
+          affiliation);
     }
-    Quarantine quarantine =
-        new Quarantine(
-            setup.directory, zones.places().size() + member.joins().size(), stopHandlers.stop());
+    Quarantine quarantine = quarantine();
     quarantine.quarantineIfMarked();
+    Affiliation affiliation = affiliations.load(quarantine.hasData());
     try {
       RealEnvironment environment =
           lifecycle.add(RealEnvironment.open(setup.directory, network(), stopHandlers.fatal()));
-      return opened(
-          environment, quarantine.watch(open(environment, stores(quarantine), LogOptions.DEFAULT)));
+      StorageNode node =
+          open(environment, affiliation, stores(quarantine, affiliation), LogOptions.DEFAULT);
+      return opened(environment, quarantine.watch(node), affiliation);
     } catch (CorruptLogException | CorruptStoreException e) {
       throw quarantine.markDamaged(e);
     }
+  }
+
+  private Quarantine quarantine() {
+    return new Quarantine(
+        setup.directory, zones.places().size() + member.joins().size(), stopHandlers.stop());
+  }
+
+  @Override
+  public void abandonCluster() throws IOException {
+    Objects.requireNonNull(rosterFile).delete();
+    quarantine().retire("the node left this unused cluster to join its previous one");
   }
 
   /// Opens a node's store.
@@ -139,18 +166,27 @@ public final class MultiProcessTopology implements Topology {
     ItemStore open(NodeFile file) throws IOException;
   }
 
-  private StoreOpener stores(Quarantine quarantine) {
+  private StoreOpener stores(Quarantine quarantine, Affiliation affiliation) {
     return file ->
         StoreDirectory.open(
-            file, quarantine, lifecycle.add(StoreDirectory.memory()), this::onStoreStopped);
+            file,
+            affiliation,
+            quarantine,
+            lifecycle.add(StoreDirectory.memory()),
+            this::onStoreStopped);
   }
 
-  private StorageNode open(RealEnvironment environment, StoreOpener stores, LogOptions log)
+  private StorageNode open(
+      RealEnvironment environment, Affiliation affiliation, StoreOpener stores, LogOptions log)
       throws IOException {
     NodeFile file = NodeFile.open(environment, setup.region, member.number(), false);
-    NetworkMessenger<NodeMessage> messenger = messenger(environment, file);
+    NetworkMessenger<NodeMessage> messenger = messenger(environment, file, affiliation);
     SelfFencing fencing =
-        new SelfFencing(environment.clock(), messenger::connected, stopHandlers.stop());
+        new SelfFencing(
+            environment.clock(),
+            messenger::connected,
+            () -> isReady && !member.isRouterOnly(),
+            stopHandlers.stop());
     messenger.onRejection(fencing::onRejected);
     LogThrottle logThrottle = new LogThrottle();
     messenger.onUnidentifiedFailure(failure -> {
@@ -174,14 +210,15 @@ public final class MultiProcessTopology implements Topology {
             setup.storage.withRoles(member.hasMemdsRole(), member.hasAdmissionRole())));
   }
 
-  private Opened opened(RealEnvironment environment, StorageNode node) throws IOException {
+  private Opened opened(RealEnvironment environment, StorageNode node, Affiliation affiliation)
+      throws IOException {
     storage = node;
     if (!member.joins().isEmpty()) {
       node.disableBootstrap();
     }
     Objects.requireNonNull(discovery)
         .start(lifecycle.add(new TaskRunner(environment, setup.telemetry)));
-    return new Opened(environment, List.of(node));
+    return new Opened(environment, List.of(node), affiliation);
   }
 
   /// Stops the process after its store has stopped. The node must not continue without its writes,
@@ -195,16 +232,38 @@ public final class MultiProcessTopology implements Topology {
 
   @Override
   public void ready() {
+    isReady = true;
     Objects.requireNonNull(discovery).ready();
   }
 
   /// Starts exchanging access keys with peers. A joining node has none yet and receives them
   /// immediately.
   @Override
-  public void shareKeys(AccessKeys keys, TaskRunner runner) throws IOException {
+  public void shareKeys(AccessKeys keys, Tasks tasks, TaskRunner runner) throws IOException {
     Peers peers = Objects.requireNonNull(storage).peers();
-    peers.exchangeKeys(keys::merge);
+    if (member.isRouterOnly()) {
+      peers.exchangeKeys(others -> {
+        keys.merge(others);
+        return "";
+      });
+      fetchKeys(peers, tasks);
+    } else {
+      peers.exchangeKeys(keys::merge);
+    }
     runner.start(BackgroundTask.every("access-key-sender", KEY_RESEND_INTERVAL, peers::resendKeys));
+  }
+
+  /// Waits for the cluster's access keys. Without them, a router on loopback would accept any
+  /// credentials.
+  private static void fetchKeys(Peers peers, Tasks tasks) throws IOException {
+    try {
+      while (!peers.fetchKeys()) {
+        tasks.pause(KEY_FETCH_INTERVAL);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("stopped before the access keys arrived", e);
+    }
   }
 
   @Override
@@ -212,14 +271,17 @@ public final class MultiProcessTopology implements Topology {
     Objects.requireNonNull(storage).peers().broadcastKeys();
   }
 
-  private NetworkMessenger<NodeMessage> messenger(RealEnvironment environment, NodeFile file) {
+  private NetworkMessenger<NodeMessage> messenger(
+      RealEnvironment environment, NodeFile file, Affiliation affiliation) {
     long process = environment.entropy().stream("process").nextLong();
     return new NetworkMessenger<>(
         environment,
         setup.telemetry.ofNode(member.number()),
         new NodeMessageCodec(),
         RpcLimits.DEFAULT,
-        Hello.of(setup.region, file.identity(), file.startCount(), process));
+        new Hello.Sender(
+            setup.region, file.identity(), file.startCount(), process, member.isRouterOnly()),
+        affiliation);
   }
 
   private NetworkOptions network() {

@@ -43,12 +43,12 @@ final class PeerDiscovery {
 
   /// Creates the discovery service.
   ///
-  /// @param file persists the latest known node list
+  /// @param file persists the latest known node list; null for a router
   /// @param stop called with the reason if this node must not run
   PeerDiscovery(
       MemberSettings member,
       Zones zones,
-      RosterFile file,
+      @Nullable RosterFile file,
       RealEnvironment environment,
       NetworkMessenger<NodeMessage> messenger,
       Consumer<String> stop) {
@@ -58,7 +58,13 @@ final class PeerDiscovery {
     this.messenger = messenger;
     this.stop = stop;
     this.rosterWriter =
-        BackgroundTask.onDemand("roster-writer", () -> file.write(zones.published()));
+        BackgroundTask.onDemand(
+            "roster-writer",
+            () -> {
+              if (file != null) {
+                file.write(zones.published());
+              }
+            });
   }
 
   /// Starts connecting to peers. If this node is joining a cluster, blocks until it has found the
@@ -89,7 +95,9 @@ final class PeerDiscovery {
     }
     connect();
     rosterWriter.wake();
-    messenger.connected().forEach(peer -> messenger.send(peer, new GossipMessage.Nodes(roster)));
+    if (!member.isRouterOnly()) {
+      messenger.connected().forEach(peer -> messenger.send(peer, new GossipMessage.Nodes(roster)));
+    }
   }
 
   /// Returns why the region's node list forbids this node to run, or null if it may run.

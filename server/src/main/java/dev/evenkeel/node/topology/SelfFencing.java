@@ -6,6 +6,7 @@ import dev.evenkeel.platform.task.LogThrottle;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -15,6 +16,8 @@ import java.util.function.Supplier;
 /// A node that has other connections keeps running, because the rejecting peer is then the
 /// misconfigured one. A rejection may also be temporary: peers remember a previous process with the
 /// same node number until they detect that its connection is dead.
+///
+/// Another cluster never stops a node that has reached its own, and never by connecting to it.
 final class SelfFencing {
   private static final System.Logger LOGGER = System.getLogger(SelfFencing.class.getName());
 
@@ -23,6 +26,7 @@ final class SelfFencing {
 
   private final Clock clock;
   private final Supplier<Collection<Long>> connected;
+  private final BooleanSupplier isEstablished;
   private final Consumer<String> stop;
   private final LogThrottle logThrottle = new LogThrottle();
   private final ReentrantLock lock = new ReentrantLock();
@@ -34,8 +38,14 @@ final class SelfFencing {
   /// Creates the check.
   ///
   /// @param connected supplies the currently connected peers
+  /// @param isEstablished whether this is a storage node that has reached its cluster
   /// @param stop called with the reason if this node must not run
-  SelfFencing(Clock clock, Supplier<Collection<Long>> connected, Consumer<String> stop) {
+  SelfFencing(
+      Clock clock,
+      Supplier<Collection<Long>> connected,
+      BooleanSupplier isEstablished,
+      Consumer<String> stop) {
+    this.isEstablished = isEstablished;
     this.clock = clock;
     this.connected = connected;
     this.stop = stop;
@@ -49,12 +59,19 @@ final class SelfFencing {
     lock.lock();
     try {
       logOnce(rejection.message(), now);
-      if (isOldCopy || isIsolated(now)) {
+      if (isOldCopy || (concernsThisNode(rejection) && isIsolated(now))) {
         stop.accept(rejection.message());
       }
     } finally {
       lock.unlock();
     }
+  }
+
+  private boolean concernsThisNode(HandshakeRejection rejection) {
+    return switch (rejection.reason()) {
+      case OTHER_REGION, UNKNOWN_VERSION -> rejection.byPeer() && !isEstablished.getAsBoolean();
+      default -> true;
+    };
   }
 
   private boolean isIsolated(long now) {

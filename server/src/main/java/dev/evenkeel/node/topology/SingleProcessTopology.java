@@ -3,6 +3,7 @@ package dev.evenkeel.node.topology;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.LocalExchange;
 import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.wal.CorruptLogException;
@@ -78,15 +79,21 @@ public final class SingleProcessTopology implements Topology {
 
   /// Opens all nodes. Continues past a damaged node, so that all damage is detected in one start.
   @Override
-  public Opened open() throws IOException, CommandException {
+  public Opened open(AffiliationSource affiliations) throws IOException, CommandException {
     requireSameZoneCount();
     List<Quarantine> quarantines = quarantines();
     quarantineDamaged(quarantines);
     MissingZones missing =
         new MissingZones(directory, quarantines.stream().map(Quarantine::path).toList());
+    boolean hasData = false;
+    for (Quarantine each : quarantines) {
+      hasData |= !settings.inMemory() && each.hasData();
+    }
+    Affiliation affiliation = affiliations.load(hasData);
     EmbeddedNode.Shared shared =
         new EmbeddedNode.Shared(
             settings.region(),
+            affiliation,
             zones(),
             storage,
             settings.inMemory() ? null : lifecycle.add(StoreDirectory.memory()),
@@ -112,7 +119,8 @@ public final class SingleProcessTopology implements Topology {
       if (damage != null) {
         throw damage;
       }
-      return new Opened(lifecycle.add(RealEnvironment.inMemory(0, stopHandlers.fatal())), nodes);
+      return new Opened(
+          lifecycle.add(RealEnvironment.inMemory(0, stopHandlers.fatal())), nodes, affiliation);
     } catch (IOException | CommandException e) {
       closeAfter(e, nodes);
       throw e;

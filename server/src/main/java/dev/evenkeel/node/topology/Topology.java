@@ -2,7 +2,9 @@ package dev.evenkeel.node.topology;
 
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -16,7 +18,7 @@ public interface Topology extends AutoCloseable {
   Zones zones();
 
   /// Opens this process's storage nodes. If one fails, those already opened are closed.
-  Opened open() throws IOException, CommandException;
+  Opened open(AffiliationSource affiliations) throws IOException, CommandException;
 
   /// Callbacks that stop this process's nodes early.
   ///
@@ -24,14 +26,24 @@ public interface Topology extends AutoCloseable {
   /// @param stop called once with the reason if the region rejects the node or its data is damaged
   record StopHandlers(Consumer<Throwable> fatal, Consumer<String> stop) {}
 
+  /// Loads the cluster identity of a process.
+  @FunctionalInterface
+  interface AffiliationSource {
+    /// @param hasData whether a node of this process has files from an earlier run
+    Affiliation load(boolean hasData) throws IOException, CommandException;
+  }
+
   /// Starts synchronizing the access keys with the region's other nodes. Blocks.
-  default void shareKeys(AccessKeys keys, TaskRunner runner) throws IOException {}
+  default void shareKeys(AccessKeys keys, Tasks tasks, TaskRunner runner) throws IOException {}
 
   /// Notifies the other nodes that the access keys changed locally. Blocks.
   default void keysChanged() throws IOException {}
 
   /// Signals that the system partition has responded.
   default void ready() {}
+
+  /// Makes the next start join another cluster instead of this one. The nodes must be closed.
+  default void abandonCluster() throws IOException {}
 
   /// Stops reopening storage nodes. Call this before closing them.
   @Override
@@ -40,5 +52,5 @@ public interface Topology extends AutoCloseable {
   /// The open storage nodes and an environment for the components that use them.
   ///
   /// @param nodes a live view, in which a reopened node replaces its predecessor
-  record Opened(RealEnvironment environment, List<StorageNode> nodes) {}
+  record Opened(RealEnvironment environment, List<StorageNode> nodes, Affiliation affiliation) {}
 }

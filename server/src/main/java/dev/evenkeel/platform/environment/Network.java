@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// simulated machine. A connection delivers frames in order in each direction, and breaks rather
 /// than skip one. When it breaks, it is unknown how many of the last frames were delivered.
 public interface Network {
+  /// Routers without a configured number get a random number from this value up. They can share one
+  /// certificate.
+  int FIRST_ROUTER = 32_768;
+
   /// The maximum frame size. Longer frames are never sent, and receiving one breaks the connection.
   int FRAME_BYTES_MAX = 16 << 20;
 

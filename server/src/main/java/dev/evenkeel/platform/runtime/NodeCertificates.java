@@ -1,6 +1,7 @@
 package dev.evenkeel.platform.runtime;
 
 import dev.evenkeel.platform.environment.ConnectionFailure;
+import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.pem.OwnCertificate;
 import dev.evenkeel.platform.pem.PemCertificates;
 import dev.evenkeel.platform.runtime.NetworkOptions.TlsFiles;
@@ -36,6 +37,7 @@ record NodeCertificates(
     X509Certificate own, List<X509Certificate> all, SslContext client, SslContext server)
     implements CertificateFiles.Loaded {
   private static final String PROTOCOL = "TLSv1.3";
+  private static final String ROUTER = "router";
   private static final int DNS_NAME = 2;
   private static final int IP_ADDRESS = 7;
 
@@ -85,12 +87,14 @@ record NodeCertificates(
     }
     if (node != 0 && !identifies(node, names(own))) {
       throw new CertificateException(
-          String.format(
-              Locale.ROOT,
-              "%s does not name node %d: issue one with subjectAltName=DNS:node-%d",
-              PeerTrust.describe(own),
-              node,
-              node));
+          PeerTrust.describe(own)
+              + (node >= Network.FIRST_ROUTER
+                  ? " is not for routers: pass --node with the number that it names, or issue one with subjectAltName=DNS:"
+                      + ROUTER
+                  : " does not name node "
+                      + node
+                      + ": issue one with subjectAltName=DNS:node-"
+                      + node));
     }
   }
 
@@ -137,7 +141,11 @@ record NodeCertificates(
 
   /// Whether any of the names identifies the given node.
   static boolean identifies(int node, List<String> names) {
-    String own = "node-" + node;
-    return names.stream().anyMatch(name -> name.equals(own) || name.startsWith(own + "."));
+    return hasName("node-" + node, names)
+        || (node >= Network.FIRST_ROUTER && hasName(ROUTER, names));
+  }
+
+  private static boolean hasName(String wanted, List<String> names) {
+    return names.stream().anyMatch(name -> name.equals(wanted) || name.startsWith(wanted + "."));
   }
 }

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 
 /// Classifies peers as failed or stable based on their heartbeats. Failed nodes are replaced in
 /// their groups, and stable nodes are candidates for new replicas.
@@ -71,11 +70,6 @@ final class FailureDetector {
   /// Returns a peer's latest report. Thread-safe.
   NodeReport report(long peer) {
     return reports.getOrDefault(peer, NodeReport.EMPTY);
-  }
-
-  /// See [Peers#allKnownSupport]. Thread-safe.
-  boolean allKnownSupport(Predicate<NodeReport> feature) {
-    return reports.values().stream().allMatch(feature);
   }
 
   /// Starts the failure timeout for a member that has never been seen.

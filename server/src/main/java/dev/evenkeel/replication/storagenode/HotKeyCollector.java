@@ -65,7 +65,7 @@ public final class HotKeyCollector {
 
   private List<Long> peers() {
     return node.messenger().connected().stream()
-        .filter(peer -> failureDetector.report(peer).reportsKeysAndArchive())
+        .filter(peer -> failureDetector.report(peer).isReported())
         .toList();
   }
 

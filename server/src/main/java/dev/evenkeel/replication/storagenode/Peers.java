@@ -8,14 +8,18 @@ import dev.evenkeel.cluster.message.MonitoringMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.cluster.message.PlacementMessage;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.PeerDisks;
+import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -25,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// A node's view of its peers, and the information that it exchanges with them outside of
 /// replication. Thread-safe.
 public final class Peers {
+  private static final Duration KEYS_TIMEOUT = Duration.ofSeconds(1);
+
   private final ReplicaContext node;
   private final Healer healer;
   private final NodeReporter reporter;
@@ -112,24 +118,12 @@ public final class Peers {
     return node.clocks();
   }
 
-  /// Whether every connected node supports a feature. False during an upgrade that introduces it.
-  public boolean allSupport(Predicate<NodeReport> feature) {
-    return node.messenger().connected().stream()
-        .allMatch(peer -> feature.test(status(peer).report()));
-  }
-
-  /// Like [#allSupport], but also checks the last heartbeat of each unreachable node.
-  public boolean allKnownSupport(Predicate<NodeReport> feature) {
-    return allSupport(feature) && healer.failureDetector().allKnownSupport(feature);
-  }
-
   /// Returns the IDs of the global admission control servers. If no node with that role is
   /// connected, the MemDS servers stand in.
   public List<Long> admissionServers() {
     List<Long> chosen = nodesMatching(NodeReport::admits);
     return chosen.isEmpty()
-        ? nodesMatching(
-            report -> report.supportsUsageReports() && report.map() == NodeReport.MapRole.SERVER)
+        ? nodesMatching(report -> report.map() == NodeReport.MapRole.SERVER)
         : chosen;
   }
 
@@ -160,7 +154,7 @@ public final class Peers {
     /// Merges a peer's keys into the local ones. Blocks.
     ///
     /// @param others the peer's keys; empty if it has none
-    /// @return the merged keys, in the same format
+    /// @return the keys to pass on, in the same format; empty for a router
     String join(String others) throws IOException;
   }
 
@@ -168,6 +162,25 @@ public final class Peers {
   public void exchangeKeys(KeyExchange exchange) throws IOException {
     keys = exchange;
     broadcastKeys();
+  }
+
+  /// Requests the access keys from one peer after another. Blocks.
+  ///
+  /// @return false if a peer that supports this request failed to respond, and no other did
+  public boolean fetchKeys() throws IOException {
+    boolean isComplete = true;
+    for (long peer : node.messenger().connected()) {
+      if (node.messenger().supports(peer, Feature.CLUSTER_IDENTITY)) {
+        CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();
+        node.messenger().call(peer, new GossipMessage.Keys(""), KEYS_TIMEOUT, outcome::complete);
+        if (outcome.join() instanceof CallOutcome.Responded<NodeMessage>(GossipMessage.Keys all)) {
+          Objects.requireNonNull(keys).join(all.ring());
+          return true;
+        }
+        isComplete = false;
+      }
+    }
+    return isComplete;
   }
 
   /// Sends the access keys to all peers after a local change. Blocks.

@@ -3,7 +3,6 @@ package dev.evenkeel.service.archive;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
-import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
@@ -45,14 +44,9 @@ public record ArchiveContext(
     return localNodes.peers().time();
   }
 
-  /// Returns the sink for items and log batches. Uses gzip until all nodes are upgraded, so that
-  /// every node can read the objects and rollback remains possible.
+  /// Returns the sink for items and log batches.
   public ObjectSink sink() {
-    return new ObjectSink(
-        archive.objects(),
-        localNodes.peers().allKnownSupport(NodeReport::supportsPreloads)
-            ? ObjectCodec.ZSTANDARD
-            : ObjectCodec.GZIP);
+    return new ObjectSink(archive.objects(), ObjectCodec.ZSTANDARD);
   }
 
   /// Returns the user tables whose log is archived. The source of a point-in-time restore is

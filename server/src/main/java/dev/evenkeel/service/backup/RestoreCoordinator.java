@@ -1,6 +1,5 @@
 package dev.evenkeel.service.backup;
 
-import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.ApiException;
@@ -207,9 +206,7 @@ public final class RestoreCoordinator {
       }
       return false;
     }
-    if (!context.localNodes().peers().allSupport(NodeReport::supportsPreloads)) {
-      throw new IOException("not all nodes are upgraded yet");
-    }
+
     @Nullable Preloading preload = preloading(table);
     return preload == null ? writeNext(table, backup) : advance(table, backup, preload);
   }

@@ -19,6 +19,7 @@ import dev.evenkeel.tools.cli.admin.SplitCommand;
 import dev.evenkeel.tools.cli.admin.StatusCommand;
 import dev.evenkeel.tools.cli.admin.TransferCommand;
 import dev.evenkeel.tools.cli.admin.TtlCommand;
+import dev.evenkeel.tools.cli.admin.UpgradeCommand;
 import dev.evenkeel.tools.cli.item.CreateCommand;
 import dev.evenkeel.tools.cli.item.DeleteCommand;
 import dev.evenkeel.tools.cli.item.DropCommand;
@@ -120,6 +121,7 @@ public final class RootCommand implements Runnable {
     commands.put("forget-routes", () -> new ForgetRoutesCommand(context));
     commands.put("restore", () -> RestoreCommand.line(launcher, context));
     commands.put("safe-to-stop", () -> new SafeToStopCommand(context));
+    commands.put("upgrade", () -> UpgradeCommand.line(context));
     commands.put("drain", () -> new DrainCommand(context));
     commands.put("decommission", () -> new DecommissionCommand(context));
     commands.put("keys", () -> KeysCommand.line(launcher, context));

@@ -13,6 +13,7 @@ import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class SystemRecordTest {
@@ -36,6 +37,44 @@ class SystemRecordTest {
     record.update(0L, count -> count);
 
     assertThat(items.all()).containsExactly(item(1, 5));
+  }
+
+  @Test
+  void keepsUnknownAttributesAtAnyDepth() {
+    Codec<Map<String, String>> codec =
+        new Codec<>(
+            sizes ->
+                new ItemFields()
+                    .putList(
+                        "indexes",
+                        sizes.entrySet(),
+                        it -> index(it.getKey(), it.getValue()).toValue()),
+            item -> {
+              Map<String, String> sizes = new TreeMap<>();
+              item.list("indexes", ItemFields::of)
+                  .forEach(index -> sizes.put(index.text("name"), index.text("size")));
+              return sizes;
+            });
+    items.putIf(table(1, index("a", "1").put("new", 1), index("b", "1").put("new", 2)), null);
+
+    new SystemRecord<>(items, "table", codec)
+        .update(Map.of(), _ -> new TreeMap<>(Map.of("b", "2", "c", "1")));
+
+    assertThat(items.all())
+        .containsExactly(table(2, index("b", "2").put("new", 2), index("c", "1")));
+  }
+
+  private static ItemFields index(String name, String size) {
+    return new ItemFields().put("name", name).put("size", size);
+  }
+
+  private static BinaryItem table(long version, ItemFields... indexes) {
+    return new ItemFields()
+        .put("key", "table")
+        .put("version", version)
+        .put("future", "kept")
+        .putList("indexes", List.of(indexes), ItemFields::toValue)
+        .toItem();
   }
 
   @Test

@@ -19,7 +19,7 @@ class FrameTest {
   @Test
   void helloMatchesDocumentedFormat() {
     MessageOutput out = new MessageOutput();
-    new Hello("here", NodeIdentity.of(3, 0x2a), 7, 0x1122334455667788L, 1, 2, false).encode(out);
+    Hellos.ofRelease(NodeIdentity.of(3, 0x2a), 7, 0x1122334455667788L, 1, 2).encode(out);
     assertThat(HexFormat.of().formatHex(out.toBytes()))
         .isEqualTo(
             "0a0468657265"

@@ -32,10 +32,10 @@ class HandshakeTest {
 
   @Test
   void rejectsPeerWithoutCommonVersion() throws IOException {
-    TestNode one = start(1, new Hello("here", ONE, 1, 1, 1, 1, false));
-    TestNode two = start(2, new Hello("here", TWO, 1, 2, 2, 3, false));
+    TestNode one = start(1, Hellos.ofRelease(ONE, 1, 1, 1, 1));
+    TestNode two = start(2, hello("here", TWO, 1, 2));
     assertBothReport(
-        one, two, Reason.UNKNOWN_VERSION, "protocol version 1", "protocol versions 2 to 3");
+        one, two, Reason.UNKNOWN_VERSION, "cluster version 1", "cluster versions 2 to 3");
   }
 
   @Test
@@ -189,6 +189,6 @@ class HandshakeTest {
   }
 
   private static Hello hello(String region, long identity, long startCount, long process) {
-    return Hello.of(region, identity, startCount, process);
+    return Hellos.of(region, identity, startCount, process);
   }
 }

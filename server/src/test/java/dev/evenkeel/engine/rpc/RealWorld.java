@@ -55,7 +55,8 @@ final class RealWorld implements MessengerWorld {
             telemetry,
             new Note.Codec(),
             limits,
-            Hello.of("here", identity, startCount, startCount));
+            new Hello.Sender("here", identity, startCount, startCount, false),
+            Affiliation.inMemory());
     messengers.add(messenger);
     return messenger;
   }

@@ -80,7 +80,7 @@ class ReconnectTest {
     world.node(2).kill();
     Environment counted = new Counted(world.start(world.node(1)), this::recordAttempt);
     return TestNode.start(
-        world, world.messenger(counted, RpcLimits.DEFAULT, Hello.of("here", ONE, 1, 1)));
+        world, world.messenger(counted, RpcLimits.DEFAULT, Hellos.of("here", ONE, 1, 1)));
   }
 
   private void recordAttempt(int to) {

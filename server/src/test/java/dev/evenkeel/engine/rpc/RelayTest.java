@@ -153,12 +153,12 @@ class RelayTest {
 
   @Test
   void theHandshakeRejectsAnOldCopyThroughATunnel() throws Exception {
-    two = restart(2, Hello.of("here", TWO, 5, 50));
+    two = restart(2, Hellos.of("here", TWO, 5, 50));
     two.awaitPeers(one);
     three = TestNode.start(world, THREE);
     cutBothWays(1, 2);
     // The relay has restarted and cannot know that this is an old copy.
-    two = restart(2, Hello.of("here", TWO, 4, 40));
+    two = restart(2, Hellos.of("here", TWO, 4, 40));
     world.advance(20 * SECOND);
     assertThat(three.messenger.connected()).contains(ONE, TWO);
     assertThat(one.messenger.connected()).containsExactly(THREE);
@@ -187,7 +187,7 @@ class RelayTest {
   @ValueSource(ints = {2, 3})
   void aNodeOfAnOlderReleaseReceivesNoRelayFrames(int older) throws Exception {
     long identity = NodeIdentity.of(older, older);
-    restart(older, new Hello("here", identity, 9, 90, Hello.VERSION, Hello.VERSION, false));
+    restart(older, Hellos.ofRelease(identity, 9, 90, 2, 2));
     world.advance(5 * SECOND);
     List<Integer> receivers = new ArrayList<>();
     world.network.observe((_, to, _, frame) -> {

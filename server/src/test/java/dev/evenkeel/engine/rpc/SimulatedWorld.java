@@ -33,12 +33,18 @@ final class SimulatedWorld implements MessengerWorld {
       node.kill();
     }
     Environment environment = start(node);
-    Hello hello = Hello.of("here", identity, node.incarnations(), simulator.nowNanos() + number);
+    Hello hello = Hellos.of("here", identity, node.incarnations(), simulator.nowNanos() + number);
     return messenger(environment, limits, hello);
   }
 
   NetworkMessenger<Note> messenger(Environment environment, RpcLimits limits, Hello hello) {
-    return new NetworkMessenger<>(environment, telemetry, new Note.Codec(), limits, hello);
+    return new NetworkMessenger<>(
+        environment,
+        telemetry,
+        new Note.Codec(),
+        limits,
+        hello.sender(),
+        Hellos.affiliation(hello));
   }
 
   SimulatedNode<Environment> node(int number) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.engine.rpc.Affiliation;
+import dev.evenkeel.engine.rpc.ClusterIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,9 +62,37 @@ class DataDirectoryTest {
   }
 
   @Test
-  void rejectsOtherFormat() throws IOException {
-    Files.writeString(root.resolve(DataDirectory.MARKER), "evenkeel data directory, format 2\n");
-    assertRejected(root, "'evenkeel data directory, format 2'; this version of Evenkeel reads");
+  void rejectsNewerFormatWithoutChangingAnything() throws IOException {
+    Files.writeString(root.resolve(DataDirectory.MARKER), "evenkeel data directory, format 99\n");
+    assertRejected(root, "'evenkeel data directory, format 99'; this version of Evenkeel reads");
+    assertThat(root).isDirectoryNotContaining(file -> !file.endsWith(DataDirectory.MARKER));
+  }
+
+  @Test
+  void keepsTheFirstFormatUntilANewerVersionIsRequired() throws Exception {
+    try (DataDirectory directory = DataDirectory.open(root)) {
+      Affiliation affiliation = directory.affiliation(true);
+      assertThat(affiliation.identity()).isEqualTo(ClusterIdentity.UNIDENTIFIED);
+      affiliation.confirm("00ab");
+      affiliation.save();
+      assertThat(root.resolve(DataDirectory.MARKER)).content().endsWith("format 1\n");
+      assertThat(root.resolve("cluster")).hasContent("member 00ab");
+
+      affiliation.require(3);
+      affiliation.save();
+      assertThat(root.resolve(DataDirectory.MARKER)).content().endsWith("format 3\n");
+      assertThat(directory.affiliation(true).identity()).isEqualTo(affiliation.identity());
+    }
+  }
+
+  @Test
+  void belongsToNoClusterWithoutData() throws Exception {
+    Files.writeString(root.resolve(DataDirectory.MARKER), "evenkeel data directory, format 3\n");
+    Files.writeString(root.resolve("cluster"), "member 00ab\n");
+    try (DataDirectory directory = DataDirectory.open(root)) {
+      assertThat(directory.affiliation(false).identity()).isEqualTo(ClusterIdentity.NEW);
+      assertThat(directory.affiliation(true).identity()).isEqualTo(ClusterIdentity.NEW);
+    }
   }
 
   @Test

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests when a node whose connections are rejected must stop.
 class SelfFencingTest {
@@ -17,6 +19,7 @@ class SelfFencingTest {
 
   private final List<Long> connected = new ArrayList<>();
   private final List<String> stops = new ArrayList<>();
+  private boolean isEstablished;
   private long nanos = 5_000_000_000L;
   private final SelfFencing fencing =
       new SelfFencing(
@@ -32,6 +35,7 @@ class SelfFencingTest {
             }
           },
           () -> connected,
+          () -> isEstablished,
           stops::add);
 
   private void reject(Reason reason, boolean byPeer) {
@@ -75,6 +79,19 @@ class SelfFencingTest {
     advance(A_MOMENT);
     reject(Reason.NUMBER_TAKEN, true);
     assertThat(stops).containsExactly("because of NUMBER_TAKEN");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,true,1", "false,false,0", "true,true,0"})
+  void anotherClusterStopsOnlyAStartingNodeThatConnectsToIt(
+      boolean established, boolean byPeer, int expectedStops) {
+    isEstablished = established;
+    reject(Reason.OTHER_REGION, byPeer);
+    advance(GRACE_PERIOD);
+    reject(Reason.UNKNOWN_VERSION, byPeer);
+    advance(A_MOMENT);
+    reject(Reason.OTHER_REGION, byPeer);
+    assertThat(stops).hasSize(expectedStops);
   }
 
   @Test

@@ -13,16 +13,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Tests which nodes a router reports table usage to, based on the roles and versions that the
-/// nodes advertise.
+/// Tests which nodes a router reports table usage to, based on the roles that the nodes advertise.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class AdmissionServersTest {
   private final RegionCalls region = RegionCalls.start(1, 3, 1, ZonedRegion::addRouter);
 
-  /// Returns the router's view of its peers once all of them advertise the given version and only
-  /// the given zones have the admission role.
-  private Peers peers(int version, String zones) {
+  /// Returns the router's view of its peers once only the given zones have the admission role.
+  private Peers peers(String zones) {
     region
         .region()
         .whenReceived(message ->
@@ -40,7 +38,7 @@ class AdmissionServersTest {
                         about.map(),
                         about.admits() && zones.contains(about.zone()),
                         about.archiveReport(),
-                        version,
+                        about.version(),
                         false))
                 : message);
     region.sleep(RegionCalls.SECOND);
@@ -49,22 +47,13 @@ class AdmissionServersTest {
 
   @Test
   void usesNodesWithTheAdmissionRole() {
-    assertThat(peers(NodeReport.VERSION, "bc").admissionServers())
+    assertThat(peers("bc").admissionServers())
         .map(NodeIdentity::node)
         .containsExactlyInAnyOrder(2, 3);
   }
 
   @Test
   void fallsBackToMemDsNodes() {
-    assertThat(peers(NodeReport.VERSION, "").admissionServers()).hasSize(3);
-  }
-
-  @Test
-  void skipsNodesWithAnOlderVersion() {
-    Peers peers = peers(0, "");
-
-    assertThat(peers.admissionServers()).isEmpty();
-    assertThat(peers.allSupport(NodeReport::supportsPreloads)).isFalse();
-    assertThat(peers.allKnownSupport(NodeReport::supportsPreloads)).isFalse();
+    assertThat(peers("").admissionServers()).hasSize(3);
   }
 }

@@ -25,7 +25,7 @@ class ControlPlaneTest {
   private static final int SEEDS = 12;
 
   @ParameterizedTest
-  @ValueSource(longs = {7, 8})
+  @ValueSource(longs = {5, 7, 8})
   void tablesMatchTheModelAndAHealthyRegionSurvivesAZoneLoss(long seed) {
     assertThat(ControlPlaneScenario.run(seed).operations()).contains("CreateTable", "DeleteTable");
   }

@@ -1,5 +1,8 @@
 package dev.evenkeel.simulation.control;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
@@ -68,11 +71,18 @@ public final class ControlPlaneScenario {
     return seed % 2 == 0;
   }
 
+  /// Whether the region starts at the previous cluster version.
+  private boolean isUpgraded() {
+    return seed % 4 == 1;
+  }
+
   private void run() {
     ZonedRegion region = calls.region;
+    int version = isUpgraded() ? Rollout.PREVIOUS : Feature.NEWEST;
+    region.nodes().forEach(node -> node.runVersion(version));
     region.start();
     for (int i = 0; i < ROUTERS; i++) {
-      routers.add(region.join(""));
+      routers.add(region.join("", version));
     }
     calls.await("all processes serve", region::serves);
     if (seed % LARGE_CATALOGUE_ONE_IN == LARGE_CATALOGUE_SEED) {
@@ -86,12 +96,18 @@ public final class ControlPlaneScenario {
     Witness witness = new Witness(calls);
     witness.create();
     Operator operator = new Operator(calls, witness);
+    Rollout rollout = new Rollout(calls, operator);
     ContestedTables tables = new ContestedTables(calls);
     region.injectRepeatedly("router lags", Calls.SECOND, this::delayRouter);
     for (int round = 0; round < ROUNDS; round++) {
       routersLag = true;
       tables.start();
-      if (round == 0 && startsWithOneNode()) {
+      if (isUpgraded() && round == 0) {
+        rollout.upgradeAndRollBack();
+      } else if (isUpgraded()) {
+        rollout.upgradeAndFinalize();
+        operator.act();
+      } else if (round == 0 && startsWithOneNode()) {
         operator.outgrowFounder();
       } else {
         calls.sleep(2 * Calls.SECOND);
@@ -101,12 +117,16 @@ public final class ControlPlaneScenario {
       tables.stopAndCheck();
     }
     witness.check();
+    assertThat(calls.ok("DescribeUpgrade", "{}").body())
+        .as("the version of a new or upgraded region")
+        .contains("\"clusterVersion\":" + Feature.NEWEST);
   }
 
   /// Pauses a random router, which can delay its write after it has read the catalogue.
   private void delayRouter() {
-    if (routersLag) {
-      routers.get(random.nextInt(ROUTERS)).machine().pause(random.nextLong(Calls.SECOND));
+    ZonedNode router = routers.get(random.nextInt(ROUTERS));
+    if (routersLag && router.machine().isUp()) {
+      router.machine().pause(random.nextLong(Calls.SECOND));
     }
   }
 }

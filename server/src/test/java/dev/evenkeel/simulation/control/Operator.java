@@ -90,7 +90,7 @@ final class Operator {
     node.resume(false);
   }
 
-  private void awaitSafeToStop(ZonedNode node) {
+  void awaitSafeToStop(ZonedNode node) {
     calls.until(
         "DescribeSafeToStop", number(node), response -> response.body().contains("\"safe\":true"));
   }

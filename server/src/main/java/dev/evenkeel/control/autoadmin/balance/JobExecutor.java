@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.Job.State;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Route;
+import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.Table;
@@ -26,9 +27,15 @@ final class JobExecutor {
   private final RegionView region;
   private final SortedMap<Long, Route> routes;
   private final Surveyor surveyor;
+  private final NodeRegistry nodeRegistry;
   private final Set<Long> connected;
 
-  JobExecutor(RegionView region, SortedMap<Long, Route> routes, Surveyor surveyor) {
+  JobExecutor(
+      RegionView region,
+      SortedMap<Long, Route> routes,
+      Surveyor surveyor,
+      NodeRegistry nodeRegistry) {
+    this.nodeRegistry = nodeRegistry;
     this.surveyor = surveyor;
     this.region = region;
     this.routes = routes;
@@ -99,6 +106,8 @@ final class JobExecutor {
 
   private Job drain(Job job) {
     int node = job.subject().from();
+    // The job may be newer than this node's copy of the node list.
+    nodeRegistry.refresh();
     if (!region.zones().published().leaving().contains(node)) {
       return job.ended(State.FAILED, "the drain was cancelled");
     }

@@ -8,6 +8,7 @@ import dev.evenkeel.cluster.catalogue.JobStore;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.Partitioning;
@@ -51,6 +52,7 @@ public final class Rebalancer {
   private final RegionView region;
   private final JobStore jobs;
   private final Surveyor surveyor;
+  private final NodeRegistry nodeRegistry;
   private final RequestRouter router;
   private final boolean rebalances;
   private final Clock clock;
@@ -78,11 +80,13 @@ public final class Rebalancer {
       RequestRouter router,
       JobStore jobs,
       Surveyor surveyor,
+      NodeRegistry nodeRegistry,
       boolean rebalances) {
     this.rebalances = rebalances;
     this.region = region;
     this.jobs = jobs;
     this.surveyor = surveyor;
+    this.nodeRegistry = nodeRegistry;
     this.router = router;
     this.clock = clock;
     this.task =
@@ -123,7 +127,7 @@ public final class Rebalancer {
 
   private void reconcile() {
     SortedMap<Long, Route> routes = region.routes();
-    jobs.step(new JobExecutor(region, routes, surveyor)::step);
+    jobs.step(new JobExecutor(region, routes, surveyor, nodeRegistry)::step);
     addRepairJobs(routes);
     boolean isBusy =
         jobs.latest().stream()

@@ -1,14 +1,20 @@
 package dev.evenkeel.control.autoadmin.table;
 
+import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.CallOutcome;
+import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +29,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The lowest-numbered node creates it once all nodes are connected and none of them has, or may
 /// have lost, a replica of it. Nodes that join an existing region are added by healing.
+///
+/// Every node learns the cluster's ID before the group exists, so no node of another cluster can
+/// meet the group. With a node of an earlier release, the ID is drawn only afterwards.
 public final class Bootstrap {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(2);
 
+  /// Longer than the interval at which nodes retry a connection. A sole node waits this long, in
+  /// case it has lost its disk and its cluster is about to connect.
+  private static final Duration SOLE_NODE_WAIT = Duration.ofSeconds(3);
+
+  private final Environment environment;
+  private final Affiliation affiliation;
   private final StorageNode node;
   private final Zones zones;
   private final long group;
@@ -34,31 +49,44 @@ public final class Bootstrap {
   /// Creates a bootstrap for the given node.
   ///
   /// @param group the system partition's group
-  public Bootstrap(StorageNode node, Zones zones, long group) {
+  public Bootstrap(
+      Environment environment, Affiliation affiliation, StorageNode node, Zones zones, long group) {
+    this.environment = environment;
+    this.affiliation = affiliation;
     this.node = node;
     this.zones = zones;
     this.group = group;
   }
 
   /// Blocks until this node knows that the region has the group.
-  ///
-  /// @param pause sleeps between polls, and aborts the wait when the node shuts down
-  public void run(Pause pause) throws InterruptedException {
+  public void run() throws IOException, InterruptedException {
+    boolean isSole = zones.mayGrow() && zones.zones().size() == 1;
+    long notBefore = now() + (isSole ? SOLE_NODE_WAIT.toNanos() : 0);
     while (node.replica(group) == null && node.routes().find(group) == null) {
       node.routeService().locate(group, () -> {});
-      if (node.mayBootstrap() && isFirst() && isNew()) {
+      if (node.mayBootstrap() && now() - notBefore >= 0 && isFirst() && isNew() && identify()) {
         create();
       }
       if (node.replica(group) == null) {
-        pause.sleep(POLL_INTERVAL);
+        environment.tasks().pause(POLL_INTERVAL);
       }
     }
   }
 
-  /// An interruptible sleep.
-  @FunctionalInterface
-  public interface Pause {
-    void sleep(Duration time) throws InterruptedException;
+  private long now() {
+    return environment.clock().monotonicNanos();
+  }
+
+  /// Draws the cluster's ID if it has none, and returns whether the group may be created now.
+  private boolean identify() throws IOException {
+    int version = nodes().stream().mapToInt(node.messenger()::versionMax).min().orElseThrow();
+    if (Feature.CLUSTER_IDENTITY.isIn(version)) {
+      String id = RegionId.random(environment.entropy().stream("region-id"));
+      affiliation.join(new ClusterIdentity(ClusterIdentity.Stage.BOOTSTRAPPING, id, version));
+    }
+    affiliation.save();
+    // Joining ended the connections. A peer that responds again has learned the ID.
+    return version > 0 && affiliation.identity().stage() != ClusterIdentity.Stage.MEMBER && isNew();
   }
 
   /// Returns the connected nodes that can store replicas, including this one.

@@ -9,7 +9,6 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
-import dev.evenkeel.replication.storagenode.Peers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,12 +80,7 @@ final class PreloadedGroups {
   }
 
   private Responses call(Configuration group, NodeMessage request) {
-    Peers peers = client.localNodes().peers();
-    List<Long> nodes =
-        group.members().stream()
-            .map(Member::node)
-            .filter(node -> peers.status(node).report().supportsPreloads())
-            .toList();
+    List<Long> nodes = group.members().stream().map(Member::node).toList();
     return new Responses(group, client.send(nodes, request));
   }
 

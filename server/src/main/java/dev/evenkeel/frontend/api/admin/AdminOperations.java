@@ -33,6 +33,8 @@ public final class AdminOperations {
           Map.entry("/admin/v1/move", SERVICE + ".MovePartition"),
           Map.entry("/admin/v1/transfer", SERVICE + ".TransferPartition"),
           Map.entry("/admin/v1/forget-routes", SERVICE + ".ForgetRoutes"),
+          Map.entry("/admin/v1/upgrade-status", SERVICE + ".DescribeUpgrade"),
+          Map.entry("/admin/v1/upgrade-finalize", SERVICE + ".FinalizeUpgrade"),
           Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
 
   private AdminOperations() {}
@@ -57,8 +59,10 @@ public final class AdminOperations {
       RequestRouter router,
       ReplicaLookup replicaLookup,
       Planner planner,
-      Fleet fleet) {
-    List<Operation.Blocking> all = new ArrayList<>(FleetOperation.all(fleet));
+      Fleet fleet,
+      Upgrades upgrades) {
+    List<Operation.Blocking> all = new ArrayList<>(FleetOperation.all(fleet, upgrades));
+    all.add(new DescribeUpgrade(upgrades));
     all.add(new ListPartitions(catalogue, router, replicaLookup));
     all.add(new SplitPartition(environment, catalogue, router, planner));
     all.add(new ListNodes(fleet));

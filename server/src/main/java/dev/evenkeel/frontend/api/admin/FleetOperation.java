@@ -11,7 +11,7 @@ import dev.evenkeel.frontend.api.wire.Structure;
 import java.util.List;
 import java.util.function.Function;
 
-/// An admin operation that performs, or dry-runs, one [Fleet] action.
+/// An admin operation that performs, or dry-runs, one operator action.
 ///
 /// @param step performs the action with the request's parameters; blocks
 record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan> step)
@@ -54,8 +54,18 @@ record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan
       RESTORE_BUILDER.optional("DryRun", Shape.bool());
   private static final Structure RESTORE_INPUT = RESTORE_BUILDER.build();
 
-  static List<FleetOperation> all(Fleet fleet) {
+  private static final Structure.Builder FINALIZE_BUILDER = Structure.of("FinalizeUpgradeInput");
+  private static final Member<Boolean> FINALIZE_DRY =
+      FINALIZE_BUILDER.optional("DryRun", Shape.bool());
+  private static final Structure FINALIZE_INPUT = FINALIZE_BUILDER.build();
+
+  static List<FleetOperation> all(Fleet fleet, Upgrades upgrades) {
     return List.of(
+        new FleetOperation(
+            "FinalizeUpgrade",
+            FINALIZE_INPUT,
+            request ->
+                new Fleet.Plan(0, upgrades.finalizeUpgrade(request.get(FINALIZE_DRY, false)))),
         new FleetOperation(
             "RestoreRegion",
             RESTORE_INPUT,

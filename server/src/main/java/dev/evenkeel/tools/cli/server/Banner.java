@@ -56,8 +56,7 @@ public final class Banner {
   }
 
   private static String data(Settings settings) {
-    MemberSettings member = settings.member();
-    if (member != null && member.isRouterOnly()) {
+    if (settings.isRouterOnly()) {
       return "on other nodes (this node is a router)";
     }
     return settings.inMemory()

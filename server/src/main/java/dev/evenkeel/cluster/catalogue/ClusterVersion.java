@@ -1,0 +1,63 @@
+package dev.evenkeel.cluster.catalogue;
+
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// The cluster version, which decides the formats that may be stored; see [Feature]. It is stored
+/// in the system item `cluster-version` and never falls. Thread-safe.
+public final class ClusterVersion {
+  private static final Codec<State> CODEC =
+      new Codec<>(
+          state -> new ItemFields().put("current", state.current).put("target", state.target),
+          item -> new State((int) item.number("current"), (int) item.number("target")));
+
+  /// @param target above `current` while a finalization is in progress; from then on, nodes cannot
+  ///   be rolled back
+  public record State(int current, int target) {
+    static final State NEVER_FINALIZED = new State(Feature.OLDEST, Feature.OLDEST);
+
+    private State max(State other) {
+      return new State(Math.max(current, other.current), Math.max(target, other.target));
+    }
+  }
+
+  private final SystemRecord<State> record;
+  private final AtomicReference<State> known = new AtomicReference<>(State.NEVER_FINALIZED);
+
+  public ClusterVersion(SystemTable items) {
+    this.record = new SystemRecord<>(items, "cluster-version", CODEC);
+  }
+
+  /// Whether the feature's formats may be stored. Does not block, and may lag a finalization by a
+  /// second.
+  public boolean allows(Feature feature) {
+    return feature.isIn(Objects.requireNonNull(known.get()).current);
+  }
+
+  /// Rejects a request that needs a feature which is not enabled yet. May block.
+  ///
+  /// @throws ApiException a ValidationException that names the command to run
+  public void require(Feature feature) {
+    if (!allows(feature) && !feature.isIn(refresh().current)) {
+      throw ApiException.validation(
+          "Cluster version "
+              + feature.version()
+              + " is required for "
+              + feature.description()
+              + ": upgrade all nodes, then run 'evenkeel upgrade finalize'");
+    }
+  }
+
+  /// Reads the latest state. Blocks.
+  public State refresh() {
+    return known.accumulateAndGet(record.getOrElse(State.NEVER_FINALIZED), State::max);
+  }
+
+  /// Raises the stored state to at least the given one. Blocks.
+  public State raise(State next) {
+    return known.accumulateAndGet(record.update(State.NEVER_FINALIZED, next::max), State::max);
+  }
+}

@@ -1,0 +1,44 @@
+package dev.evenkeel.data.model;
+
+/// The cluster versions, and what each of them enables.
+///
+/// A release reads every format up to [#NEWEST]. It stores a format only once the cluster version
+/// has reached the version of its feature, so the previous release can still take over. A message
+/// that leaves nothing on disk may instead be sent to any peer that supports it.
+public enum Feature {
+  /// Everything that release `08f59b2` stores and sends.
+  BASELINE(2, "partitions, splits and the archive"),
+
+  RELAYS(3, "relaying around partial network failures"),
+  HEALTH_SURVEYS(3, "health surveys"),
+  CLUSTER_IDENTITY(3, "cluster IDs and cluster versions");
+
+  /// The version of a cluster that has never been finalized, and the oldest that this release
+  /// supports.
+  public static final int OLDEST = 2;
+
+  /// The highest version that this release supports.
+  public static final int NEWEST = 3;
+
+  private final int version;
+  private final String description;
+
+  Feature(int version, String description) {
+    this.version = version;
+    this.description = description;
+  }
+
+  /// Returns the cluster version that introduced the feature.
+  public int version() {
+    return version;
+  }
+
+  public boolean isIn(int clusterVersion) {
+    return clusterVersion >= version;
+  }
+
+  /// Returns a noun phrase for messages.
+  public String description() {
+    return description;
+  }
+}

@@ -1,0 +1,94 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.tools.cli.server.Launcher;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// A [Node] that is opened again within the process whenever it requests that.
+final class RestartingNode implements Launcher.Running {
+  private final Settings settings;
+  private final InetAddress address;
+
+  private volatile Runnable stop = () -> {};
+  private volatile boolean isClosed;
+  private volatile @Nullable Node node;
+
+  private RestartingNode(Settings settings, InetAddress address) {
+    this.settings = settings;
+    this.address = address;
+  }
+
+  /// See [Node#open].
+  static RestartingNode open(Settings settings, InetAddress address, Consumer<Runnable> stoppable)
+      throws CommandException {
+    RestartingNode restarting = new RestartingNode(settings, address);
+    stoppable.accept(restarting::close);
+    restarting.openNode();
+    return restarting;
+  }
+
+  private void openNode() throws CommandException {
+    node =
+        Node.open(
+            settings,
+            address,
+            action -> {
+              stop = action;
+              if (isClosed) {
+                Thread.ofVirtual().start(action);
+              }
+            });
+  }
+
+  private Node node() {
+    return Objects.requireNonNull(node);
+  }
+
+  @Override
+  public Optional<String> await() throws InterruptedException {
+    Optional<String> reason = node().await();
+    while (reason.equals(Optional.of(Node.RESTART))) {
+      node().closeForRestart();
+      try {
+        openNode();
+      } catch (CommandException e) {
+        return isClosed ? Optional.empty() : Optional.of(String.valueOf(e.getMessage()));
+      }
+      reason = node().await();
+    }
+    return reason;
+  }
+
+  @Override
+  public InetSocketAddress address() {
+    return node().address();
+  }
+
+  @Override
+  public @Nullable String certifiedHost() {
+    return node().certifiedHost();
+  }
+
+  @Override
+  public int accessKeys() {
+    return node().accessKeys();
+  }
+
+  @Override
+  public String restore(String region, @Nullable Instant at) throws CommandException {
+    return node().restore(region, at);
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    stop.run();
+  }
+}

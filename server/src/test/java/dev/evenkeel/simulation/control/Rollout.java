@@ -1,0 +1,95 @@
+package dev.evenkeel.simulation.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// Upgrades a region of the previous version as the manual describes, with a rollback on the way.
+final class Rollout {
+  static final int PREVIOUS = Feature.NEWEST - 1;
+
+  private final Calls calls;
+  private final ZonedRegion region;
+  private final Operator operator;
+  private final RandomGenerator random;
+
+  Rollout(Calls calls, Operator operator) {
+    this.calls = calls;
+    this.region = calls.region;
+    this.operator = operator;
+    this.random = calls.simulator.stream("rollout");
+  }
+
+  /// Upgrades all processes, rolls some of them back, and checks that this blocks finalization.
+  void upgradeAndRollBack() {
+    shuffled().forEach(process -> restart(process, Feature.NEWEST));
+    assertThat(status().body()).contains("\"rollbackPossible\":true");
+    List<ZonedNode> processes = shuffled();
+    ZonedNode upgraded = processes.removeLast();
+    processes
+        .subList(0, 1 + random.nextInt(processes.size()))
+        .forEach(each -> restart(each, PREVIOUS));
+    operator.awaitHealthy();
+    ClientResponse rejection =
+        calls.until(
+            () -> upgraded,
+            "FinalizeUpgrade",
+            "{}",
+            response -> response.isOk() || response.body().contains("supports only version"));
+    assertThat(rejection.isOk()).as("finalized although a process is older").isFalse();
+  }
+
+  /// Upgrades the remaining processes and finalizes, while a process may crash at any step.
+  void upgradeAndFinalize() {
+    shuffled().stream()
+        .filter(process -> process.version() == PREVIOUS)
+        .forEach(process -> restart(process, Feature.NEWEST));
+    ZonedNode victim = calls.anyProcess();
+    calls.simulator.after(
+        random.nextLong(20 * Calls.MILLI),
+        "crash during finalization",
+        () -> victim.losePower(CrashLoss.ARBITRARY, random.nextLong(Calls.SECOND)));
+    calls.ok("FinalizeUpgrade", "{}");
+    assertThat(region.nodes())
+        .filteredOn(node -> !node.zone().isEmpty())
+        .as("the data directories after finalization")
+        .allSatisfy(node -> assertThat(node.savedCluster().versionMin()).isEqualTo(Feature.NEWEST));
+    assertThat(status().body())
+        .contains("\"clusterVersion\":" + Feature.NEWEST, "\"rollbackPossible\":false");
+  }
+
+  private ClientResponse status() {
+    return calls.ok("DescribeUpgrade", "{}");
+  }
+
+  private List<ZonedNode> shuffled() {
+    List<ZonedNode> processes = new ArrayList<>(region.nodes());
+    Collections.shuffle(processes, random);
+    return processes;
+  }
+
+  private void restart(ZonedNode process, int version) {
+    calls.await("all processes serve", region::serves);
+    if (!process.zone().isEmpty()) {
+      operator.awaitSafeToStop(process);
+    }
+    int incarnation = process.machine().incarnations();
+    process.runVersion(version);
+    if (random.nextBoolean()) {
+      process.restartGracefully();
+    } else {
+      process.losePower(CrashLoss.ARBITRARY, 0);
+    }
+    calls.await(
+        "the process restarts",
+        () -> process.machine().incarnations() > incarnation && process.serves());
+  }
+}
