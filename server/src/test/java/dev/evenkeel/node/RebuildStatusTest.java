@@ -108,7 +108,11 @@ class RebuildStatusTest {
             .matches(
                 ".*\"away\":\\[\\{\"node\":2,\"zone\":\"b\",\"since\":.*\"node\":3,\"zone\":\"c\".*"));
     await(() -> region.serves() && agreement.isQuiescent());
-    assertThat(statusWithVerdict(survivor)).contains("\"state\":\"sound\"");
+    // The replicas can agree before all connections and heartbeats are back.
+    long deadline = region.simulator().nowNanos() + 10 * SECOND;
+    while (!statusWithVerdict(survivor).contains("\"state\":\"sound\"")) {
+      assertThat(region.simulator().nowNanos()).as("the time of the recovery").isLessThan(deadline);
+    }
   }
 
   @Test

@@ -37,7 +37,8 @@ class ReadinessTest {
   }
 
   private void assertReady(Boolean... expected) {
-    calls.sleep(5 * SECOND);
+    // A process may first try a relay that is itself cut off, which costs a handshake timeout.
+    calls.sleep(10 * SECOND);
     assertThat(nodes.stream().map(node -> check(node).ready())).containsExactly(expected);
     String put = "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"a\"}}}";
     assertThat(nodes.stream().map(node -> calls.once(node, "PutItem", put).isOk()))
