@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ public final class SimulatedDisk implements Disk {
   private final DiskFaults faults;
   private final List<SectorFile.DurableRuns> observers = new ArrayList<>();
   private FileNames names = new FileNames();
+  private @Nullable BiConsumer<String, byte[]> writeObserver;
 
   /// The incarnation of the process, incremented on every crash, kill or wipe.
   private int incarnation;
@@ -54,6 +56,19 @@ public final class SimulatedDisk implements Disk {
   /// Registers an observer of all bytes that become durable.
   void observe(SectorFile.DurableRuns observer) {
     observers.add(observer);
+  }
+
+  /// Sets the observer of every write. Creating or renaming a file counts as an empty write.
+  public void whenWritten(BiConsumer<String, byte[]> observer) {
+    writeObserver = observer;
+  }
+
+  private void report(String name, ByteBuffer written) {
+    if (writeObserver != null) {
+      byte[] bytes = new byte[written.remaining()];
+      written.get(written.position(), bytes);
+      writeObserver.accept(name, bytes);
+    }
   }
 
   /// Simulates a power loss. `loss` determines what happens to unsynced data.
@@ -140,6 +155,7 @@ public final class SimulatedDisk implements Disk {
     if (file == null) {
       file = new SectorFile();
       names.create(name, file);
+      report(name, ByteBuffer.allocate(0));
     }
     return new OpenFile(name, file, incarnation);
   }
@@ -148,6 +164,7 @@ public final class SimulatedDisk implements Disk {
   public void rename(String from, String to) throws IOException {
     faults.before(DiskFaults.Operation.NAMES, from);
     names.rename(from, to);
+    report(to, ByteBuffer.allocate(0));
   }
 
   @Override
@@ -206,6 +223,7 @@ public final class SimulatedDisk implements Disk {
     public void write(long position, ByteBuffer from) throws IOException {
       requireOpen();
       faults.count();
+      report(name, from);
       long growth = Math.max(0, position + from.remaining() - file.size());
       if (growth > 0 && !faults.hasSpace(growth, names.bytes())) {
         throw new IOException("write of " + name + ": No space left on device");

@@ -8,6 +8,7 @@ import dev.evenkeel.engine.storage.Lookup;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.storage.StoreGauges;
 import java.io.IOException;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +21,15 @@ public final class SimulatedStore implements ItemStore {
   private double readFailureProbability;
   private double writeFailureProbability;
   private int failures;
+  private BiConsumer<byte[], byte[]> observer = (_, _) -> {};
 
   SimulatedStore(RandomGenerator random) {
     this.random = random;
+  }
+
+  /// Sets the observer of every key and value that is put into a batch.
+  public void whenPut(BiConsumer<byte[], byte[]> next) {
+    observer = next;
   }
 
   /// Sets the probability that a lookup must go to disk.
@@ -89,19 +96,19 @@ public final class SimulatedStore implements ItemStore {
 
   @Override
   public Batch batch() {
-    return store.batch();
+    return new ObservedBatch(store.batch(), observer);
   }
 
   @Override
   public void write(Batch batch) throws IOException {
     failWhenFull();
-    store.write(batch);
+    store.write(((ObservedBatch) batch).batch());
   }
 
   @Override
   public void writeBlocking(Batch batch) throws IOException {
     failWhenFull();
-    store.writeBlocking(batch);
+    store.writeBlocking(((ObservedBatch) batch).batch());
   }
 
   @Override

@@ -36,6 +36,7 @@ public final class BackupStore implements JobSource {
   private static final String RECOVERY_PREFIX = "recovery/";
   private static final String FINAL_BACKUP_PREFIX = "last-backup/";
   private static final Codec<Backup> CODEC = new Codec<>(BackupStore::encode, BackupStore::decode);
+  private static final Codec<Long> FINAL_BACKUP_TIME = Codec.number("created");
 
   private final SystemTable items;
   private final List<PrefixCache<Backup>> caches;
@@ -161,7 +162,7 @@ public final class BackupStore implements JobSource {
   }
 
   private SystemRecord<Long> finalBackupTime(Table table) {
-    return new SystemRecord<>(items, FINAL_BACKUP_PREFIX + table.id(), Codec.number("created"));
+    return new SystemRecord<>(items, FINAL_BACKUP_PREFIX + table.id(), FINAL_BACKUP_TIME);
   }
 
   private static ItemFields encode(Backup backup) {

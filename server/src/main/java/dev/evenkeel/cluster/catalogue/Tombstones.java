@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 /// Stored in the system item `dropped`. Its `numbers` attribute is a string of IDs and inclusive
 /// ranges, such as `2-7 9`.
 public final class Tombstones {
+  private static final Codec<Ranges> CODEC = Codec.text("numbers", Ranges::parse);
+
   private final SystemTable items;
   private final SystemRecord<Ranges> record;
 
@@ -75,7 +77,7 @@ public final class Tombstones {
 
   public Tombstones(SystemTable items) {
     this.items = items;
-    this.record = new SystemRecord<>(items, "dropped", Codec.text("numbers", Ranges::parse));
+    this.record = new SystemRecord<>(items, "dropped", CODEC);
   }
 
   /// Creates the item if the region has none. Must run before the node serves table requests. No

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeRegistry {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int POLLS_PER_JOB_REFRESH = 3;
+  private static final Codec<Roster> CODEC = Codec.text("list", Roster::parse);
 
   private final SystemRecord<Roster> record;
   private final Zones zones;
@@ -30,7 +31,7 @@ public final class NodeRegistry {
   /// @param readJobs refreshes the cached job list for callers that cannot block
   public NodeRegistry(SystemTable items, Zones zones, int node, Runnable readJobs) {
     this.readJobs = readJobs;
-    this.record = new SystemRecord<>(items, "nodes", Codec.text("list", Roster::parse));
+    this.record = new SystemRecord<>(items, "nodes", CODEC);
     this.zones = zones;
     this.node = node;
     this.task = BackgroundTask.every("node-registry", POLL_INTERVAL, this::runOnce);

@@ -148,7 +148,7 @@ final class Link<M> implements Network.ConnectionListener {
   boolean mayCarry() {
     Hello hello = theirs;
     return hello != null
-        && Feature.RELAYS.isIn(hello.versionMax())
+        && Feature.RELAYS.isIn(Math.min(messenger.versionMax(messenger.self()), hello.versionMax()))
         && !isRelayed()
         && !ended
         && !isSilent();

@@ -55,9 +55,9 @@ public interface Messenger<M> extends AutoCloseable {
     return Feature.NEWEST;
   }
 
-  /// Whether the node is connected and understands the feature's messages.
+  /// Whether the node is connected, and both it and this process support the feature.
   default boolean supports(long node, Feature feature) {
-    return feature.isIn(versionMax(node));
+    return feature.isIn(Math.min(versionMax(self()), versionMax(node)));
   }
 
   /// Returns the packet counts of the current connection to `node`.

@@ -1,13 +1,11 @@
 package dev.evenkeel.cluster.message;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.simulation.TestSeed;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -178,19 +176,5 @@ class MessageCodecTest {
     assertThatThrownBy(() -> RequestCodec.decode(bytes))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("key type does not match");
-  }
-
-  /// When changing the format, update `package-info`, the golden file and the version together.
-  @Test
-  void encodingMatchesTheGoldenFile() throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (Message message : messages()) {
-      String hex = HexFormat.of().formatHex(message.bytes);
-      text.append(message.name).append('\n').append(hex).append('\n');
-    }
-    try (InputStream in = getClass().getResourceAsStream("message-format-1.txt")) {
-      assertThat(in).isNotNull();
-      assertThat(text.toString()).isEqualTo(new String(in.readAllBytes(), UTF_8));
-    }
   }
 }

@@ -7,7 +7,6 @@ import static dev.evenkeel.data.expression.Samples.n;
 import static dev.evenkeel.data.expression.Samples.s;
 import static dev.evenkeel.data.expression.Samples.scope;
 import static dev.evenkeel.data.expression.Samples.ss;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +18,6 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -43,12 +41,6 @@ class ExpressionCodecTest {
           "attribute_exists(a) OR attribute_not_exists(doc.list_[9])",
           "attribute_type(tags, :S) AND begins_with(a, :s) AND contains(tags, :t)",
           "size(doc.list_) > :n4");
-
-  private static final List<String> UPDATES =
-      List.of(
-          "SET a = :t, fresh = num REMOVE doc.list_[1], flag ADD nums :ns DELETE tags :ss",
-          "SET num = if_not_exists(num, :zero) + :n5, e = :n4 - num",
-          "SET e = list_append(if_not_exists(e, :l), :l)");
 
   @Test
   void everyOperatorFunctionAndWordingHasANumber() {
@@ -202,29 +194,6 @@ class ExpressionCodecTest {
         new Condition.Predicate(new Operand.Call(Function.CONTAINS, List.of(Path.of("a"))));
     for (Condition condition : List.of(placeholder, alias, operands)) {
       assertThatThrownBy(() -> Wire.encoded(condition)).isInstanceOf(IllegalStateException.class);
-    }
-  }
-
-  /// A format change must update `package-info`, the golden file and the version together.
-  @Test
-  void encodingMatchesGoldenFile() throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (String condition : CONDITIONS) {
-      byte[] bytes = Wire.encoded(EXPRESSIONS.condition(condition, scope()));
-      text.append(condition).append('\n').append(HexFormat.of().formatHex(bytes)).append('\n');
-    }
-    for (String update : UPDATES) {
-      byte[] bytes = Wire.encoded(EXPRESSIONS.update(update, scope()));
-      text.append(update).append('\n').append(HexFormat.of().formatHex(bytes)).append('\n');
-    }
-    byte[] legacy =
-        Wire.encoded(
-            LegacyParameters.attributeUpdates(
-                Map.of("num", new AttributeUpdate(Action.ADD, n("1")))));
-    text.append("AttributeUpdates\n").append(HexFormat.of().formatHex(legacy)).append('\n');
-    try (InputStream in = getClass().getResourceAsStream("expression-format-1.txt")) {
-      assertThat(in).isNotNull();
-      assertThat(text.toString()).isEqualTo(new String(in.readAllBytes(), UTF_8));
     }
   }
 

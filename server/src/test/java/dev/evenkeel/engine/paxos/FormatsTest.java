@@ -5,16 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Tests the binary encodings of messages, heartbeats and acceptor records.
@@ -77,15 +73,6 @@ class FormatsTest {
     buffer.limit(buffer.position()).position(4);
     assertThat(MessageFormat.decode(buffer.asReadOnlyBuffer())).isEqualTo(message);
     assertThat(buffer.position()).isEqualTo(4);
-  }
-
-  @Test
-  void encodingMatchesGoldenFile() throws IOException {
-    String text =
-        samples().entrySet().stream()
-            .map(each -> each.getKey() + " " + HexFormat.of().formatHex(each.getValue()) + "\n")
-            .collect(Collectors.joining());
-    assertThat(text).isEqualTo(golden());
   }
 
   @Test
@@ -240,11 +227,5 @@ class FormatsTest {
     samples.put("supported-0", SupportFormat.encode(new Support.Supported(-2, 3L << 32)));
     samples.put("supported-1", SupportFormat.encode(new Support.Supported(1L << 62, -1)));
     return samples;
-  }
-
-  private static String golden() throws IOException {
-    try (InputStream in = FormatsTest.class.getResourceAsStream("formats-v1.txt")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
-    }
   }
 }

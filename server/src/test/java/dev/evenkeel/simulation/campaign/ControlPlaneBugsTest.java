@@ -22,6 +22,9 @@ class ControlPlaneBugsTest {
   private static final String WRONG_TABLE = "no order of the requests";
   private static final String NOT_HEALTHY = "the region was reported healthy";
 
+  /// The first seed that starts at the previous cluster version.
+  private static final long UPGRADE_SEED = 1;
+
   private static final InjectedBug FATAL_MESSAGE =
       new InjectedBug(
           "throws on an oversized message",
@@ -131,7 +134,60 @@ class ControlPlaneBugsTest {
                 "counts replicas that lag",
                 "control/health/HealthAssessment.java",
                 "return !lags;",
-                "return true;")));
+                "return true;")),
+        ungated(
+            "message kind 43",
+            "requests inventories from an older node",
+            "control/membership/Surveyor.java",
+            "self.messenger().supports(node, Feature.HEALTH_SURVEYS)",
+            "self.messenger().supports(self.self(), Feature.HEALTH_SURVEYS)"),
+        ungated(
+            "Frame.Kind.RELAY",
+            "relays through an older node",
+            "engine/rpc/Link.java",
+            "hello.versionMax()",
+            "Feature.NEWEST"),
+        ungated(
+            "system key cluster-version",
+            "stores the cluster version before finalization",
+            "cluster/catalogue/ClusterVersion.java",
+            "record.getOrElse(State.NEVER_FINALIZED)",
+            "record.createIfAbsent(() -> State.NEVER_FINALIZED)"),
+        ungated(
+            "system key partition/*",
+            "stores a record per partition",
+            "control/autoadmin/table/Placement.java",
+            "return record(table, items).createIfAbsent(",
+            "new SystemRecord<>(items, \"partition/\" + table.table(), Codec.number(\"n\")).create(1L); return record(table, items).createIfAbsent("),
+        ungated(
+            "attribute TableItem.replicas",
+            "adds an attribute to the catalogue",
+            "cluster/catalogue/TableItem.java",
+            "item.put(\"id\", table.id());",
+            "item.put(\"id\", table.id()).put(\"replicas\", 1);"),
+        ungated(
+            "command version 4",
+            "writes a new version of log commands",
+            "replication/partition/Command.java",
+            "VERSION = 0x03;",
+            "VERSION = 0x04;"),
+        ungated(
+            "key kind 17",
+            "stores a new kind of key",
+            "replication/partition/SplitEntry.java",
+            "long group = parent.group();",
+            "long group = parent.group(); batch.put(ByteBuffer.allocate(9).putLong(group).put((byte) 17).array(), new byte[1]);"),
+        ungated(
+            "object regions/#/progress-v2/#",
+            "writes a new archive object",
+            "service/archive/ArchiveLayout.java",
+            "directory(\"progress\")",
+            "directory(\"progress-v2\")"));
+  }
+
+  /// Returns a fault that uses a format of the newest cluster version without a gate.
+  private static Fault ungated(String term, String name, String file, String right, String wrong) {
+    return new Fault(UPGRADE_SEED, term, new InjectedBug(name, file, right, wrong));
   }
 
   /// Runs the scenario for one seed. Invoked through the class loader that contains the injected

@@ -7,6 +7,7 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.invariant.FormatsAreGated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +81,7 @@ public final class ControlPlaneScenario {
     ZonedRegion region = calls.region;
     int version = isUpgraded() ? Rollout.PREVIOUS : Feature.NEWEST;
     region.nodes().forEach(node -> node.runVersion(version));
+    FormatsAreGated formats = isUpgraded() ? new FormatsAreGated(region, version) : null;
     region.start();
     for (int i = 0; i < ROUTERS; i++) {
       routers.add(region.join("", version));
@@ -104,8 +106,9 @@ public final class ControlPlaneScenario {
       tables.start();
       if (isUpgraded() && round == 0) {
         rollout.upgradeAndRollBack();
-      } else if (isUpgraded()) {
-        rollout.upgradeAndFinalize();
+        operator.actAmidUpgrade();
+      } else if (formats != null) {
+        rollout.upgradeAndFinalize(formats);
         operator.act();
       } else if (round == 0 && startsWithOneNode()) {
         operator.outgrowFounder();

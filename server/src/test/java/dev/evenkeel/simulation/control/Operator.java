@@ -59,6 +59,20 @@ final class Operator {
     loseZoneWhenHealthy();
   }
 
+  /// Splits, backs up and moves replicas while the releases are mixed. No zone is stopped, because
+  /// the health of older nodes is only an estimate.
+  void actAmidUpgrade() {
+    witness.split();
+    witness.checkBackup();
+    ZonedNode node = anyNode();
+    switch (random.nextInt(3)) {
+      case 0 -> node.loseDisk();
+      case 1 -> replace(node);
+      default -> moveAround(node);
+    }
+    awaitHealthy();
+  }
+
   private ZonedNode anyNode() {
     List<ZonedNode> nodes = region.nodes().stream().filter(node -> !node.zone().isEmpty()).toList();
     return nodes.get(random.nextInt(nodes.size()));

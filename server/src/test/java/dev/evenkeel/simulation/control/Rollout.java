@@ -7,6 +7,7 @@ import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.invariant.FormatsAreGated;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -48,7 +49,7 @@ final class Rollout {
   }
 
   /// Upgrades the remaining processes and finalizes, while a process may crash at any step.
-  void upgradeAndFinalize() {
+  void upgradeAndFinalize(FormatsAreGated formats) {
     shuffled().stream()
         .filter(process -> process.version() == PREVIOUS)
         .forEach(process -> restart(process, Feature.NEWEST));
@@ -57,6 +58,7 @@ final class Rollout {
         random.nextLong(20 * Calls.MILLI),
         "crash during finalization",
         () -> victim.losePower(CrashLoss.ARBITRARY, random.nextLong(Calls.SECOND)));
+    formats.finalizing();
     calls.ok("FinalizeUpgrade", "{}");
     assertThat(region.nodes())
         .filteredOn(node -> !node.zone().isEmpty())

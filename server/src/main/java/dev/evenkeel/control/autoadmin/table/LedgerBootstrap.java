@@ -14,6 +14,7 @@ import java.time.Duration;
 /// system leader, which knows a node in each zone. Idempotent, like opening a table's partitions.
 public final class LedgerBootstrap {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final Codec<Long> CODEC = Codec.number("partitions");
 
   private static final Partitioning SINGLE_PARTITION = new Partitioning(ReservedGroups.LEDGER, 1);
 
@@ -45,7 +46,7 @@ public final class LedgerBootstrap {
   }
 
   private static SystemRecord<Long> partitionCount(SystemTable items) {
-    return new SystemRecord<>(items, "ledger", Codec.number("partitions"));
+    return new SystemRecord<>(items, "ledger", CODEC);
   }
 
   private static boolean hasPlacement(SystemTable items) {

@@ -1,0 +1,84 @@
+package dev.evenkeel.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.cluster.message.Roster;
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.engine.rpc.ClusterIdentity;
+import dev.evenkeel.engine.wal.SegmentSamples;
+import dev.evenkeel.frontend.auth.KeySamples;
+import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.platform.environment.Disk;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.replication.storagenode.NodeFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/// Decodes the files of a data directory, other than those that RocksDB writes.
+final class FileSamples {
+  private FileSamples() {}
+
+  static Decoded file(String name, byte[] bytes) throws IOException {
+    String text = new String(bytes, UTF_8);
+    Decoded decoded =
+        switch (name) {
+          case "node", "node.new" -> node(text);
+          case "nodes" -> {
+            Roster roster = Roster.parse(text);
+            yield new Decoded(roster).writesText(text, roster::toString);
+          }
+          case "evenkeel.format", "cluster" -> identity(name, bytes);
+          case "master.key" -> KeySamples.masterKey(bytes);
+          case "access-keys.json" -> KeySamples.file(bytes);
+          default -> SegmentSamples.file(name, bytes);
+        };
+    return decoded.mark("file " + Sample.pattern(name));
+  }
+
+  /// Reads the cluster identity from a real directory, and saves it again.
+  private static Decoded identity(String name, byte[] bytes) throws IOException {
+    Path path = Files.createTempDirectory("golden");
+    Path file = path.resolve(name);
+    try (DataDirectory directory = DataDirectory.open(path)) {
+      Files.write(file, bytes);
+      ClusterIdentity identity = directory.affiliation(true).identity();
+      Files.delete(file);
+      Internals.run(directory, "save", identity);
+      byte[] saved = Files.readAllBytes(file);
+      return new Decoded(identity).writes(bytes, () -> saved);
+    } catch (CommandException e) {
+      throw new IOException(e.getMessage(), e);
+    } finally {
+      try (Stream<Path> files = Files.list(path)) {
+        for (Path each : files.toList()) {
+          Files.delete(each);
+        }
+      }
+      Files.delete(path);
+    }
+  }
+
+  /// The file is read and rewritten in one step, which increments the start count.
+  private static Decoded node(String text) {
+    Decoded decoded = new Decoded(text);
+    text.lines().forEach(line -> decoded.mark("node file line " + line.replaceAll("=.*", "")));
+    return decoded.writes(text.replace("life=1\n", "life=2\n").getBytes(UTF_8), () -> start(text));
+  }
+
+  private static byte[] start(String text) throws IOException {
+    try (RealEnvironment environment = RealEnvironment.inMemory(1 << 20, _ -> {})) {
+      try (Disk.File file = environment.disk().open(NodeFile.NAME)) {
+        file.write(0, ByteBuffer.wrap(text.getBytes(UTF_8)));
+      }
+      NodeFile.open(environment, "local", 1, false);
+      try (Disk.File file = environment.disk().open(NodeFile.NAME)) {
+        byte[] bytes = new byte[(int) file.size()];
+        file.read(0, ByteBuffer.wrap(bytes));
+        return bytes;
+      }
+    }
+  }
+}

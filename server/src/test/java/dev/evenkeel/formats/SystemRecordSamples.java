@@ -1,0 +1,91 @@
+package dev.evenkeel.formats;
+
+import dev.evenkeel.cluster.catalogue.ItemFields;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.cluster.catalogue.SystemTable;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Map;
+
+/// Decodes the items of the system table.
+final class SystemRecordSamples {
+  /// The constant that holds the codec for each pattern of keys.
+  static final Map<String, String> CODECS =
+      Map.ofEntries(
+          Map.entry("table/*", "cluster.catalogue.TableItem#CODEC"),
+          Map.entry("deleted/*/*", "cluster.catalogue.TableItem#CODEC"),
+          Map.entry("next-table-id", "cluster.catalogue.Catalogue#NEXT_ID"),
+          Map.entry("dropped", "cluster.catalogue.Tombstones#CODEC"),
+          Map.entry("backup/*", "cluster.catalogue.BackupStore#CODEC"),
+          Map.entry("recovery/*", "cluster.catalogue.BackupStore#CODEC"),
+          Map.entry("last-backup/*", "cluster.catalogue.BackupStore#FINAL_BACKUP_TIME"),
+          Map.entry("scaling/*", "cluster.catalogue.ScalingStore#CODEC"),
+          Map.entry("cluster-version", "cluster.catalogue.ClusterVersion#CODEC"),
+          Map.entry("jobs", "cluster.catalogue.JobStore#CODEC"),
+          Map.entry("region", "cluster.catalogue.RegionId#CODEC"),
+          Map.entry("nodes", "control.membership.NodeRegistry#CODEC"),
+          Map.entry("placement/*", "control.autoadmin.table.Placement#CODEC"),
+          Map.entry("ledger", "control.autoadmin.table.LedgerBootstrap#CODEC"),
+          Map.entry("capacity", "control.autoadmin.table.CapacityDecision#CODEC"));
+
+  private SystemRecordSamples() {}
+
+  static Decoded record(BinaryItem item) throws IOException {
+    String pattern = SystemTable.key(item).replaceAll("/[^/]*", "/*");
+    String constant = CODECS.get(pattern);
+    if (constant == null) {
+      throw Sample.unknown("the system key " + pattern);
+    }
+    Decoded decoded = decode(codec(constant), item).mark("system key " + pattern);
+    markAttributes(constant.replaceAll(".*\\.|#CODEC", ""), item.toMap(), decoded);
+    return decoded;
+  }
+
+  static Codec<?> codec(String constant) {
+    String[] parts = constant.split("#", -1);
+    try {
+      Field field = Internals.type(parts[0]).getDeclaredField(parts[1]);
+      field.setAccessible(true);
+      return (Codec<?>) field.get(null);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(constant, e);
+    }
+  }
+
+  private static <T> Decoded decode(Codec<T> codec, BinaryItem item) {
+    T value = codec.decoder().apply(ItemFields.of(item));
+    String key = SystemTable.key(item);
+    return new Decoded(List.of(key, value))
+        .writes(
+            item.bytes(),
+            () -> {
+              ItemFields fields = codec.encoder().apply(value);
+              fields.put(SystemTable.KEY, key).put(SystemTable.VERSION, SystemTable.version(item));
+              return BinaryItem.of(((AttributeValue.M) fields.toValue()).values()).bytes();
+            });
+  }
+
+  /// Marks the path of every attribute. A backup holds a copy of its table's entry, and the names
+  /// of tags are user data.
+  static void markAttributes(String path, Map<String, AttributeValue> attributes, Decoded decoded) {
+    attributes.forEach((name, value) -> {
+      decoded.mark("attribute " + path + "." + name);
+      if (name.equals("format")) {
+        decoded.mark(path + " format " + Values.describe(value));
+      } else if (!name.equals("tags")) {
+        markValue(name.equals("table") ? "TableItem" : path + "." + name, value, decoded);
+      }
+    });
+  }
+
+  private static void markValue(String path, AttributeValue value, Decoded decoded) {
+    if (value instanceof AttributeValue.M(var attributes)) {
+      markAttributes(path, attributes, decoded);
+    } else if (value instanceof AttributeValue.L(var elements)) {
+      elements.forEach(element -> markValue(path, element, decoded));
+    }
+  }
+}

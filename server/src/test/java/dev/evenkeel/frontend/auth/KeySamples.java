@@ -1,0 +1,49 @@
+package dev.evenkeel.frontend.auth;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.formats.Decoded;
+import dev.evenkeel.formats.Internals;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+
+/// Decodes access keys and console sessions for the golden files. Sealed secrets have a random
+/// nonce, so they are only read.
+public final class KeySamples {
+  private static final byte[] MASTER_KEY = "0123456789abcdef0123456789abcdef".getBytes(UTF_8);
+
+  private KeySamples() {}
+
+  public static Decoded file(byte[] bytes) throws IOException {
+    return new Decoded(KeyFileFormat.parse(bytes, new SecretBox(MASTER_KEY, new SecureRandom())));
+  }
+
+  public static Decoded masterKey(byte[] bytes) throws IOException {
+    Path file = Files.write(Files.createTempFile("golden", ".key"), bytes);
+    try {
+      return new Decoded(KeyFiles.masterKey(file));
+    } finally {
+      Files.delete(file);
+    }
+  }
+
+  public static Decoded archived(String name, byte[] bytes) {
+    String text = (String) Internals.call(ArchivedKeys.class, "decrypt", bytes, MASTER_KEY);
+    KeyRing ring = KeyRing.parse(text);
+    return new Decoded(ring)
+        .writesText(text, ring::toString)
+        .writesText(
+            name, () -> (String) Internals.call(ArchivedKeys.class, "objectName", MASTER_KEY));
+  }
+
+  public static Decoded session(String cookie) {
+    Sessions sessions =
+        new Sessions(
+            id -> new AccessKey(id, "secret", Instant.EPOCH), () -> true, RealEnvironment.CLOCK);
+    return new Decoded(Internals.call(sessions, "verifiedKeyId", cookie));
+  }
+}

@@ -1,0 +1,169 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.engine.paxos.Entry;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.formats.Decoded;
+import dev.evenkeel.formats.Internals;
+import dev.evenkeel.formats.Sample;
+import dev.evenkeel.frontend.auth.KeySamples;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.replication.partition.StoreSamples;
+import dev.evenkeel.replication.replica.ArchivedLog;
+import dev.evenkeel.replication.replica.ReplicaState;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/// Decodes the objects of the archive, including backups, for the golden files. Compressed bytes
+/// depend on the library's version, so written objects are compared after decompression.
+public final class ArchiveSamples {
+  private static final int MAGIC_BYTES = 4;
+
+  private final String name;
+  private final byte[] content;
+  private final String[] path;
+  private final ArchiveLayout layout;
+
+  /// Receives what the production code writes.
+  private final ObjectStore written = new MemoryObjectStore();
+
+  private final ObjectSink sink = new ObjectSink(written, ObjectCodec.ZSTANDARD);
+
+  private ArchiveSamples(String name, byte[] content) {
+    this.name = name;
+    this.content = content;
+    this.path = name.split("/", -1);
+    this.layout = new ArchiveLayout(path.length > 1 ? path[1] : "");
+  }
+
+  public static Decoded object(String name, byte[] content) throws IOException {
+    String pattern = Sample.pattern(name);
+    return new ArchiveSamples(name, content).decode(pattern).mark("archive object " + pattern);
+  }
+
+  private Decoded decode(String pattern) throws IOException {
+    return switch (pattern) {
+      case "backups/#-#/#-#/#" -> chunk(records().stream().map(BinaryItem::wrap).toList());
+      case "keys/#" -> KeySamples.archived(name, content);
+      case "regions/#/log/#/#-#-#-#-#" -> logBatch();
+      case "regions/#/snapshots/#/#-#-#" -> manifest();
+      case "regions/#/pairs/#/#-#-#/#" -> pairs();
+      case "regions/#/progress/#" -> watermarks();
+      case "regions/#/gaps/#-#-#-#" -> {
+        Gap gap = Gap.all(archive()).getFirst();
+        yield new Decoded(gap).writesText(name, () -> gap.name(layout));
+      }
+      case "regions/#/unneeded/#-#" -> {
+        long[] numbers = ArchiveLayout.numbers(name, 2);
+        yield new Decoded(numbers)
+            .writesText(name, () -> layout.unneeded() + ArchiveLayout.joined(numbers));
+      }
+      case "regions/#/rehearsals/#" -> {
+        Object result = Internals.call(RestoreVerifier.Result.class, "decode", content);
+        yield new Decoded(result)
+            .writes(content, () -> (byte[]) Internals.call(result, "encode"))
+            .writesText(name, () -> layout.verifications() + path[3]);
+      }
+      default -> throw Sample.unknown("the object " + pattern);
+    };
+  }
+
+  private Decoded logBatch() throws IOException {
+    LogBatch batch = LogBatch.parse(name);
+    String directory = layout.log(group());
+    List<Entry> entries = batch.read(archive().objects(), directory);
+    return compressed(
+        List.of(batch, entries), () -> LogBatch.write(sink, directory, entries, batch.micros()));
+  }
+
+  /// A sample must be the manifest of a snapshot with one object of pairs.
+  private Decoded manifest() throws IOException {
+    PartitionSnapshot snapshot = PartitionSnapshot.parse(name);
+    ReplicaState state = ReplicaState.decode(group(), records().getLast());
+    return compressed(
+        List.of(snapshot, state),
+        () -> {
+          byte[] key = {1};
+          Cursor pairs = StoreSamples.storeOf(key, key).scanOnce(key, new byte[] {2});
+          PartitionSnapshot.write(
+              new ArchivedLog.Snapshot(state, List.of(pairs)), layout, sink, snapshot.nonce());
+        });
+  }
+
+  private Decoded pairs() throws IOException {
+    List<byte[]> records = records();
+    PartitionSnapshot snapshot = PartitionSnapshot.parse(path[4]);
+    return chunk(
+            IntStream.range(0, records.size() / 2)
+                .mapToObj(i -> new Sample("stored", records.get(2 * i), records.get(2 * i + 1)))
+                .toList())
+        .writesText(directory(), () -> snapshot.pairs(layout, group()));
+  }
+
+  /// A sample must be the first chunk in its directory.
+  private Decoded chunk(Object value) throws IOException {
+    return compressed(
+        value,
+        () -> {
+          try (ChunkedObject chunks = new ChunkedObject(sink, directory())) {
+            chunks.add(records().toArray(byte[][]::new));
+            chunks.finish();
+          }
+        });
+  }
+
+  private Decoded watermarks() throws IOException {
+    ArchiveWatermarks marks = new ArchiveWatermarks();
+    marks.read(archive());
+    RegionArchive target = new RegionArchive(written, layout.region());
+    return compressed(
+        records().stream().map(record -> marks.of(ByteBuffer.wrap(record).getLong())).toList(),
+        () -> marks.write(target, Integer.parseInt(path[3])));
+  }
+
+  private interface Writer {
+    void write() throws IOException;
+  }
+
+  private Decoded compressed(Object value, Writer writer) throws IOException {
+    return new Decoded(value)
+        .mark("archive header " + HexFormat.of().formatHex(content, 0, MAGIC_BYTES))
+        .writes(
+            uncompressed(content),
+            () -> {
+              writer.write();
+              return uncompressed(Objects.requireNonNull(written.get(name), "the name differs"));
+            });
+  }
+
+  private byte[] uncompressed(byte[] object) throws IOException {
+    try (InputStream in = ObjectCodec.open(name, object)) {
+      return in.readAllBytes();
+    }
+  }
+
+  private List<byte[]> records() throws IOException {
+    return Records.parse(name, content);
+  }
+
+  /// Returns an archive that holds only the sample.
+  private RegionArchive archive() throws IOException {
+    ObjectStore objects = new MemoryObjectStore();
+    objects.put(name, content);
+    return new RegionArchive(objects, layout.region());
+  }
+
+  private String directory() {
+    return name.substring(0, name.lastIndexOf('/'));
+  }
+
+  private long group() {
+    return HexFormat.fromHexDigitsToLong(path[3]);
+  }
+}

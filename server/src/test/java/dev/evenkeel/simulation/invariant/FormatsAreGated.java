@@ -1,0 +1,112 @@
+package dev.evenkeel.simulation.invariant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.engine.rpc.FrameSamples;
+import dev.evenkeel.formats.Sample;
+import dev.evenkeel.formats.Terms;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.simulation.NetworkObserver;
+import dev.evenkeel.simulation.ZonedRegion;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Checks that every node can still be rolled back: until the upgrade is finalized, no format of a
+/// later cluster version reaches a disk, a store or the archive, or a node of the earlier release.
+///
+/// The vocabulary of the earlier version comes from the golden files, not from the production
+/// gates.
+public final class FormatsAreGated {
+  private final ZonedRegion region;
+  private final int version;
+  private final Terms vocabulary;
+  private final Set<String> checkedFormats = new TreeSet<>();
+  private boolean isFinalizing;
+
+  /// Starts checking a region that has not started yet, and makes it archive all tables.
+  public FormatsAreGated(ZonedRegion region, int version) {
+    this.region = region;
+    this.version = version;
+    this.vocabulary = Terms.upTo(version);
+    region.network().observe(this::onFrame);
+    region.archiveAll(new CheckedArchive());
+    region.beforeStart(machine -> {
+      machine.disk().whenWritten((name, bytes) -> onWrite(new Sample("file", name, bytes)));
+      machine.store().whenPut((key, value) -> onWrite(new Sample("stored", key, value)));
+    });
+  }
+
+  /// Permits later formats in storage. Call when the operator finalizes the upgrade.
+  public void finalizing() {
+    assertThat(checkedFormats).containsExactly("archive", "file", "frame", "stored");
+    isFinalizing = true;
+  }
+
+  private void onFrame(int from, int to, NetworkObserver.Fate fate, ByteBuffer frame) {
+    if (fate == NetworkObserver.Fate.DELIVERED
+        && region.nodes().stream().anyMatch(it -> it.number() == to && it.version() == version)) {
+      check(new Sample("frame", FrameSamples.bytes(frame)), "node " + to + " receives");
+    }
+  }
+
+  private void onWrite(Sample sample) {
+    if (!isFinalizing) {
+      check(sample, "a node stores");
+    }
+  }
+
+  private void check(Sample sample, String action) {
+    checkedFormats.add(sample.format());
+    List<String> missing = vocabulary.missingFor(sample);
+    if (!missing.isEmpty()) {
+      AssertionError error =
+          new AssertionError(
+              "%s a format that cluster version %d cannot read: %s"
+                  .formatted(action, version, missing));
+      // Fail in a step of its own, where the node's error handling cannot interfere.
+      region
+          .simulator()
+          .after(
+              0,
+              "ungated format",
+              () -> {
+                throw error;
+              });
+    }
+  }
+
+  private final class CheckedArchive implements ObjectStore {
+    private final ObjectStore objects = new MemoryObjectStore();
+
+    @Override
+    public void put(String name, byte[] content) throws IOException {
+      onWrite(new Sample("archive", name, content));
+      objects.put(name, content);
+    }
+
+    @Override
+    public byte @Nullable [] get(String name) throws IOException {
+      return objects.get(name);
+    }
+
+    @Override
+    public List<String> list(String prefix, String after) throws IOException {
+      return objects.list(prefix, after);
+    }
+
+    @Override
+    public void delete(List<String> names) throws IOException {
+      objects.delete(names);
+    }
+
+    @Override
+    public void deleteAll(String prefix) throws IOException {
+      objects.deleteAll(prefix);
+    }
+  }
+}
