@@ -9,13 +9,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Carries the attributes that a later release added to a system item through a write by this
 /// release. Whatever the stored value has beyond its re-encoded form is unknown.
 final class UnknownAttributes {
   /// The attributes that identify a map within a list, in order of preference.
-  private static final List<String> IDENTIFIERS = List.of("number", "job", "name");
+  private static final List<String> IDENTIFIERS = List.of("id", "number", "job", "name");
 
   private UnknownAttributes() {}
 
@@ -32,7 +33,7 @@ final class UnknownAttributes {
     if (stored instanceof L all && known instanceof L before && next instanceof L after) {
       return keep(all.values(), before.values(), after.values());
     }
-    return known.equals(next) ? stored : next;
+    return next;
   }
 
   private static M keep(
@@ -51,31 +52,29 @@ final class UnknownAttributes {
     return M.of(merged);
   }
 
-  /// Matches the elements by their identifying attribute, or else by their whole value.
+  /// Matches maps by their identifying attribute, because a codec may reorder a list.
   private static L keep(
       List<AttributeValue> stored, List<AttributeValue> known, List<AttributeValue> next) {
-    if (stored.size() != known.size()) {
-      return new L(known.equals(next) ? stored : next);
-    }
-    Map<AttributeValue, Integer> positions = new HashMap<>();
-    for (int i = 0; i < known.size(); i++) {
-      positions.put(identifier(known.get(i)), i);
-    }
+    Map<AttributeValue, AttributeValue> storedMaps = byIdentifier(stored);
+    Map<AttributeValue, AttributeValue> knownMaps = byIdentifier(known);
     List<AttributeValue> merged = new ArrayList<>();
     for (AttributeValue element : next) {
-      @Nullable Integer at = positions.get(identifier(element));
-      merged.add(at == null ? element : keep(stored.get(at), known.get(at), element));
+      @Nullable AttributeValue all = identifier(element).map(storedMaps::get).orElse(null);
+      @Nullable AttributeValue before = identifier(element).map(knownMaps::get).orElse(null);
+      merged.add(all == null || before == null ? element : keep(all, before, element));
     }
     return new L(merged);
   }
 
-  private static AttributeValue identifier(AttributeValue element) {
+  private static Map<AttributeValue, AttributeValue> byIdentifier(List<AttributeValue> elements) {
+    Map<AttributeValue, AttributeValue> maps = new HashMap<>();
+    elements.forEach(element -> identifier(element).ifPresent(id -> maps.put(id, element)));
+    return maps;
+  }
+
+  private static Optional<AttributeValue> identifier(AttributeValue element) {
     return element instanceof M map
-        ? IDENTIFIERS.stream()
-            .map(map.values()::get)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(element)
-        : element;
+        ? IDENTIFIERS.stream().map(map.values()::get).filter(Objects::nonNull).findFirst()
+        : Optional.empty();
   }
 }

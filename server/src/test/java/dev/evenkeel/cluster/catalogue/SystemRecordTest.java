@@ -64,6 +64,26 @@ class SystemRecordTest {
         .containsExactly(table(2, index("b", "2").put("new", 2), index("c", "1")));
   }
 
+  @Test
+  void aCodecThatReordersAListWritesItsOwnValues() {
+    Codec<List<Long>> sorted =
+        new Codec<>(
+            numbers -> new ItemFields().putList("list", numbers.stream().sorted().toList(), N::of),
+            item -> item.list("list", ItemFields::asNumber));
+    items.putIf(
+        new ItemFields()
+            .put("key", "k")
+            .put("version", 1)
+            .putList("list", List.of(2L, 1L), N::of)
+            .toItem(),
+        null);
+    SystemRecord<List<Long>> list = new SystemRecord<>(items, "k", sorted);
+
+    list.update(List.of(), _ -> List.of(1L, 3L));
+
+    assertThat(list.get()).containsExactly(1L, 3L);
+  }
+
   private static ItemFields index(String name, String size) {
     return new ItemFields().put("name", name).put("size", size);
   }
