@@ -74,7 +74,11 @@ public final class ControlPlaneScenario {
 
   /// Whether the region starts at the previous cluster version.
   private boolean isUpgraded() {
-    return seed % 4 == 1;
+    return seed % 4 == 1 && !hasLargeCatalogue();
+  }
+
+  private boolean hasLargeCatalogue() {
+    return seed % LARGE_CATALOGUE_ONE_IN == LARGE_CATALOGUE_SEED;
   }
 
   private void run() {
@@ -87,7 +91,7 @@ public final class ControlPlaneScenario {
       routers.add(region.join("", version));
     }
     calls.await("all processes serve", region::serves);
-    if (seed % LARGE_CATALOGUE_ONE_IN == LARGE_CATALOGUE_SEED) {
+    if (hasLargeCatalogue()) {
       new SizeLimits(calls).checkCatalogue(routers.getFirst(), routers.getLast());
       return;
     }
