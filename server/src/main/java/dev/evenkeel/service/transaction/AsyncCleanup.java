@@ -1,6 +1,5 @@
 package dev.evenkeel.service.transaction;
 
-import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.cluster.message.TransactionId;
 import dev.evenkeel.platform.environment.Tasks;
@@ -22,7 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// crash.
 final class AsyncCleanup {
   /// Maximum number of transactions per batch.
-  private static final int BATCH_MAX = 100;
+  private static final int BATCH_MAX = 500;
 
   /// Maximum queue length. Any overflow is left to [TransactionRecovery].
   private static final int QUEUE_MAX = 20_000;
@@ -105,8 +104,6 @@ final class AsyncCleanup {
             .add(each.transaction.id());
       }
     }
-    partitions.changes(
-        List.copyOf(markers.keySet()),
-        group -> new Request.RemoveMarkers(group, markers.getOrDefault(group, List.of())));
+    partitions.removeMarkers(markers);
   }
 }

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.transaction;
 
+import dev.evenkeel.cluster.message.DescriptionOutcome;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.NotLeader;
 import dev.evenkeel.cluster.message.Page;
@@ -9,10 +10,10 @@ import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.ReadRejected;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Transaction;
-import dev.evenkeel.cluster.message.TransactionAction;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.expression.Condition;
 import dev.evenkeel.data.expression.ExpressionScope;
@@ -22,6 +23,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Clock;
@@ -31,7 +33,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Records the outcome of each transaction and the use of each client token. The ledger is an
@@ -57,16 +59,19 @@ final class Ledger {
   ///
   /// @param ledger the ledger's partitioning
   Ledger(Partitioning ledger, PartitionClient partitions, RequestRouter router, Clock clock) {
-    this.schema =
-        new TableSchema(
-            ledger.table(),
-            "evenkeel.ledger",
-            new KeySchema(new KeySchema.KeyAttribute(LedgerEntry.KEY, AttributeValue.Type.S), null),
-            List.of(),
-            ledger);
+    this.schema = schema(ledger);
     this.partitions = partitions;
     this.router = router;
     this.clock = clock;
+  }
+
+  static TableSchema schema(Partitioning ledger) {
+    return new TableSchema(
+        ledger.table(),
+        "evenkeel.ledger",
+        new KeySchema(new KeySchema.KeyAttribute(LedgerEntry.KEY, AttributeValue.Type.S), null),
+        List.of(),
+        ledger);
   }
 
   /// Writes the entry of a new transaction unless its key is in use.
@@ -110,11 +115,11 @@ final class Ledger {
         new ItemWrite.Change.Modify(expressions.update(update, scope)));
   }
 
-  /// Marks transactions as done, using one log entry per ledger partition.
+  /// Marks distinct transactions as done, using one log entry per ledger partition.
   ///
   /// @return the transactions that are now marked as done
   List<Transaction> markDone(List<Transaction> transactions) {
-    SequencedMap<Transaction, TransactionAction> actions = new LinkedHashMap<>();
+    List<ItemWrite> writes = new ArrayList<>();
     for (Transaction transaction : transactions) {
       Map<String, AttributeValue> values = new LinkedHashMap<>();
       values.put(":i", new S(transaction.id().text()));
@@ -122,71 +127,36 @@ final class Ledger {
       values.put(":to", State.DONE.value());
       values.put(":f", N.of(clock.wallMillis()));
       ExpressionScope scope = ExpressionScope.of(null, values);
-      actions.put(
-          transaction,
-          action(
+      writes.add(
+          itemWrite(
               transaction,
               expressions.condition(IS_NOT_CANCELED, scope),
               new ItemWrite.Change.Modify(expressions.update("SET s = :to, f = :f", scope))));
     }
-    return applyAll(actions);
+    List<WriteOutcome.Part> parts = router.writeEach(writes);
+    return IntStream.range(0, parts.size())
+        .filter(i -> parts.get(i) instanceof WriteOutcome.Part.Done)
+        .mapToObj(transactions::get)
+        .toList();
   }
 
-  /// Deletes the entries of ended transactions, using one log entry per ledger partition.
+  /// Deletes the entries of distinct, ended transactions, using one log entry per ledger partition.
   void delete(List<Transaction> transactions) {
-    SequencedMap<Transaction, TransactionAction> actions = new LinkedHashMap<>();
+    List<ItemWrite> writes = new ArrayList<>();
     for (Transaction transaction : transactions) {
       Map<String, AttributeValue> values = new LinkedHashMap<>();
       values.put(":i", new S(transaction.id().text()));
       values.put(":done", State.DONE.value());
       values.put(":canceled", State.CANCELED.value());
-      actions.put(
-          transaction,
-          action(transaction, condition(HAS_ENDED, values), ItemWrite.Change.Delete.INSTANCE));
+      writes.add(
+          itemWrite(transaction, condition(HAS_ENDED, values), ItemWrite.Change.Delete.INSTANCE));
     }
-    applyAll(actions);
+    router.writeEach(writes);
   }
 
-  /// Applies the actions whose conditions hold, using one log entry per partition, and returns
-  /// their transactions.
-  private List<Transaction> applyAll(SequencedMap<Transaction, TransactionAction> actions) {
-    SequencedMap<Long, SequencedMap<Transaction, TransactionAction>> byGroup =
-        new LinkedHashMap<>();
-    actions.forEach((transaction, action) ->
-        byGroup
-            .computeIfAbsent(action.write().group(), _ -> new LinkedHashMap<>())
-            .put(transaction, action));
-    List<Transaction> done = new ArrayList<>();
-    byGroup.forEach((group, ofGroup) -> done.addAll(applyAll(group, ofGroup)));
-    return done;
-  }
-
-  private List<Transaction> applyAll(
-      long group, SequencedMap<Transaction, TransactionAction> remaining) {
-    while (!remaining.isEmpty()) {
-      List<Transaction> order = List.copyOf(remaining.keySet());
-      WriteOutcome outcome =
-          partitions.change(
-              new Request.Transact(group, null, List.copyOf(remaining.sequencedValues())));
-      if (outcome instanceof WriteOutcome.Transacted) {
-        return order;
-      }
-      if (!(outcome instanceof WriteOutcome.Canceled(var reasons))) {
-        return List.of();
-      }
-      for (int i = 0; i < order.size(); i++) {
-        if (!(reasons.get(i) instanceof WriteOutcome.Reason.None)) {
-          remaining.remove(order.get(i));
-        }
-      }
-    }
-    return List.of();
-  }
-
-  private TransactionAction action(
+  private ItemWrite itemWrite(
       Transaction transaction, Condition condition, ItemWrite.Change change) {
-    S key = new S(transaction.ledgerKey());
-    return new TransactionAction(new ItemWrite(schema, key, null, condition, change), false);
+    return new ItemWrite(schema, new S(transaction.ledgerKey()), null, condition, change);
   }
 
   /// The result of a ledger read.
@@ -216,13 +186,14 @@ final class Ledger {
   @SuppressWarnings("ArrayRecordComponent")
   record CleanupPage(List<LedgerEntry> entries, byte @Nullable [] next) {}
 
-  /// Scans for entries that are unfinished or past their retention period.
+  /// Scans a partition for entries that are unfinished or past their retention period.
   ///
   /// @param from where to start; null for the beginning
   /// @param beforeMillis entries that ended before this time have expired; ms since the epoch
   /// @throws ApiException if the ledger is unavailable
-  CleanupPage scanForCleanup(byte @Nullable [] from, long beforeMillis, int entriesMax) {
-    StoredKeys.Range all = StoredKeys.all(schema.id(), StoredKeys.Kind.ITEM);
+  CleanupPage scanForCleanup(
+      Partition partition, byte @Nullable [] from, long beforeMillis, int entriesMax) {
+    StoredKeys.Range all = PartitionKeys.items(partition);
     StoredKeys.Range range = from == null ? all : new StoredKeys.Range(from, all.to());
     Map<String, AttributeValue> values = new LinkedHashMap<>();
     values.put(":begun", State.BEGUN.value());
@@ -250,14 +221,22 @@ final class Ledger {
   }
 
   private WriteOutcome write(LedgerEntry entry, Condition condition, ItemWrite.Change change) {
-    S key = new S(entry.transaction().ledgerKey());
-    ItemWrite write = new ItemWrite(schema, key, null, condition, change);
+    ItemWrite write = itemWrite(entry.transaction(), condition, change);
     return partitions.change(new Request.Write(write.group(), write));
   }
 
-  /// Whether this process leads the ledger's first partition and is therefore responsible for
-  /// cleaning up the ledger.
-  boolean isLedLocally() {
-    return router.isLedLocally(schema.partitioning().group(0));
+  Partitioning partitioning() {
+    return schema.partitioning();
+  }
+
+  boolean isLedLocally(Partition partition) {
+    return router.isLedLocally(partition.group());
+  }
+
+  /// Returns the number of entries in a partition, or 0 if the partition is unavailable.
+  long entryCount(Partition partition) {
+    return router.describe(partition.group()) instanceof DescriptionOutcome.Described described
+        ? described.items().count()
+        : 0;
   }
 }

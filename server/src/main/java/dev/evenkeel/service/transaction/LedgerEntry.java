@@ -72,6 +72,10 @@ record LedgerEntry(
     return new LedgerEntry(transaction, digest, State.BEGUN, scope, 0);
   }
 
+  boolean hasEnded() {
+    return state == State.DONE || state == State.CANCELED;
+  }
+
   boolean isOf(Transaction other) {
     return transaction.equals(other);
   }

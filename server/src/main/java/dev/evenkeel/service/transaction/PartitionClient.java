@@ -5,13 +5,16 @@ import dev.evenkeel.cluster.message.MultiReadOutcome;
 import dev.evenkeel.cluster.message.ReadFailed;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.TransactionId;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.TableSchema;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -49,6 +52,19 @@ final class PartitionClient {
       all.put(groups.get(i), await(outcomes.get(i), WriteOutcome.Unknown::new));
     }
     return all;
+  }
+
+  /// Removes commit markers from their groups, in parallel. Failures are left to recovery.
+  void removeMarkers(Map<Long, List<TransactionId>> byGroup) {
+    List<CompletableFuture<WriteOutcome>> outcomes = new ArrayList<>();
+    byGroup.forEach((group, ids) -> {
+      // A message between nodes holds a limited number of IDs.
+      for (int from = 0; from < ids.size(); from += Limits.TRANSACTION_ACTIONS_MAX) {
+        int to = Math.min(ids.size(), from + Limits.TRANSACTION_ACTIONS_MAX);
+        outcomes.add(begin(new Request.RemoveMarkers(group, ids.subList(from, to))));
+      }
+    });
+    outcomes.forEach(outcome -> await(outcome, WriteOutcome.Unknown::new));
   }
 
   /// Sends several reads in parallel and returns their outcomes in the given order.

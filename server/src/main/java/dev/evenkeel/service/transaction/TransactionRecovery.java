@@ -5,8 +5,6 @@ import dev.evenkeel.cluster.message.PendingTransaction;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.cluster.message.TransactionId;
-import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.telemetry.Probes;
@@ -20,21 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Resolves transactions abandoned by their coordinators. One loop per node checks the locks of
-/// locally led partitions, and the ledger if that is led locally. It costs nothing while no
-/// transaction is pending.
+/// locally led partitions. It costs nothing while no transaction is pending.
 final class TransactionRecovery {
   /// Any node that finds a transaction older than this finishes or aborts it.
   static final Duration AGE_MAX = Duration.ofSeconds(2);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-
-  /// Number of polls between two scans of the ledger.
-  private static final int POLLS_PER_SCAN = 20;
-
-  private static final int ENTRIES_PER_PAGE = 1_000;
 
   private final Environment environment;
   private final Supplier<Stream<? extends LocalReplica>> localReplicas;
@@ -44,23 +35,8 @@ final class TransactionRecovery {
   private final Probes probes;
   private final BackgroundTask task;
 
-  // The following fields are accessed only by the background task.
-
-  /// When each group's pending transactions were first seen.
+  /// When each group's pending transactions were first seen. Accessed only by the background task.
   private final Map<Long, FirstSeenTimes> locks = new HashMap<>();
-
-  /// When each unfinished ledger entry was first seen.
-  private final FirstSeenTimes unfinished;
-
-  private final ClockJumpGuard clockGuard;
-
-  /// The unfinished transactions found by the current ledger scan.
-  private final List<TransactionId> scanned = new ArrayList<>();
-
-  /// Where the ledger scan resumes; null at its start.
-  private byte @Nullable [] next;
-
-  private int polls;
 
   TransactionRecovery(
       Environment environment,
@@ -75,8 +51,6 @@ final class TransactionRecovery {
     this.ledger = ledger;
     this.resolver = resolver;
     this.probes = probes;
-    this.unfinished = new FirstSeenTimes(environment.clock());
-    this.clockGuard = new ClockJumpGuard(environment.clock());
     this.task = BackgroundTask.every("transaction-recovery", POLL_INTERVAL, this::runOnce);
   }
 
@@ -85,9 +59,6 @@ final class TransactionRecovery {
   }
 
   private void runOnce() throws InterruptedException {
-    if (ledger.isLedLocally()) {
-      scanLedger();
-    }
     for (LocalReplica replica : localReplicas.get().toList()) {
       if (!task.isStopped() && replica.serves()) {
         resolveAbandoned(replica);
@@ -110,9 +81,7 @@ final class TransactionRecovery {
         markers.add(pending.transaction().id());
       }
     }
-    if (!markers.isEmpty()) {
-      partitions.change(new Request.RemoveMarkers(replica.group(), markers));
-    }
+    partitions.removeMarkers(Map.of(replica.group(), markers));
   }
 
   private List<PendingTransaction> pendingTransactions(LocalReplica replica)
@@ -152,45 +121,5 @@ final class TransactionRecovery {
       partitions.change(new Request.Finish(group, transaction.id(), commits, micros));
     }
     return false;
-  }
-
-  /// Advances the ledger scan by one page.
-  private void scanLedger() {
-    if (next == null && ++polls < POLLS_PER_SCAN) {
-      return;
-    }
-    Ledger.CleanupPage page;
-    try {
-      page =
-          ledger.scanForCleanup(next, clockGuard.cutoffMillis(Ledger.RETENTION), ENTRIES_PER_PAGE);
-    } catch (ApiException e) {
-      task.failed("cannot scan the transaction ledger", e);
-      return;
-    }
-    polls = 0;
-    List<Transaction> ended = new ArrayList<>();
-    for (LedgerEntry entry : page.entries()) {
-      switch (entry.state()) {
-        case DONE, CANCELED -> ended.add(entry.transaction());
-        case BEGUN, COMMITTED -> {
-          TransactionId id = entry.transaction().id();
-          scanned.add(id);
-          unfinished.track(id);
-          if (unfinished.isOlderThan(id, AGE_MAX)) {
-            probes.hit("transaction.entry-settled");
-            resolver.resolve(entry, true);
-          }
-        }
-      }
-    }
-    for (int from = 0; from < ended.size(); from += Limits.TRANSACTION_ACTIONS_MAX) {
-      int to = Math.min(ended.size(), from + Limits.TRANSACTION_ACTIONS_MAX);
-      ledger.delete(ended.subList(from, to));
-    }
-    next = page.next();
-    if (next == null) {
-      unfinished.trackOnly(scanned);
-      scanned.clear();
-    }
   }
 }

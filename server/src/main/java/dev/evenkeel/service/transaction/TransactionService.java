@@ -4,8 +4,10 @@ import dev.evenkeel.cluster.message.LocalReplica;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -14,14 +16,11 @@ import java.util.stream.Stream;
 /// recovery.
 public final class TransactionService {
   private final Coordinator coordinator;
-  private final AsyncCleanup cleanup;
-  private final TransactionRecovery recovery;
+  private final List<BackgroundTask> tasks;
 
-  private TransactionService(
-      Coordinator coordinator, AsyncCleanup cleanup, TransactionRecovery recovery) {
+  private TransactionService(Coordinator coordinator, List<BackgroundTask> tasks) {
     this.coordinator = coordinator;
-    this.cleanup = cleanup;
-    this.recovery = recovery;
+    this.tasks = tasks;
   }
 
   /// Creates the service. The coordinator is usable immediately, but background work begins only
@@ -47,12 +46,16 @@ public final class TransactionService {
     TransactionRecovery recovery =
         new TransactionRecovery(
             environment, localReplicas, partitions, entries, resolver, telemetry.probes());
-    return new TransactionService(coordinator, cleanup, recovery);
+    LedgerRecovery ledgerRecovery =
+        new LedgerRecovery(environment, entries, resolver, telemetry.probes());
+    LedgerSweeper sweeper = new LedgerSweeper(environment.clock(), entries, ledgerRecovery::add);
+    return new TransactionService(
+        coordinator,
+        List.of(cleanup.task(), recovery.task(), ledgerRecovery.task(), sweeper.task()));
   }
 
   public void start(TaskRunner runner) {
-    runner.start(cleanup.task());
-    runner.start(recovery.task());
+    tasks.forEach(runner::start);
   }
 
   public Coordinator coordinator() {

@@ -4,6 +4,8 @@
 /// TransactWriteItems ─▶ Coordinator ──┬─▶ Ledger: begun ─▶ committed ─▶ done
 ///                                     └─▶ PartitionClient: Prepare ─▶ Finish in each group
 /// TransactionRecovery  resolves transactions abandoned by a coordinator; runs on every leader
+/// LedgerSweeper        deletes expired entries; runs on the leader of each ledger partition
+/// LedgerRecovery       resolves the unfinished entries that the sweeper finds
 /// AsyncCleanup         bookkeeping that the caller does not wait for
 /// ```
 ///
@@ -34,9 +36,8 @@
 ///
 /// Requests never wait for a lock; a request that encounters one is rejected.
 ///
-/// Threading: blocking code on the requests' virtual threads, plus one recovery loop and one
-/// cleanup loop per node. The wire format and the processing within a group are implemented in
-/// other packages.
+/// Threading: blocking code on the requests' virtual threads, plus four background tasks per node.
+/// The wire format and the processing within a group are implemented in other packages.
 @NullMarked
 package dev.evenkeel.service.transaction;
 

@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -41,7 +42,18 @@ class AsyncCleanupTest {
                 entries.stream().map(entry -> entry.transaction().id()).toList()));
     assertThat(entries).allMatch(entry -> groups.state(entry.transaction()) == State.DONE);
     assertThat(groups.pending()).isEmpty();
-    assertThat(groups.requests()).filteredOn(Request.Transact.class::isInstance).hasSize(1);
+    assertThat(groups.requests()).filteredOn(Request.BatchWrite.class::isInstance).hasSize(1);
+  }
+
+  @Test
+  void removesManyMarkersInRequestsThatFitInAMessage() {
+    IntStream.range(0, 150).forEach(i -> groups.cleanup.finished(committed("t" + i)));
+    CompletableFuture<Request> last =
+        groups.completed(
+            request -> request instanceof Request.RemoveMarkers(_, var ids) && ids.size() == 50);
+    groups.startCleanup();
+    last.join();
+    assertThat(groups.pending()).isEmpty();
   }
 
   @Test
@@ -71,7 +83,7 @@ class AsyncCleanupTest {
     groups.ledger.begin(entry);
     groups.ledger.commit(entry, 1);
     groups.cleanup.finished(entry.committed(1));
-    CompletableFuture<Request> written = groups.completed(Request.Transact.class::isInstance);
+    CompletableFuture<Request> written = groups.completed(Request.BatchWrite.class::isInstance);
     groups.startCleanup();
     written.join();
     assertThat(groups.state(transaction)).isEqualTo(State.DONE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,11 +147,12 @@ class LedgerTest {
   /// Scans for entries that need cleanup, one entry per page.
   private List<Transaction> scan(long beforeMillis) {
     List<Transaction> all = new ArrayList<>();
-    Ledger.CleanupPage page = ledger.scanForCleanup(null, beforeMillis, 1);
+    Partition whole = ledger.partitioning().partition(0);
+    Ledger.CleanupPage page = ledger.scanForCleanup(whole, null, beforeMillis, 1);
     page.entries().forEach(entry -> all.add(entry.transaction()));
     while (page.next() != null) {
       assertThat(page.entries()).hasSizeLessThanOrEqualTo(1);
-      page = ledger.scanForCleanup(page.next(), beforeMillis, 1);
+      page = ledger.scanForCleanup(whole, page.next(), beforeMillis, 1);
       page.entries().forEach(entry -> all.add(entry.transaction()));
     }
     return all;
@@ -161,7 +163,7 @@ class LedgerTest {
     begin(one);
     groups.fail(Request.Read.class::isInstance, TransactionFixture.Fault.UNAVAILABLE);
     assertThat(ledger.read(one.ledgerKey())).isInstanceOf(Ledger.Found.Failed.class);
-    groups.fail(Request.Transact.class::isInstance, TransactionFixture.Fault.REQUEST_LOST);
+    groups.fail(Request.BatchWrite.class::isInstance, TransactionFixture.Fault.REQUEST_LOST);
     assertThat(ledger.markDone(List.of(one))).isEmpty();
   }
 }

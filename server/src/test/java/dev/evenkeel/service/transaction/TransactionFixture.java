@@ -397,7 +397,11 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
             ledger,
             resolver,
             probes);
-    runner().start(recovery.task());
+    LedgerRecovery ledgerRecovery = new LedgerRecovery(environment, ledger, resolver, probes);
+    TaskRunner runner = runner();
+    runner.start(recovery.task());
+    runner.start(ledgerRecovery.task());
+    runner.start(new LedgerSweeper(environment.clock(), ledger, ledgerRecovery::add).task());
   }
 
   void startCleanup() {

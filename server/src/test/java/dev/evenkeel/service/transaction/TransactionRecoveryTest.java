@@ -157,7 +157,7 @@ class TransactionRecoveryTest {
   void anEntryThatIsCommittedIsFinishedEverywhere() {
     groups.ledger.begin(begun);
     groups.ledger.commit(begun, 1);
-    CompletableFuture<Request> done = groups.completed(Request.Transact.class::isInstance);
+    CompletableFuture<Request> done = groups.completed(Request.BatchWrite.class::isInstance);
     groups.startCleanup();
     recover();
     done.join();
@@ -176,7 +176,7 @@ class TransactionRecoveryTest {
     groups.ledger.begin(begun);
     groups.ledger.cancel(begun);
     long ended = groups.environment.clock().wallMillis();
-    CompletableFuture<Request> deleted = groups.completed(Request.Transact.class::isInstance);
+    CompletableFuture<Request> deleted = groups.completed(Request.BatchWrite.class::isInstance);
     groups.startRecovery();
     deleted.join();
     assertThat(groups.entry(dead.ledgerKey())).isNull();

@@ -77,7 +77,7 @@ class TransactionServiceTest {
         request -> TransactionFixture.isFinishOf(request, B),
         TransactionFixture.Fault.REQUEST_LOST);
     groups.drop(B);
-    CompletableFuture<Request> done = groups.completed(Request.Transact.class::isInstance);
+    CompletableFuture<Request> done = groups.completed(Request.BatchWrite.class::isInstance);
     service.start(groups.runner());
     done.join();
     assertThat(groups.state(dead)).isEqualTo(State.DONE);
@@ -108,7 +108,8 @@ class TransactionServiceTest {
     TaskRunner runner = groups.runner();
     service.start(runner);
     assertThat(groups.loops())
-        .containsExactlyInAnyOrder("transaction-cleanup", "transaction-recovery");
+        .containsExactlyInAnyOrder(
+            "transaction-cleanup", "transaction-recovery", "ledger-recovery", "ledger-sweeper");
     runner.close();
     groups.awaitLoops();
   }
