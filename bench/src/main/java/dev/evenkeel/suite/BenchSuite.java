@@ -24,7 +24,7 @@ public final class BenchSuite {
   private static final String COMMIT = "--commit=";
 
   /// Parts that run only on request, because they build another commit.
-  private static final Set<String> EXTRA = Set.of("emptied", "against");
+  private static final Set<String> EXTRA = Set.of("emptied", "against", "tables");
 
   private final Plan plan;
   private final Set<String> chosen;
@@ -54,6 +54,7 @@ public final class BenchSuite {
     parts.put("indexes", few -> Indexes.measure(plan, few));
     parts.put("backups", _ -> Backups.measure(plan));
     parts.put("archiving", _ -> Archiving.measure(plan));
+    parts.put("tables", _ -> ManyTables.measure(plan));
     parts.put("against", _ -> CommitComparison.measure(plan, commit));
   }
 

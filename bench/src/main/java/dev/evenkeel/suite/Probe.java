@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /// Sends individual requests over a plain socket.
 final class Probe {
   private static final Pattern LENGTH = Pattern.compile("(?i)\r\ncontent-length: *(\\d+)\r\n");
-  private static final int TIMEOUT_MILLIS = 2_000;
+  private static final int TIMEOUT_MILLIS = 10_000;
 
   private Probe() {}
 
@@ -60,8 +60,8 @@ final class Probe {
   private static String request(int port, String operation, String body) {
     return "POST / HTTP/1.1\r\nHost: 127.0.0.1:"
         + port
-        + "\r\nContent-Type: application/x-amz-json-1.0\r\nX-Amz-Target: DynamoDB_20120810."
-        + operation
+        + "\r\nContent-Type: application/x-amz-json-1.0\r\nX-Amz-Target: "
+        + (operation.contains(".") ? operation : "DynamoDB_20120810." + operation)
         + "\r\nX-Amz-Date: 20260101T000000Z\r\nAuthorization: AWS4-HMAC-SHA256 "
         + "Credential=evenkeelbench/20260101/local/dynamodb/aws4_request, "
         + "SignedHeaders=content-type;host;x-amz-date;x-amz-target, Signature="

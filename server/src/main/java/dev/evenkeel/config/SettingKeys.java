@@ -3,6 +3,7 @@ package dev.evenkeel.config;
 import dev.evenkeel.config.SettingKey.Kind;
 import dev.evenkeel.config.SettingKey.Parser;
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Partitioning;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -19,6 +20,8 @@ import java.util.SortedMap;
 /// To add a setting, define its key here, read it in [SettingsReader], and add a row to
 /// `docs/reference/configuration.md`.
 public final class SettingKeys {
+  private static final int TABLES_SETTING_MAX = 1_000_000;
+
   private static final List<SettingKey<?>> DEFINED = new ArrayList<>();
 
   /// Well below the request timeout of clients.
@@ -98,6 +101,15 @@ public final class SettingKeys {
           SettingKeys::partitions,
           "Initial number of partitions of a table or global secondary index (default: {default}, or 4 in a multi-node cluster or"
               + " with --capacity enforce).");
+
+  public static final SettingKey<Integer> TABLES_MAX =
+      define(
+          Kind.VALUE,
+          "tables-max",
+          "N",
+          Integer.toString(Limits.TABLES_MAX),
+          value -> value.integer(TABLES_SETTING_MAX),
+          "Maximum number of tables (default: {default}).");
 
   public static final SettingKey<Long> PARTITION_MAX =
       define(

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param member this node's settings in a multi-node cluster, or null for a single-process cluster
 /// @param corsOrigins origins besides loopback that may use a server without access keys, or `*`
 /// @param keepsVersion whether a single-process cluster stays at its cluster version at startup
+/// @param tablesMax the table quota
 public record Settings(
     String bind,
     int port,
@@ -45,7 +46,8 @@ public record Settings(
     @Nullable ServerTls tls,
     @Nullable MemberSettings member,
     Set<String> corsOrigins,
-    boolean keepsVersion) {
+    boolean keepsVersion,
+    int tablesMax) {
   /// The archive's subdirectory within the data directory of a single-process cluster.
   private static final String ARCHIVE = "archive";
 

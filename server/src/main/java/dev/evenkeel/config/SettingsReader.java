@@ -32,6 +32,7 @@ import static dev.evenkeel.config.SettingKeys.PORT;
 import static dev.evenkeel.config.SettingKeys.READY_FILE;
 import static dev.evenkeel.config.SettingKeys.REGION;
 import static dev.evenkeel.config.SettingKeys.ROLES;
+import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.ZONE;
 import static dev.evenkeel.config.SettingKeys.ZONES;
 
@@ -113,7 +114,8 @@ public final class SettingsReader {
         serverTls(),
         member,
         get(CORS_ORIGIN),
-        get(KEEP_VERSION));
+        get(KEEP_VERSION),
+        get(TABLES_MAX));
   }
 
   /// @throws CommandException if a value is invalid; the message names its source

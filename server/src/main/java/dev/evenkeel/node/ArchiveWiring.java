@@ -168,7 +168,9 @@ final class ArchiveWiring {
             archive,
             options.log,
             options.stores,
-            region::isSystemLeader);
+            region::isSystemLeader,
+            region.catalogue().select(options.log::covers),
+            region.catalogue().select(Table::isLoading));
     LogArchiver archiver = new LogArchiver(context);
     archiver.start(runner);
     runner.start(new BackupWriter(context).task());

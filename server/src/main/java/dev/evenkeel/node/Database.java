@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.health.VerdictService;
 import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.data.model.CapacityMode;
@@ -39,6 +40,7 @@ public final class Database implements AutoCloseable {
   private final Readiness readiness;
   private final Upgrades upgrades;
   private final Catalogue catalogue;
+  private final LimitWarnings limits;
 
   /// Settings for a database.
   ///
@@ -51,6 +53,7 @@ public final class Database implements AutoCloseable {
   /// @param capacity whether table throughput limits are enforced
   /// @param archive the archive for logs and backups; null if there is none
   /// @param affiliation the cluster that this process belongs to; shared with its messenger
+  /// @param tablesMax the table quota
   public record Options(
       String region,
       TableOperations.Endpoint endpoint,
@@ -62,7 +65,8 @@ public final class Database implements AutoCloseable {
       long partitionBytesMax,
       CapacityMode capacity,
       ArchiveWiring.@Nullable Options archive,
-      Affiliation affiliation) {}
+      Affiliation affiliation,
+      int tablesMax) {}
 
   Database(
       Lifecycle lifecycle,
@@ -74,7 +78,9 @@ public final class Database implements AutoCloseable {
       ArchiveStatus archive,
       Readiness readiness,
       Upgrades upgrades,
-      Catalogue catalogue) {
+      Catalogue catalogue,
+      LimitWarnings limits) {
+    this.limits = limits;
     this.upgrades = upgrades;
     this.catalogue = catalogue;
     this.readiness = readiness;
@@ -146,7 +152,7 @@ public final class Database implements AutoCloseable {
 
   /// Creates the source of the `/status` report.
   RegionStatus status(String region, Zones zones) {
-    return new RegionStatus(region, zones, nodes, this::indexes, fleet, archive);
+    return new RegionStatus(region, zones, nodes, this::indexes, fleet, archive, limits);
   }
 
   /// Returns the operator's view of the region's nodes and jobs.

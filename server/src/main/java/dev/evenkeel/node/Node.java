@@ -354,7 +354,8 @@ final class Node implements Launcher.Running {
         settings.partitionBytesMax(),
         settings.capacity(),
         archive == null ? null : ArchiveWiring.options(settings, archive),
-        affiliation);
+        affiliation,
+        settings.tablesMax());
   }
 
   /// Checks that the archive is reachable. The node can serve without it, but the operator should

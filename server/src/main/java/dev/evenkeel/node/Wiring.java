@@ -24,6 +24,7 @@ import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.upgrade.UpgradeService;
 import dev.evenkeel.data.model.ApiException;
@@ -49,6 +50,7 @@ import dev.evenkeel.frontend.api.scaling.ScalingOperations;
 import dev.evenkeel.frontend.api.statement.StatementOperations;
 import dev.evenkeel.frontend.api.stream.StreamOperations;
 import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.node.Database.Options;
 import dev.evenkeel.platform.environment.Environment;
@@ -207,14 +209,17 @@ final class Wiring {
         archive,
         new Readiness(environment, catalogue, router),
         upgrades,
-        catalogue);
+        catalogue,
+        new LimitWarnings(catalogue, options.tablesMax()));
   }
 
   /// Starts tracking catalogue changes made by other processes and the region's node list.
   private NodeRegistry followRegion() {
     nodes.routeService().setCataloguePositionSource(refresher::latestPosition);
     if (isMultiProcess) {
-      runner.start(new CatalogueWatch(() -> applied(nodes.first()), catalogue).task());
+      runner.start(
+          new CatalogueWatch(listener -> applied(nodes.first(), listener), catalogue, refresher)
+              .task());
     }
     int number = NodeIdentity.node(nodes.self());
     NodeRegistry nodeRegistry = new NodeRegistry(system, zones, number, autoadmin.jobs()::all);
@@ -279,7 +284,12 @@ final class Wiring {
       TableAdmission admission) {
     Tasks tasks = environment.tasks();
     TableService tables =
-        TableService.settled(environment, catalogue, replicas, arns, options.partitions());
+        TableService.settled(
+            environment,
+            new TableResolver(catalogue, arns, options.tablesMax()),
+            isMultiProcess ? refresher::latestPosition : () -> {},
+            replicas,
+            options.partitions());
     StreamReader streams =
         new StreamReader(catalogue, autoadmin.deleted(), router, environment.clock());
     List<Operation> all = new ArrayList<>();
@@ -349,12 +359,12 @@ final class Wiring {
   }
 
   /// Returns the applied slot of the node's system partition replica, or −1 if it has none.
-  private static long applied(StorageNode node) {
+  private static long applied(StorageNode node, Runnable listener) {
     StorageReplica system = node.replica(SystemPartition.ID);
     if (system != null) {
       // Track changed items, so that other nodes can keep refreshing incrementally if this replica
       // becomes leader.
-      system.trackChangedItems();
+      system.trackChangedItems(listener);
     }
     return system != null && system.state().isServing() ? system.state().appliedSlot() : -1;
   }

@@ -43,7 +43,8 @@ class SettingsReaderTest {
                 null,
                 null,
                 Set.of(),
-                false));
+                false,
+                2_500));
   }
 
   @Test

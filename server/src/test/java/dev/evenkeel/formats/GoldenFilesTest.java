@@ -36,7 +36,8 @@ class GoldenFilesTest {
   private static final Path RESOURCES = Path.of("src/test/resources/dev/evenkeel/formats");
   private static final Path SOURCES = Path.of("src/main/java/dev/evenkeel");
   private static final Pattern CODEC_CONSTANT =
-      Pattern.compile("static final (?:SystemRecord\\.)?Codec<.*> (\\w+) =");
+      Pattern.compile(
+          "static final (?:(?:SystemRecord\\.)?Codec<.*>|TableItem|BackupItem) (\\w+) =");
 
   private final List<Golden> entries = Golden.all();
 

@@ -1,6 +1,7 @@
 package dev.evenkeel.formats;
 
 import dev.evenkeel.cluster.catalogue.ItemFields;
+import dev.evenkeel.cluster.catalogue.PagedSamples;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.data.codec.BinaryItem;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Decodes the items of the system table.
 final class SystemRecordSamples {
@@ -19,8 +21,11 @@ final class SystemRecordSamples {
           Map.entry("deleted/*/*", "cluster.catalogue.TableItem#CODEC"),
           Map.entry("next-table-id", "cluster.catalogue.Catalogue#NEXT_ID"),
           Map.entry("dropped", "cluster.catalogue.Tombstones#CODEC"),
-          Map.entry("backup/*", "cluster.catalogue.BackupStore#CODEC"),
-          Map.entry("recovery/*", "cluster.catalogue.BackupStore#CODEC"),
+          Map.entry("dropped/*", "cluster.catalogue.Tombstones#CODEC"),
+          Map.entry("page/*/*", "cluster.catalogue.PagedRecords#PAGE"),
+          Map.entry("last-page-id", "cluster.catalogue.PagedRecords#LAST_ID"),
+          Map.entry("backup/*", "cluster.catalogue.BackupItem#CODEC"),
+          Map.entry("recovery/*", "cluster.catalogue.BackupItem#CODEC"),
           Map.entry("last-backup/*", "cluster.catalogue.BackupStore#FINAL_BACKUP_TIME"),
           Map.entry("scaling/*", "cluster.catalogue.ScalingStore#CODEC"),
           Map.entry("cluster-version", "cluster.catalogue.ClusterVersion#CODEC"),
@@ -39,20 +44,29 @@ final class SystemRecordSamples {
     if (constant == null) {
       throw Sample.unknown("the system key " + pattern);
     }
-    Decoded decoded = decode(codec(constant), item).mark("system key " + pattern);
+    Decoded decoded = decode(codec(constant, item), item).mark("system key " + pattern);
     markAttributes(constant.replaceAll(".*\\.|#CODEC", ""), item.toMap(), decoded);
     return decoded;
   }
 
-  static Codec<?> codec(String constant) {
+  static Codec<?> codec(String constant, BinaryItem item) {
     String[] parts = constant.split("#", -1);
     try {
       Field field = Internals.type(parts[0]).getDeclaredField(parts[1]);
       field.setAccessible(true);
-      return (Codec<?>) field.get(null);
+      return PagedSamples.codec(
+          Objects.requireNonNull(field.get(null)), item, SystemRecordSamples::goldenRecords);
     } catch (ReflectiveOperationException e) {
       throw new LinkageError(constant, e);
     }
+  }
+
+  private static List<BinaryItem> goldenRecords() {
+    return Golden.all().stream()
+        .map(Golden::sample)
+        .filter(sample -> sample.format().equals("system-record"))
+        .map(sample -> BinaryItem.wrap(sample.bytes()))
+        .toList();
   }
 
   private static <T> Decoded decode(Codec<T> codec, BinaryItem item) {

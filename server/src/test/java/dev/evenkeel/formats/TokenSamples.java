@@ -22,7 +22,7 @@ final class TokenSamples {
   static Decoded shardId(String id, BinaryItem entry) {
     Table table =
         (Table)
-            SystemRecordSamples.codec("cluster.catalogue.TableItem#CODEC")
+            SystemRecordSamples.codec("cluster.catalogue.TableItem#CODEC", entry)
                 .decoder()
                 .apply(ItemFields.of(entry));
     StreamSettings stream = Objects.requireNonNull(table.derivedState().streams().current());

@@ -26,6 +26,7 @@ final class Values {
       Set.of(
           "Partitioning.partitions",
           "Partitioning.starts",
+          "Partitioning.lookup",
           "Partitioning.retained",
           "Update.tree",
           "ApiException.complete");

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.LocalExchange;
 import dev.evenkeel.engine.rpc.LocalMessenger;
@@ -110,7 +111,8 @@ public final class DatabaseBuilder {
         partitionBytesMax,
         capacity,
         archive,
-        affiliation);
+        affiliation,
+        Limits.TABLES_MAX);
   }
 
   /// Opens a single-zone region on one disk, recovering the state of any previous run. Blocks.

@@ -4,22 +4,28 @@ import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The region's tables, as an in-memory view of items in the [SystemTable]. Requests read the view
@@ -29,6 +35,10 @@ import org.jspecify.annotations.Nullable;
 /// durable. A lock serializes changes within a node, and the write condition protects against other
 /// nodes.
 public final class Catalogue {
+  /// The most bytes that lists may take in a record's item, which leaves room for its other
+  /// attributes.
+  static final int LIST_BYTES_MAX = 300_000;
+
   private static final String NOT_FOUND = "Requested resource not found: Table: ";
   private static final String IDS = "next-table-id";
   private static final Codec<Long> NEXT_ID = Codec.number("next");
@@ -41,7 +51,11 @@ public final class Catalogue {
   /// @param owner the table itself, or the table that the index belongs to
   private record OwnedPartitioning(Partitioning partitioning, Table owner) {}
 
+  /// A listener for changes of other system items than tables.
+  private record ItemListener(Predicate<String> keys, Runnable action) {}
+
   private final SystemTable items;
+  private final PagedRecords<Table> records;
 
   /// A fair lock, so that back-to-back refreshes cannot starve a change.
   private final ReentrantLock writeLock = new ReentrantLock(true);
@@ -51,6 +65,13 @@ public final class Catalogue {
   private volatile long position;
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private final List<ItemListener> itemListeners = new CopyOnWriteArrayList<>();
+  private final List<TableSelection> selections = new CopyOnWriteArrayList<>();
+
+  private final ConcurrentSkipListMap<String, Table> byName = new ConcurrentSkipListMap<>();
+
+  /// The tables that have had a split, whose groups cannot be found by their ID alone.
+  private final TableSelection splitTables;
 
   /// Each table, keyed by both its name and its ARN. The two cannot collide because names contain
   /// no colon.
@@ -59,18 +80,19 @@ public final class Catalogue {
   /// The partitioning of each table and global index, by ID.
   private final Map<Long, OwnedPartitioning> partitionings = new ConcurrentHashMap<>();
 
+  /// The keys of `partitionings`, in order.
+  private final NavigableSet<Long> numbers = new ConcurrentSkipListSet<>();
+
   private Catalogue(SystemTable items) {
     this.items = items;
+    this.records = new PagedRecords<>(items, TableItem.CODEC);
+    this.splitTables = select(table -> !table.schema().partitioning().splits().isEmpty());
   }
 
   /// Reads the whole catalogue. Blocks.
   public static Catalogue open(SystemTable items) {
     Catalogue catalogue = new Catalogue(items);
-    for (BinaryItem item : items.all()) {
-      if (isTable(item)) {
-        catalogue.cache(TableItem.CODEC.decode(item));
-      }
-    }
+    catalogue.refresh();
     return catalogue;
   }
 
@@ -83,17 +105,11 @@ public final class Catalogue {
         LongStream.range(FIRST_ID, NEXT_ID.decode(item).value()).forEach(free::add);
       }
     }
-    for (BinaryItem item : items) {
-      if (isTable(item) || DeletedTables.isKey(SystemTable.key(item))) {
-        Table table = TableItem.CODEC.decode(item).value();
-        table.partitionings().forEach(each -> free.removeAll(each.numbers()));
-      }
-    }
+    new SystemTableSnapshot(items)
+        .tables(key -> key.startsWith(TableItem.PREFIX) || DeletedTables.isKey(key))
+        .forEach(
+            table -> table.partitionings().forEach(each -> each.numbers().forEach(free::remove)));
     return List.copyOf(free);
-  }
-
-  private static boolean isTable(BinaryItem item) {
-    return SystemTable.key(item).startsWith(TableItem.PREFIX);
   }
 
   /// Updates the view with changes made by other nodes. Blocks. Reads incrementally, and falls back
@@ -102,9 +118,9 @@ public final class Catalogue {
     boolean hasUpdates;
     writeLock.lock();
     try {
-      SystemTable.Updates updates = items.updates(position);
-      boolean isChanged = updates.isComplete() ? applyUpdates(updates) : readAll();
-      hasUpdates = isChanged || position != updates.position();
+      SystemTable.Updates updates =
+          items.updatesOrAll(position, () -> byName.keySet().stream().map(TableItem::key).toList());
+      hasUpdates = apply(updates) || position != updates.position();
       position = updates.position();
     } finally {
       writeLock.unlock();
@@ -114,46 +130,38 @@ public final class Catalogue {
     }
   }
 
-  private boolean applyUpdates(SystemTable.Updates updates) {
-    List<Table> gone =
-        tables().stream()
-            .filter(table -> updates.isDeleted().test(TableItem.key(table.name())))
-            .toList();
-    gone.forEach(this::evict);
-    boolean isChanged = !gone.isEmpty();
+  /// Returns whether a table has changed.
+  private boolean apply(SystemTable.Updates updates) {
+    boolean isChanged = false;
+    List<String> keys = new ArrayList<>(updates.deleted());
+    for (String key : updates.deleted()) {
+      @Nullable Stored<Table> entry = cached(key);
+      if (entry != null) {
+        evict(entry.value());
+        isChanged = true;
+      }
+    }
     for (BinaryItem item : updates.changed()) {
-      isChanged |= isTable(item) && cacheIfChanged(TableItem.CODEC.decode(item));
+      String key = SystemTable.key(item);
+      keys.add(key);
+      @Nullable Stored<Table> before = cached(key);
+      if (key.startsWith(TableItem.PREFIX) && (before == null || !before.item().equals(item))) {
+        cache(records.decode(item));
+        isChanged = true;
+      }
+    }
+    for (ItemListener listener : itemListeners) {
+      if (!updates.isComplete() || keys.stream().anyMatch(listener.keys)) {
+        listener.action.run();
+      }
     }
     return isChanged;
   }
 
-  private boolean readAll() {
-    Map<String, Table> gone = new HashMap<>();
-    tables().forEach(table -> gone.put(table.name(), table));
-    boolean isChanged = false;
-    for (BinaryItem item : items.all()) {
-      if (isTable(item)) {
-        Stored<Table> entry = TableItem.CODEC.decode(item);
-        gone.remove(entry.value().name());
-        isChanged |= cacheIfChanged(entry);
-      }
-    }
-    gone.values().forEach(this::evict);
-    return isChanged || !gone.isEmpty();
-  }
-
-  /// Puts the table into the view and returns whether the view changed.
-  private boolean cacheIfChanged(Stored<Table> entry) {
-    Table table = entry.value();
-    @Nullable Table before = find(table.name());
-    if (table.equals(before)) {
-      return false;
-    }
-    if (before != null && before.id() != table.id()) {
-      evict(before);
-    }
-    cache(entry);
-    return true;
+  private @Nullable Stored<Table> cached(String key) {
+    return key.startsWith(TableItem.PREFIX)
+        ? entries.get(key.substring(TableItem.PREFIX.length()))
+        : null;
   }
 
   /// Returns the system table position that the view reflects, or 0 if unknown.
@@ -203,19 +211,83 @@ public final class Catalogue {
     return found == null ? null : found.owner;
   }
 
-  /// Whether the group belongs to a table in this view.
-  boolean hasGroup(long group) {
-    return entries.values().stream()
-        .anyMatch(entry -> entry.value().schema().partitioning().mayHave(group));
+  /// Returns the distinct [#owner]s of the given IDs that are in this view, sorted by name.
+  public List<Table> owners(Stream<Long> ids) {
+    Map<String, Table> owners = new TreeMap<>();
+    ids.flatMap(id -> Stream.ofNullable(owner(id)))
+        .forEach(table -> owners.put(table.name(), table));
+    return List.copyOf(owners.values());
   }
 
-  /// Returns all tables, sorted by name.
+  /// Whether the group belongs to a table in this view.
+  boolean hasGroup(long group) {
+    @Nullable Long number = numbers.floor(group);
+    @Nullable Table initial = number == null ? null : owner(number);
+    return Stream.concat(Stream.ofNullable(initial), splitTables.tables().stream())
+        .anyMatch(table -> table.schema().partitioning().mayHave(group));
+  }
+
+  /// Returns all tables, sorted by name. A task that runs often should [#select] its tables
+  /// instead.
   public List<Table> tables() {
-    return entries.entrySet().stream()
-        .filter(entry -> entry.getKey().equals(entry.getValue().value().name()))
-        .map(entry -> entry.getValue().value())
-        .sorted(Comparator.comparing(Table::name))
+    return List.copyOf(byName.values());
+  }
+
+  /// Returns the tables whose names follow the given one, sorted by name.
+  public Stream<Table> tablesAfter(String name) {
+    return byName.tailMap(name, false).values().stream();
+  }
+
+  public int tableCount() {
+    return byName.size();
+  }
+
+  /// Returns all tables, or about `count` of them if there are more. The result is stable while the
+  /// tables do not change.
+  public List<Table> sample(int count) {
+    if (tableCount() <= count) {
+      return tables();
+    }
+    long first = Objects.requireNonNullElse(numbers.ceiling(0L), 0L);
+    long last = Objects.requireNonNullElse(numbers.floor(Long.MAX_VALUE), 0L);
+    return LongStream.range(0, count)
+        .mapToObj(i -> numbers.ceiling(first + (last - first) * i / count))
+        .flatMap(number -> Stream.ofNullable(number == null ? null : owner(number)))
+        .distinct()
         .toList();
+  }
+
+  /// Returns a view of the matching tables that is kept up to date from now on.
+  public TableSelection select(Predicate<Table> filter) {
+    TableSelection selection = new TableSelection(filter);
+    writeLock.lock();
+    try {
+      byName.forEach(selection::update);
+      selections.add(selection);
+    } finally {
+      writeLock.unlock();
+    }
+    return selection;
+  }
+
+  /// Registers a listener that is called when a refresh finds that a system item with a matching
+  /// key may have changed. It must not block.
+  void onItemChange(Predicate<String> keys, Runnable listener) {
+    itemListeners.add(new ItemListener(keys, listener));
+  }
+
+  /// @throws ApiException if the table's record has no room for another split. May block.
+  public void checkRoomForSplit(Table table) {
+    if (PartitioningItem.bytes(table, false) > LIST_BYTES_MAX) {
+      new ClusterVersion(items).require(Feature.UNBOUNDED_RECORDS);
+    }
+    if (PartitioningItem.bytes(table, true) > LIST_BYTES_MAX) {
+      throw ApiException.of(
+          ApiException.Kind.LIMIT_EXCEEDED,
+          "Table "
+              + table.name()
+              + " has too many recent or unfinished splits; see 'evenkeel jobs'");
+    }
   }
 
   /// Registers a listener that is called after each system table change, on the thread that made or
@@ -293,7 +365,7 @@ public final class Catalogue {
   /// Writes a table conditionally. If its item changed concurrently, reloads it into the view and
   /// returns false.
   private boolean put(Table next, @Nullable Stored<Table> before) {
-    @Nullable Stored<Table> stored = record(next.name()).replace(before, next);
+    @Nullable Stored<Table> stored = records.replace(TableItem.key(next.name()), before, next);
     if (stored != null) {
       cache(stored);
     } else {
@@ -309,7 +381,7 @@ public final class Catalogue {
       if (entry == null || !entry.value().equals(table)) {
         return false;
       }
-      if (record(table.name()).delete(entry)) {
+      if (records.delete(entry)) {
         evict(table);
         return true;
       }
@@ -318,42 +390,46 @@ public final class Catalogue {
     });
   }
 
-  private SystemRecord<Table> record(String name) {
-    return new SystemRecord<>(items, TableItem.key(name), TableItem.CODEC);
-  }
-
   private void reload(String name) {
-    @Nullable Stored<Table> entry = record(name).read();
+    @Nullable Stored<Table> entry = records.read(TableItem.key(name));
     @Nullable Table cached = find(name);
-    if (cached != null && (entry == null || entry.value().id() != cached.id())) {
-      evict(cached);
-    }
     if (entry != null) {
       cache(entry);
+    } else if (cached != null) {
+      evict(cached);
     }
   }
 
   private void cache(Stored<Table> entry) {
-    Stored<Table> before = entries.put(entry.value().name(), entry);
-    entries.put(entry.value().arn(), entry);
+    Table table = entry.value();
+    @Nullable Stored<Table> before = entries.put(table.name(), entry);
+    entries.put(table.arn(), entry);
+    byName.put(table.name(), table);
     Set<Long> gone = new HashSet<>();
     if (before != null) {
       before.value().partitionings().forEach(each -> gone.add(each.table()));
     }
-    entry
-        .value()
-        .partitionings()
-        .forEach(each -> {
-          partitionings.put(each.table(), new OwnedPartitioning(each, entry.value()));
-          gone.remove(each.table());
-        });
-    partitionings.keySet().removeAll(gone);
+    for (Partitioning each : table.partitionings()) {
+      partitionings.put(each.table(), new OwnedPartitioning(each, table));
+      numbers.add(each.table());
+      gone.remove(each.table());
+    }
+    gone.forEach(this::forget);
+    selections.forEach(selection -> selection.update(table.name(), table));
   }
 
   private void evict(Table table) {
     entries.remove(table.name());
     entries.remove(table.arn());
-    table.partitionings().forEach(each -> partitionings.remove(each.table()));
+    byName.remove(table.name());
+    table.partitionings().forEach(each -> forget(each.table()));
+    records.forget(TableItem.key(table.name()));
+    selections.forEach(selection -> selection.update(table.name(), null));
+  }
+
+  private void forget(long number) {
+    partitionings.remove(number);
+    numbers.remove(number);
   }
 
   private <T> T exclusively(Supplier<T> work) {

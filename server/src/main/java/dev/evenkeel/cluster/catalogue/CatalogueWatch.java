@@ -1,33 +1,32 @@
 package dev.evenkeel.cluster.catalogue;
 
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.platform.task.BackgroundTask;
 import java.time.Duration;
-import java.util.function.LongSupplier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToLongFunction;
 
 /// Refreshes the catalogue's view when another node has changed the catalogue.
 public final class CatalogueWatch {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  /// A process without a replica of the system partition refreshes at this interval.
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /// A node without a replica of the system partition refreshes once per this many polls.
-  private static final int POLLS_WITHOUT_REPLICA = 20;
-
-  private final LongSupplier applied;
+  private final ToLongFunction<Runnable> applied;
   private final Catalogue catalogue;
-  private final BackgroundTask task;
+  private final CatalogueRefresher refresher;
+  private final BackgroundTask task = BackgroundTask.onDemand("catalogue-watch", this::runOnce);
 
-  /// The slot that the view reflects. This field and the next are accessed only by the background
-  /// task.
-  private long seen = -1;
-
-  private int polls;
+  private final AtomicBoolean isChanged = new AtomicBoolean();
 
   /// Creates the watcher.
   ///
-  /// @param applied the applied slot of the local system partition replica, or −1 if there is none
-  public CatalogueWatch(LongSupplier applied, Catalogue catalogue) {
-    this.applied = applied;
+  /// @param applied returns the applied slot of the local system partition replica, or −1 if there
+  ///   is none, and has the replica call the given listener after each later change
+  public CatalogueWatch(
+      ToLongFunction<Runnable> applied, Catalogue catalogue, CatalogueRefresher refresher) {
     this.catalogue = catalogue;
-    this.task = BackgroundTask.every("catalogue-watch", POLL_INTERVAL, this::runOnce);
+    this.applied = applied;
+    this.refresher = refresher;
   }
 
   public BackgroundTask task() {
@@ -35,11 +34,24 @@ public final class CatalogueWatch {
   }
 
   private void runOnce() {
-    long now = applied.getAsLong();
-    if (now >= 0 ? now != seen : polls % POLLS_WITHOUT_REPLICA == 0) {
-      catalogue.refresh();
-      seen = now;
+    task.wakeAfter(POLL_INTERVAL);
+    long now = applied.applyAsLong(this::onChange);
+    if (isChanged.getAndSet(false) || now < 0 || now > catalogue.position()) {
+      try {
+        refresher.catchUp();
+      } catch (ApiException e) {
+        task.deferred("cannot read the catalogue", e);
+        return;
+      }
+      if (now > catalogue.position()) {
+        // The local replica applied a change before the leader did.
+        task.wake();
+      }
     }
-    polls++;
+  }
+
+  private void onChange() {
+    isChanged.set(true);
+    task.wake();
   }
 }

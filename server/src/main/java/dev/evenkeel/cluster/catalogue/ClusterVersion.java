@@ -37,11 +37,16 @@ public final class ClusterVersion {
     return feature.isIn(Objects.requireNonNull(known.get()).current);
   }
 
+  /// Like [#allows], but reads the latest version before it returns false. May block.
+  public boolean allowsNow(Feature feature) {
+    return allows(feature) || feature.isIn(refresh().current);
+  }
+
   /// Rejects a request that needs a feature which is not enabled yet. May block.
   ///
   /// @throws ApiException a ValidationException that names the command to run
   public void require(Feature feature) {
-    if (!allows(feature) && !feature.isIn(refresh().current)) {
+    if (!allowsNow(feature)) {
       throw ApiException.validation(
           "Cluster version "
               + feature.version()

@@ -19,12 +19,12 @@ public final class DeletedTables {
 
   private static final String PREFIX = "deleted/";
 
-  private final SystemTable items;
+  private final PagedRecords<Table> records;
   private final PrefixCache<Table> cache;
 
   public DeletedTables(SystemTable items) {
-    this.items = items;
-    this.cache = new PrefixCache<>(items, PREFIX, TableItem.CODEC);
+    this.records = new PagedRecords<>(items, TableItem.CODEC);
+    this.cache = new PrefixCache<>(items, List.of(PREFIX), records::decode, records::forget);
   }
 
   static boolean isKey(String key) {
@@ -39,7 +39,9 @@ public final class DeletedTables {
     Table ended = table.withDerivedState(derivation -> withoutFollowers(derivation, nowMillis));
     List<StreamSettings> streams = ended.derivedState().streams().all(nowMillis);
     for (StreamSettings stream : streams) {
-      record(key(table.name(), stream.label())).create(ended);
+      if (find(table.name(), stream.label()) == null) {
+        records.replace(key(table.name(), stream.label()), null, ended);
+      }
     }
     @Nullable Table kept = streams.isEmpty() ? null : find(table.name(), streams.getLast().label());
     return kept == null ? NO_STREAMS : deletedMillis(kept);
@@ -60,7 +62,8 @@ public final class DeletedTables {
 
   /// Returns the deleted table that had the given stream, or null.
   public @Nullable Table find(String table, String label) {
-    return record(key(table, label)).get();
+    @Nullable Stored<Table> stored = records.read(key(table, label));
+    return stored == null ? null : stored.value();
   }
 
   /// Returns all retained tables, without duplicates.
@@ -74,13 +77,9 @@ public final class DeletedTables {
   public void remove(Table table) {
     for (Stored<Table> each : cache.all()) {
       if (each.value().id() == table.id()) {
-        record(each.key()).delete(each);
+        records.delete(each);
       }
     }
-  }
-
-  private SystemRecord<Table> record(String key) {
-    return new SystemRecord<>(items, key, TableItem.CODEC);
   }
 
   private static String key(String table, String label) {

@@ -21,6 +21,7 @@ import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableStreams;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes a table's derived state (global indexes, streams and TTL) within its catalogue entry.
@@ -33,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 final class DerivedStateItem {
   private DerivedStateItem() {}
 
-  static AttributeValue of(DerivedState derivation) {
+  static AttributeValue of(DerivedState derivation, ToIntFunction<String> paged) {
     ItemFields stored = new ItemFields();
     stored.put("generation", derivation.generation());
     stored.put("configured", derivation.configured());
-    stored.putList("indexes", derivation.globalIndexes(), DerivedStateItem::index);
+    stored.putList("indexes", derivation.globalIndexes(), index -> index(index, paged));
     stored.put(
         "stream",
         derivation.streams().current(),
@@ -49,14 +50,17 @@ final class DerivedStateItem {
   }
 
   static DerivedState derivation(
-      @Nullable ItemFields stored, List<KeyAttribute> definitions, KeySchema table) {
+      @Nullable ItemFields stored,
+      List<KeyAttribute> definitions,
+      KeySchema table,
+      PagedCodec.Pages pages) {
     if (stored == null) {
       return DerivedState.NONE;
     }
     return new DerivedState(
         stored.number("generation"),
         stored.number("configured"),
-        stored.list("indexes", at -> index(ItemFields.of(at), definitions, table)),
+        stored.list("indexes", at -> index(ItemFields.of(at), definitions, table, pages)),
         new TableStreams(
             stored.optional("stream", it -> stream(asList(it))),
             stored.list("ended streams", DerivedStateItem::ended)),
@@ -82,12 +86,12 @@ final class DerivedStateItem {
         asText(stored.get(0)), StreamSettings.View.valueOf(asText(stored.get(1))));
   }
 
-  private static AttributeValue index(TableIndex index) {
+  private static AttributeValue index(TableIndex index, ToIntFunction<String> paged) {
     GlobalIndex definition = index.definition();
     ItemFields stored = new ItemFields();
     stored.put("name", definition.name());
     stored.put("id", definition.id());
-    TableItem.partitioning(definition.partitioning(), stored);
+    PartitioningItem.encode(definition.partitioning(), paged, stored);
     stored.put("partition", names(definition.keys().partition()));
     stored.put("sort", names(definition.keys().sort()));
     stored.put("projection", definition.projection().name());
@@ -101,7 +105,7 @@ final class DerivedStateItem {
   }
 
   private static TableIndex index(
-      ItemFields stored, List<KeyAttribute> definitions, KeySchema table) {
+      ItemFields stored, List<KeyAttribute> definitions, KeySchema table, PagedCodec.Pages pages) {
     GlobalIndex definition =
         new GlobalIndex(
             stored.text("name"),
@@ -112,7 +116,7 @@ final class DerivedStateItem {
                 table),
             LocalIndex.Projection.valueOf(stored.text("projection")),
             stored.list("attributes", ItemFields::asText),
-            TableItem.partitioning(stored.number("id"), stored));
+            PartitioningItem.decode(stored.number("id"), stored, pages));
     return new TableIndex(
         definition,
         TableIndex.Status.valueOf(stored.text("status")),

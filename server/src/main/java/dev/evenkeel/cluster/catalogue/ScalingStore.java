@@ -43,7 +43,7 @@ public final class ScalingStore {
 
   public ScalingStore(SystemTable items) {
     this.items = items;
-    this.cache = new PrefixCache<>(items, PREFIX, CODEC);
+    this.cache = new PrefixCache<>(items, List.of(PREFIX), CODEC::decode, _ -> {});
   }
 
   public Scaling find(ProvisionedUnits units) {

@@ -25,11 +25,9 @@ import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.TableSchema;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongFunction;
@@ -101,21 +99,17 @@ public final class SystemPartition implements SystemTable {
   @Override
   public Updates updates(long since) {
     MultiReadOutcome.Updates updates = relay.updates(since, this::readUpdates);
-    Set<Bytes> gone = new HashSet<>();
+    List<String> gone = new ArrayList<>();
     List<BinaryItem> changed = new ArrayList<>();
     for (int i = 0; i < updates.keys().size(); i++) {
       @Nullable BinaryItem item = updates.items().get(i);
       if (item == null) {
-        gone.add(updates.keys().get(i));
+        gone.add(StoredKeys.textKey(updates.keys().get(i).array()));
       } else {
         changed.add(item);
       }
     }
-    return new Updates(
-        updates.slot(),
-        updates.isComplete(),
-        changed,
-        key -> gone.contains(new Bytes(storedKey(key))));
+    return new Updates(updates.slot(), updates.isComplete(), changed, gone);
   }
 
   static byte[] storedKey(String key) {

@@ -2,8 +2,11 @@ package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
+import java.util.Collection;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The table in which the database stores its own metadata, such as the catalogue. It lives in the
@@ -49,15 +52,30 @@ public interface SystemTable {
     return Updates.UNKNOWN;
   }
 
+  /// Like [#updates], but reads the whole table if the changes are no longer known. Every item then
+  /// counts as changed.
+  ///
+  /// @param known returns the keys that the caller has cached
+  default Updates updatesOrAll(long since, Supplier<Collection<String>> known) {
+    Updates updates = updates(since);
+    if (updates.isComplete) {
+      return updates;
+    }
+    List<BinaryItem> all = all();
+    Set<String> deleted = new TreeSet<>(known.get());
+    all.forEach(item -> deleted.remove(key(item)));
+    return new Updates(updates.position, false, all, List.copyOf(deleted));
+  }
+
   /// A set of changes to the system table.
   ///
   /// @param position the value to pass to the next call
-  /// @param isComplete whether the set is complete; if not, the caller must reread the whole table
+  /// @param isComplete whether the set is complete; if not, other items may have changed too
   /// @param changed the current state of the changed items
-  /// @param isDeleted whether the item with a given key was deleted
+  /// @param deleted the keys of the deleted items
   record Updates(
-      long position, boolean isComplete, List<BinaryItem> changed, Predicate<String> isDeleted) {
-    static final Updates UNKNOWN = new Updates(0, false, List.of(), _ -> false);
+      long position, boolean isComplete, List<BinaryItem> changed, List<String> deleted) {
+    static final Updates UNKNOWN = new Updates(0, false, List.of(), List.of());
   }
 
   /// Stores the item if the current item equals `expected`. A null `expected` means that no item

@@ -1,25 +1,20 @@
 package dev.evenkeel.cluster.catalogue;
 
 import static dev.evenkeel.cluster.catalogue.ItemFields.asBool;
-import static dev.evenkeel.cluster.catalogue.ItemFields.asBytes;
 import static dev.evenkeel.cluster.catalogue.ItemFields.asList;
 import static dev.evenkeel.cluster.catalogue.ItemFields.asNumber;
 import static dev.evenkeel.cluster.catalogue.ItemFields.asText;
 import static dev.evenkeel.cluster.catalogue.ItemFields.tuple;
 
-import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.AttributeValue.B;
 import dev.evenkeel.data.model.AttributeValue.Bool;
 import dev.evenkeel.data.model.AttributeValue.L;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.LocalIndex;
-import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.ResourcePolicy;
 import dev.evenkeel.data.model.RestoreState;
-import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableSchema;
@@ -28,6 +23,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /// Encodes a table's catalogue entry as an item of the system table.
 ///
@@ -35,20 +31,22 @@ import java.util.Map;
 /// `uuid`, `arn`, `created`, `status`, `keys` [name…], `definitions` [[name, type]…], `indexes`
 /// [{…}…], `capacity` {…}, `pending` {…}?, `history` [4 numbers], `class` [name, changed]?,
 /// `protected`, `keyed`?, `recovery` [days, since]?, `insights` [[number, throttled only, changed]
-/// …]?, `partitions` if the table was created with several, `splits` [[parent, at, first, when,
-/// state]…] if there were any, `tags` {…}, `policy` [document, revision]?, `derivation` {…}? (see
-/// [DerivedStateItem]). Readers ignore unknown attributes.
+/// …]?, the attributes of [PartitioningItem], `tags` {…}, `policy` [document, revision]?,
+/// `derivation` {…}? (see [DerivedStateItem]). Readers ignore unknown attributes.
 ///
 /// Format 2 marks a table whose partitions, or whose index partitions, have been split. Versions
 /// that do not support splits must not route by such an entry.
 ///
 /// Format 3 marks a table that is being restored and adds `restoration` {…}. Versions that do not
 /// support it would mistake the table for one that starts empty.
-final class TableItem {
-  static final Codec<Table> CODEC = new Codec<>(TableItem::encode, TableItem::decode);
+///
+/// Format 4 marks an entry whose record has pages; see [PagedRecords].
+final class TableItem implements PagedCodec<Table> {
+  static final TableItem CODEC = new TableItem();
+
   static final String PREFIX = "table/";
-  static final String PARTITIONS = "partitions";
-  static final String SPLITS = "splits";
+  static final long FORMAT_PAGED = 4;
+
   private static final long FORMAT = 1;
   private static final long FORMAT_SPLIT = 2;
   private static final long FORMAT_RESTORED = 3;
@@ -59,29 +57,39 @@ final class TableItem {
     return PREFIX + table;
   }
 
-  private static ItemFields encode(Table table) {
+  @Override
+  public List<Prefix<?>> prefixes(Table table) {
+    return table.partitionings().stream().<Prefix<?>>map(PartitioningItem::prefix).toList();
+  }
+
+  @Override
+  public ItemFields encode(Table table, ToIntFunction<String> paged) {
     ItemFields item = new ItemFields();
-    item.put("format", format(table));
+    boolean isPaged =
+        table.partitionings().stream()
+            .anyMatch(each -> paged.applyAsInt(PartitioningItem.listName(each.table())) > 0);
+    item.put("format", isPaged ? FORMAT_PAGED : format(table));
     item.put("id", table.id());
     item.put("name", table.name());
     item.put("uuid", table.identity().uuid());
     item.put("arn", table.arn());
     item.put("created", table.identity().createdMillis());
     item.put("status", table.status().name());
-    partitioning(table.schema().partitioning(), item);
+    PartitioningItem.encode(table.schema().partitioning(), paged, item);
     item.put("keys", keys(table.schema().keys()));
     item.putList("definitions", table.definitions(), TableItem::definition);
     item.putList("indexes", table.schema().localIndexes(), TableItem::index);
     settings(table.settings(), item);
     return item.putTexts("tags", table.tags())
         .put("policy", table.policy(), it -> tuple(new S(it.document()), N.of(it.revision())))
-        .put("derivation", DerivedStateItem.of(table.derivedState()))
+        .put("derivation", DerivedStateItem.of(table.derivedState(), paged))
         .put("restoration", table.restoreState(), TableItem::restore);
   }
 
-  private static Table decode(ItemFields item) {
+  @Override
+  public Table decode(ItemFields item, Pages pages) {
     long format = item.number("format");
-    if (format < FORMAT || format > FORMAT_RESTORED) {
+    if (format < FORMAT || format > FORMAT_PAGED) {
       throw new IllegalStateException("catalogue entry has unknown format " + format);
     }
     List<KeySchema.KeyAttribute> definitions = item.list("definitions", TableItem::definition);
@@ -91,13 +99,13 @@ final class TableItem {
             item.text("name"),
             keys(item.value("keys"), definitions),
             item.list("indexes", at -> index(at, definitions)),
-            partitioning(item.number("id"), item));
+            PartitioningItem.decode(item.number("id"), item, pages));
     return new Table(
         new Table.Identity(schema, item.text("uuid"), item.text("arn"), item.number("created")),
         definitions,
         settings(item),
         DerivedStateItem.derivation(
-            item.optional("derivation", ItemFields::of), definitions, schema.keys()),
+            item.optional("derivation", ItemFields::of), definitions, schema.keys(), pages),
         item.texts("tags"),
         item.optional("policy", TableItem::policy),
         Table.Status.valueOf(item.text("status")),
@@ -295,41 +303,5 @@ final class TableItem {
 
   private static boolean isSplit(Table table) {
     return table.partitionings().stream().anyMatch(each -> !each.splits().isEmpty());
-  }
-
-  /// Adds the attributes that describe the partitioning of a table or index.
-  static void partitioning(Partitioning partitioning, ItemFields stored) {
-    if (partitioning.initialCount() > 1) {
-      stored.put(PARTITIONS, partitioning.initialCount());
-    }
-    if (!partitioning.splits().isEmpty()) {
-      stored.putList(SPLITS, partitioning.splits(), TableItem::split);
-    }
-  }
-
-  static Partitioning partitioning(long number, ItemFields stored) {
-    return new Partitioning(
-        number,
-        stored.has(PARTITIONS) ? (int) stored.number(PARTITIONS) : 1,
-        stored.has(SPLITS) ? stored.list(SPLITS, TableItem::split) : List.of());
-  }
-
-  private static AttributeValue split(Split split) {
-    return tuple(
-        N.of(split.parent()),
-        new B(split.at()),
-        N.of(split.first()),
-        N.of(split.millis()),
-        new S(split.state().name()));
-  }
-
-  private static Split split(AttributeValue stored) {
-    List<AttributeValue> split = asList(stored);
-    return new Split(
-        asNumber(split.get(0)),
-        asBytes(split.get(1)),
-        asNumber(split.get(2)),
-        asNumber(split.get(3)),
-        Split.State.valueOf(asText(split.get(4))));
   }
 }

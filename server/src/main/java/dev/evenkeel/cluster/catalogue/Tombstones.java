@@ -1,23 +1,32 @@
 package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partitioning;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /// Records the IDs of dropped tables, indexes and groups. A node may delete its data for these IDs
 /// and for no others. All methods block.
 ///
-/// Stored in the system item `dropped`. Its `numbers` attribute is a string of IDs and inclusive
-/// ranges, such as `2-7 9`.
+/// The system item `dropped/<n>` holds the IDs from n × 4,096 up to the next such multiple. Its
+/// `numbers` attribute is a string of IDs and inclusive ranges, such as `2-7 9`. Before cluster
+/// version 3, the item `dropped` holds all IDs; the first drop after finalization empties it.
 public final class Tombstones {
+  private static final int BLOCK_IDS = 4_096;
   private static final Codec<Ranges> CODEC = Codec.text("numbers", Ranges::parse);
 
   private final SystemTable items;
+  private final ClusterVersion version;
   private final SystemRecord<Ranges> record;
 
   /// Disjoint, non-adjacent ID ranges. Compared by identity, so every addition is written.
@@ -43,6 +52,12 @@ public final class Tombstones {
       next.lasts.putAll(lasts);
       numbers.forEach(next::add);
       return next;
+    }
+
+    List<Long> numbers() {
+      List<Long> all = new ArrayList<>();
+      lasts.forEach((first, last) -> LongStream.rangeClosed(first, last).forEach(all::add));
+      return all;
     }
 
     boolean contains(long number) {
@@ -78,6 +93,7 @@ public final class Tombstones {
   public Tombstones(SystemTable items) {
     this.items = items;
     this.record = new SystemRecord<>(items, "dropped", CODEC);
+    this.version = new ClusterVersion(items);
   }
 
   /// Creates the item if the region has none. Must run before the node serves table requests. No
@@ -95,12 +111,41 @@ public final class Tombstones {
   }
 
   public void add(List<Long> numbers) {
-    record.update(Ranges.NONE, ranges -> ranges.with(numbers));
+    if (!version.allowsNow(Feature.UNBOUNDED_RECORDS)) {
+      record.update(Ranges.NONE, ranges -> ranges.with(numbers));
+      return;
+    }
+    addToBlocks(numbers);
+    @Nullable Stored<Ranges> earlier = record.read();
+    if (earlier != null && !earlier.value().lasts.isEmpty()) {
+      addToBlocks(earlier.value().numbers());
+      record.replace(earlier, Ranges.NONE);
+    }
+  }
+
+  private void addToBlocks(List<Long> numbers) {
+    numbers.stream()
+        .collect(
+            Collectors.groupingBy(number -> number / BLOCK_IDS, TreeMap::new, Collectors.toList()))
+        .forEach((block, added) -> block(block).update(Ranges.NONE, ranges -> ranges.with(added)));
+  }
+
+  private SystemRecord<Ranges> block(long block) {
+    return new SystemRecord<>(items, "dropped/" + block, CODEC);
   }
 
   /// Returns those of the given IDs that were dropped.
   public List<Long> among(Collection<Long> groups) {
-    Ranges ranges = record.getOrElse(Ranges.NONE);
-    return groups.stream().filter(ranges::contains).toList();
+    // Read in this order, because IDs move from the single item to the blocks.
+    Ranges earlier = record.getOrElse(Ranges.NONE);
+    Map<Long, Ranges> blocks = new HashMap<>();
+    return groups.stream()
+        .filter(group ->
+            earlier.contains(group)
+                || blocks
+                    .computeIfAbsent(
+                        group / BLOCK_IDS, block -> block(block).getOrElse(Ranges.NONE))
+                    .contains(group))
+        .toList();
   }
 }

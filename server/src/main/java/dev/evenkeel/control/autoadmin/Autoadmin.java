@@ -113,8 +113,7 @@ public final class Autoadmin {
 
   /// Includes the backups that point-in-time restores build from the archived log.
   private Stream<Backup> backupsInProgress(Table table) {
-    return backups.all().stream()
-        .filter(each -> each.state() == Backup.State.CREATING)
+    return backups.inState(Backup.State.CREATING).stream()
         .filter(each -> each.table().identity().uuid().equals(table.identity().uuid()));
   }
 
@@ -160,11 +159,11 @@ public final class Autoadmin {
     Clock clock = setup.environment.clock();
     Clock regionTime = region.peers().time();
     new TableLifecycle(regionTime, catalogue, deleted, partitions, this::isBeingBackedUp)
-        .start(runner);
+        .start(setup.environment, runner);
     runner.start(new DeletedTableCleaner(regionTime, deleted, partitions).task());
     runner.start(new LedgerBootstrap(region, partitions, setup.ledger).task());
     runner.start(new OrphanReplicaCleaner(nodes, setup.tombstones).task());
-    splits.start(runner);
+    splits.start(setup.environment, runner);
     if (setup.partitionBytesMax > 0) {
       runner.start(
           new SizeSplitter(nodes, catalogue, setup.router, splits, setup.partitionBytesMax).task());

@@ -20,6 +20,7 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Survey;
 import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.admin.Fleet;
@@ -209,8 +210,16 @@ public final class RegionFleet implements Fleet {
       return new Plan(0, message);
     }
     nodeRegistry.change(roster -> roster.leaving(node, true));
+    if (region.connected().stream().anyMatch(this::isOlder)) {
+      // An older system leader cancels the job unless it has polled the node list first.
+      pause(NodeRegistry.POLL_INTERVAL.multipliedBy(2));
+    }
     return new Plan(
         jobs.add(Kind.DRAIN, Subject.node(node), remaining, OPERATOR_REASON).number(), message);
+  }
+
+  private boolean isOlder(long node) {
+    return !region.localNodes().messenger().supports(node, Feature.CLUSTER_IDENTITY);
   }
 
   @Override
@@ -329,7 +338,7 @@ public final class RegionFleet implements Fleet {
     }
     for (int polls = 0; polls < POLLS_MAX && route.leader() != member; polls++) {
       region.requestMove(partition, route, 0, member);
-      pause();
+      pause(POLL_INTERVAL);
       route = route(partition);
     }
     if (route.leader() != member) {
@@ -339,9 +348,9 @@ public final class RegionFleet implements Fleet {
     return done;
   }
 
-  private void pause() {
+  private void pause(Duration time) {
     try {
-      environment.tasks().pause(POLL_INTERVAL);
+      environment.tasks().pause(time);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw ApiException.internal("the node is shutting down");

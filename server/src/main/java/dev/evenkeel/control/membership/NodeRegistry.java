@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Maintains the list of the region's nodes in the system item `nodes`. Each node registers itself,
 /// and polls the list to discover new nodes and changed addresses.
 public final class NodeRegistry {
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  public static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int POLLS_PER_JOB_REFRESH = 3;
   private static final Codec<Roster> CODEC = Codec.text("list", Roster::parse);
 

@@ -68,7 +68,7 @@ public final class Readiness {
     List<Long> all =
         Stream.concat(
                 Stream.of(SystemPartition.ID),
-                catalogue.tables().stream()
+                catalogue.sample(SAMPLE_MAX).stream()
                     .filter(Table::servesItems)
                     .flatMap(table -> table.schema().partitioning().groups().stream()))
             .toList();

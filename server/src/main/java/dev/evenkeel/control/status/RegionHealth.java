@@ -33,6 +33,7 @@ public final class RegionHealth {
   private final Zones zones;
   private final LocalNodes nodes;
   private final RegionFleet fleet;
+  private final LimitWarnings limits;
 
   /// The region's health at one point in time.
   ///
@@ -55,7 +56,8 @@ public final class RegionHealth {
     }
   }
 
-  RegionHealth(Zones zones, LocalNodes nodes, RegionFleet fleet) {
+  RegionHealth(Zones zones, LocalNodes nodes, RegionFleet fleet, LimitWarnings limits) {
+    this.limits = limits;
     this.fleet = fleet;
     this.zones = zones;
     this.nodes = nodes;
@@ -74,6 +76,7 @@ public final class RegionHealth {
         problems.add(HealthProblems.unavailable(stopped));
       }
     }
+    problems.addAll(limits.problems());
     boolean serves = !fleet.isRouterOnly() || reachesMostLeaders(problems);
     return new Report(verdict.state(), problems, serves);
   }

@@ -76,14 +76,15 @@ public final class RegionStatus {
       LocalNodes nodes,
       Supplier<List<Propagator.IndexProgress>> indexes,
       RegionFleet fleet,
-      ArchiveStatus archive) {
+      ArchiveStatus archive,
+      LimitWarnings limits) {
     this.region = region;
     this.zones = zones;
     this.nodes = nodes;
     this.indexes = indexes;
     this.fleet = fleet;
     this.archive = archive;
-    this.health = new RegionHealth(zones, nodes, fleet);
+    this.health = new RegionHealth(zones, nodes, fleet, limits);
   }
 
   public RegionHealth health() {

@@ -9,6 +9,9 @@ import java.math.BigDecimal;
 /// Encodes key values so that unsigned byte order matches the API's sort order and no encoding is a
 /// prefix of another. The package documentation describes the format.
 final class KeyOrder {
+  /// Length of the terminator of a string or binary.
+  static final int END_BYTES = 2;
+
   private static final int ESCAPED_ZERO = 0xff;
   private static final int END_OF_BYTES = 0x01;
   private static final int NEGATIVE = 0x00;

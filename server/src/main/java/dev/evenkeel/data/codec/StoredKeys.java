@@ -73,6 +73,14 @@ public final class StoredKeys {
     return out.toByteArray();
   }
 
+  /// Returns the partition key in the key of an item, if that is a string without NUL characters
+  /// and there is no sort key.
+  public static String textKey(byte[] item) {
+    int start = PREFIX_BYTES + HASH_BYTES;
+    return new String(
+        item, start, item.length - start - KeyOrder.END_BYTES, StandardCharsets.UTF_8);
+  }
+
   /// Returns the key of a local secondary index entry.
   ///
   /// @param index the index's number within its table

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param table the table definition at the time of the backup
 /// @param createdMillis the creation time in epoch milliseconds
 /// @param moment the point in time to back up, or null to back up the current items
-/// @param parts the parts saved so far, in key order
+/// @param parts the parts saved so far, in the order in which they were added
 /// @param problem why the backup is stalled; empty if it is not
 public record Backup(
     String id,
@@ -61,7 +61,11 @@ public record Backup(
   public record Part(Partition partition, String prefix, int chunks, long items, long bytes) {}
 
   public Backup {
-    parts = parts.stream().sorted(Comparator.comparing(part -> part.partition().from())).toList();
+    parts = List.copyOf(parts);
+  }
+
+  public List<Part> partsInKeyOrder() {
+    return parts.stream().sorted(Comparator.comparing(part -> part.partition().from())).toList();
   }
 
   /// Returns a backup ID that sorts by creation time, given in epoch milliseconds.
@@ -129,10 +133,11 @@ public record Backup(
                     || (partition.to().length() > 0 && saved.to().compareTo(partition.to()) >= 0)));
   }
 
-  /// Adds a part, unless its range has already been saved. The backup becomes available once the
-  /// last part is added.
+  /// Adds a part, unless any of its range has already been saved. The backup becomes available once
+  /// the last part is added.
   public Backup plus(Part part) {
-    if (state != State.CREATING || covers(part.partition())) {
+    if (state != State.CREATING
+        || parts.stream().anyMatch(each -> each.partition.overlaps(part.partition))) {
       return this;
     }
     List<Part> next = new ArrayList<>(parts);
@@ -144,7 +149,7 @@ public record Backup(
   /// Partitions are split but never merged, so no partition is ever partially saved.
   private boolean isComplete() {
     Bytes reached = new Bytes(new byte[0]);
-    for (Part part : parts) {
+    for (Part part : partsInKeyOrder()) {
       if (!part.partition().from().equals(reached)) {
         return false;
       }

@@ -11,7 +11,8 @@ public enum Feature {
 
   RELAYS(3, "relaying around partial network failures"),
   HEALTH_SURVEYS(3, "health surveys"),
-  CLUSTER_IDENTITY(3, "cluster IDs and cluster versions");
+  CLUSTER_IDENTITY(3, "cluster IDs and cluster versions"),
+  UNBOUNDED_RECORDS(3, "tables and backups with this many partitions");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

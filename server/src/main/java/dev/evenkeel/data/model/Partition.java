@@ -36,6 +36,12 @@ public record Partition(long group, long table, Bytes from, Bytes to) {
     return from.length() > 0 && from.equals(to);
   }
 
+  /// Whether the key ranges of the two have a key in common, even if their tables differ.
+  public boolean overlaps(Partition other) {
+    return (to.length() == 0 || other.from.compareTo(to) < 0)
+        && (other.to.length() == 0 || from.compareTo(other.to) < 0);
+  }
+
   /// Returns the two children that replace this partition when it is split.
   ///
   /// @param at the lower bound of the second child

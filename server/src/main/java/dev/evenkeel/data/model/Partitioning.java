@@ -2,15 +2,16 @@ package dev.evenkeel.data.model;
 
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -25,8 +26,8 @@ public final class Partitioning {
   /// Maximum initial partition count of a table or index.
   public static final int COUNT_MAX = 1_000;
 
-  /// Maximum number of splits per table or index.
-  public static final int SPLITS_MAX = 4_000;
+  /// Maximum number of splits per table or index. Every process keeps them all in memory.
+  public static final int SPLITS_MAX = 100_000;
 
   private final long table;
   private final int initialCount;
@@ -40,6 +41,16 @@ public final class Partitioning {
 
   /// Split parents that are still retained.
   private final List<Partition> retained;
+
+  /// Created on first use, because most versions of a partitioning are never searched.
+  private volatile @Nullable Lookup lookup;
+
+  /// Indexes by group ID.
+  ///
+  /// @param ends the split of each parent
+  /// @param origins the split that created each child
+  private record Lookup(
+      Map<Long, Partition> active, Map<Long, Split> ends, Map<Long, Split> origins) {}
 
   /// @param table the ID of the table or index
   /// @param initialCount the initial partition count
@@ -84,21 +95,30 @@ public final class Partitioning {
   /// @param retained receives the split parents that are still retained
   private static List<Partition> applySplits(
       List<Partition> initial, List<Split> splits, List<Partition> retained) {
-    Map<Long, Partition> present = new HashMap<>();
-    initial.forEach(each -> present.put(each.group(), each));
+    Map<Long, Split> completed = HashMap.newHashMap(splits.size());
     for (Split split : splits) {
       if (split.state() != Split.State.PLANNED) {
-        Partition parent = present.remove(split.parent());
-        if (parent == null) {
-          throw new IllegalArgumentException("split of an unknown partition: " + split);
-        }
-        parent.split(split.at(), split.first()).forEach(child -> present.put(child.group(), child));
-        if (split.state() == Split.State.DONE) {
-          retained.add(parent);
-        }
+        completed.put(split.parent(), split);
       }
     }
-    return present.values().stream().sorted(Comparator.comparing(Partition::from)).toList();
+    List<Partition> active = new ArrayList<>(initial.size() + splits.size());
+    Deque<Partition> pending = new ArrayDeque<>(initial);
+    while (!pending.isEmpty()) {
+      Partition partition = pending.removeFirst();
+      @Nullable Split split = completed.remove(partition.group());
+      if (split == null) {
+        active.add(partition);
+        continue;
+      }
+      partition.split(split.at(), split.first()).reversed().forEach(pending::addFirst);
+      if (split.state() == Split.State.DONE) {
+        retained.add(partition);
+      }
+    }
+    if (!completed.isEmpty()) {
+      throw new IllegalArgumentException("split of an unknown partition: " + completed.values());
+    }
+    return Collections.unmodifiableList(active);
   }
 
   /// Returns how many consecutive IDs a table with `count` initial partitions needs, including its
@@ -192,7 +212,28 @@ public final class Partitioning {
 
   /// Returns the active partition with the given group ID, or null.
   public @Nullable Partition find(long group) {
-    return partitions.stream().filter(each -> each.group() == group).findFirst().orElse(null);
+    if (!splits.isEmpty()) {
+      return lookup().active.get(group);
+    }
+    long index = group - partitions.getFirst().group();
+    return index >= 0 && index < partitions.size() ? partitions.get((int) index) : null;
+  }
+
+  private Lookup lookup() {
+    @Nullable Lookup known = lookup;
+    if (known == null) {
+      known = new Lookup(new HashMap<>(), new HashMap<>(), new HashMap<>());
+      for (Partition partition : partitions) {
+        known.active.put(partition.group(), partition);
+      }
+      for (Split split : splits) {
+        known.ends.put(split.parent(), split);
+        known.origins.put(split.first(), split);
+        known.origins.put(split.first() + 1, split);
+      }
+      lookup = known;
+    }
+    return known;
   }
 
   /// Returns the split parents that are retained because their change records may still be needed.
@@ -202,16 +243,12 @@ public final class Partitioning {
 
   /// Returns the split that created the group, or null if it is an initial partition.
   public @Nullable Split origin(long group) {
-    return split(split -> split.isChild(group));
+    return splits.isEmpty() ? null : lookup().origins.get(group);
   }
 
   /// Returns the completed or planned split of the group, or null if there is none.
   public @Nullable Split end(long group) {
-    return split(split -> split.parent() == group);
-  }
-
-  private @Nullable Split split(Predicate<Split> wanted) {
-    return splits.stream().filter(wanted).findFirst().orElse(null);
+    return splits.isEmpty() ? null : lookup().ends.get(group);
   }
 
   /// Returns the group IDs of the active partitions, the retained split parents and the children of

@@ -26,7 +26,8 @@ public final class BackgroundTask {
   }
 
   /// @param what the operation that failed, for the log
-  record Failure(String what, Exception cause) {}
+  /// @param isDeferred whether the task schedules the retry itself
+  record Failure(String what, Exception cause, boolean isDeferred) {}
 
   private final String name;
 
@@ -103,7 +104,13 @@ public final class BackgroundTask {
   ///
   /// @param what the operation that failed, such as "cannot split partition 7"
   public void failed(String what, Exception cause) {
-    failures.add(new Failure(what, cause));
+    failures.add(new Failure(what, cause, false));
+  }
+
+  /// Like [#failed], for a failure whose retry the task schedules itself. The next run is not
+  /// delayed, so the task's other work continues at full speed.
+  public void deferred(String what, Exception cause) {
+    failures.add(new Failure(what, cause, true));
   }
 
   /// Whether the task has been stopped. A long run should check this and end early.

@@ -141,7 +141,7 @@ public final class TaskRunner implements AutoCloseable {
           log(failure);
         }
       }
-      if (task.isOnDemand()) {
+      if (task.isOnDemand() && !failures.stream().allMatch(BackgroundTask.Failure::isDeferred)) {
         tasks.pause(RETRY_DELAY);
         task.wake();
       }

@@ -78,6 +78,7 @@ final class Applier implements ChosenEntry.Observer {
   private @Nullable ChangedKeys changedKeys;
 
   private volatile boolean tracksChangedKeys;
+  private volatile Runnable changeListener = () -> {};
 
   /// The commands in the current batch that affect in-memory state.
   private final List<TrackedCommand> tracked = new ArrayList<>(0);
@@ -161,7 +162,8 @@ final class Applier implements ChosenEntry.Observer {
   }
 
   /// Starts tracking changed keys asynchronously. Idempotent and thread-safe.
-  void track(Executor serial) {
+  void track(Executor serial, Runnable listener) {
+    changeListener = listener;
     if (!tracksChangedKeys) {
       tracksChangedKeys = true;
       serial.execute(this::changedKeys);
@@ -233,6 +235,7 @@ final class Applier implements ChosenEntry.Observer {
     ChangedKeys keys = changedKeys;
     if (keys != null) {
       keys.track(applied.command.mutations(), applied.slot);
+      changeListener.run();
     }
     RecentChanges changes = recent;
     if (changes != null) {

@@ -313,9 +313,9 @@ public final class StorageReplica implements LocalReplica, LogListener {
     serial.execute(() -> writes.change(change, new Writes.Caller(done, deadline)));
   }
 
-  /// Starts tracking recently changed items, so that this replica can serve requests for updates.
-  public void trackChangedItems() {
-    applier.track(serial);
+  /// Tracks changed items for requests for updates, and notifies the listener of each change.
+  public void trackChangedItems(Runnable listener) {
+    applier.track(serial, listener);
   }
 
   /// Whether the applied state has pending transactions. Thread-safe.

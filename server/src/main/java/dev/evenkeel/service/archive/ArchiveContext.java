@@ -3,6 +3,7 @@ package dev.evenkeel.service.archive;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
@@ -12,9 +13,8 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Dependencies shared by the archive tasks of one process.
 ///
@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 /// @param stores opens scratch stores for rebuilding partitions
 /// @param isSystemLeader whether this process is the system leader, which runs the region's
 ///   singleton tasks
+/// @param covered the tables that the options archive
+/// @param loading the tables that a restore is loading
 public record ArchiveContext(
     Environment environment,
     Telemetry telemetry,
@@ -35,7 +37,9 @@ public record ArchiveContext(
     RegionArchive archive,
     ArchiveOptions options,
     ScratchStore.Opener stores,
-    BooleanSupplier isSystemLeader) {
+    BooleanSupplier isSystemLeader,
+    TableSelection covered,
+    TableSelection loading) {
   static final Partitioning SYSTEM = new Partitioning(SystemPartition.ID, 1);
 
   /// Returns the region clock, so that a single wrong clock cannot cause false watermarks or
@@ -52,15 +56,14 @@ public record ArchiveContext(
   /// Returns the user tables whose log is archived. The source of a point-in-time restore is
   /// included until the restore has its items, even if recovery is disabled in the meantime.
   List<Table> archivedTables() {
-    Set<String> restoreSources =
-        catalogue.tables().stream()
-            .filter(Table::isLoading)
+    Stream<Table> restoreSources =
+        loading.tables().stream()
             .map(table -> Objects.requireNonNull(table.restoreState()))
-            .filter(restoration -> restoration.backupArn().isEmpty())
+            .filter(restore -> restore.backupArn().isEmpty())
             .map(RestoreState::sourceArn)
-            .collect(Collectors.toSet());
-    return catalogue.tables().stream()
-        .filter(table -> options.covers(table) || restoreSources.contains(table.arn()))
-        .toList();
+            .distinct()
+            .flatMap(arn -> Stream.ofNullable(catalogue.find(arn)))
+            .filter(table -> !options.covers(table));
+    return Stream.concat(covered.tables().stream(), restoreSources).toList();
   }
 }

@@ -66,7 +66,9 @@ public final class LogArchiver {
     this.archivedAt = caughtUpAt;
     this.logs = BackgroundTask.onDemand("log-archiver", this::runOnce);
     this.snapshots = BackgroundTask.onDemand("snapshot-archiver", this::archiveSnapshots);
-    context.catalogue().onChange(this::archiveNow);
+    context.covered().onChange(this::archiveNow);
+    context.loading().onChange(this::archiveNow);
+    context.backups().onChange(context.catalogue(), this::archiveNow);
     context
         .telemetry()
         .gauge(
@@ -125,7 +127,7 @@ public final class LogArchiver {
 
   /// Whether a point-in-time restore is waiting for recent commits to be archived.
   private boolean isRestoreWaiting() {
-    return context.catalogue().tables().stream()
+    return context.loading().tables().stream()
         .map(Table::restoreState)
         .anyMatch(each ->
             each != null

@@ -37,15 +37,10 @@ final class BackupRange {
     this.range = PartitionKeys.items(partition);
     this.items = new PreloadBuilder(partition.group());
     List<Backup.Part> parts =
-        backup.stream().filter(part -> overlap(part.partition(), partition)).toList();
+        backup.stream().filter(part -> part.partition().overlaps(partition)).toList();
     this.chunks = BackupChunks.of(parts);
     this.next =
         chunks.isEmpty() || parts.getFirst().partition().from().equals(partition.from()) ? 0 : -1;
-  }
-
-  private static boolean overlap(Partition saved, Partition wanted) {
-    return PartitionKeys.overlap(
-        saved, new Partition(saved.group(), saved.table(), wanted.from(), wanted.to()));
   }
 
   boolean hasNext() {

@@ -3,6 +3,7 @@ package dev.evenkeel.service.backup;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.storage.Cursor;
@@ -44,8 +45,7 @@ public final class BackupWriter {
     this.cooldown = new RetryCooldown<>(context.time());
     this.random = environment.entropy().stream("backups");
     this.task = BackgroundTask.onDemand("backup-writer", this::runOnce);
-    context.catalogue().onChange(task::wake);
-    backups.onChange(task::wake);
+    backups.onChange(context.catalogue(), task::wake);
   }
 
   public BackgroundTask task() {
@@ -54,8 +54,8 @@ public final class BackupWriter {
 
   private void runOnce() {
     boolean isDone = true;
-    for (Backup backup : backups.all()) {
-      if (backup.moment() == null && backup.state() == Backup.State.CREATING && !task.isStopped()) {
+    for (Backup backup : backups.inState(Backup.State.CREATING)) {
+      if (backup.moment() == null && !task.isStopped()) {
         isDone = false;
         if (isOrphaned(backup)) {
           backups.change(backup.id(), BackupWriter::abandoned);
@@ -90,6 +90,8 @@ public final class BackupWriter {
       if (cooldown.isOver(backup.id())) {
         save(backup);
       }
+    } catch (ApiException e) {
+      cooldown.failed(backup.id(), startedAt, e);
     } catch (IOException e) {
       cooldown.failed(backup.id(), startedAt, e);
       String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
@@ -100,7 +102,8 @@ public final class BackupWriter {
     }
     cooldown
         .failure(backup.id())
-        .ifPresent(e -> task.failed("backup of table " + backup.table().name() + " is stalled", e));
+        .ifPresent(
+            e -> task.deferred("backup of table " + backup.table().name() + " is stalled", e));
   }
 
   /// Takes all snapshots before writing any, so that they are as close together in time as

@@ -96,7 +96,8 @@ public final class Preloader implements AutoCloseable {
     if (backup == null || backup.state() != Backup.State.AVAILABLE) {
       return null;
     }
-    return new BackupRange(context.archive().objects(), backup.parts(), table.schema(), partition);
+    return new BackupRange(
+        context.archive().objects(), backup.partsInKeyOrder(), table.schema(), partition);
   }
 
   /// Loads one replica.

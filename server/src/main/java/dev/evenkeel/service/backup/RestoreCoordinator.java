@@ -89,8 +89,8 @@ public final class RestoreCoordinator {
     this.cooldown = new RetryCooldown<>(context.time());
     this.random = context.environment().entropy().stream("restores");
     this.task = BackgroundTask.onDemand("restore-coordinator", this::runOnce);
-    context.catalogue().onChange(task::wake);
-    context.backups().onChange(task::wake);
+    context.loading().onChange(task::wake);
+    context.backups().onChange(context.catalogue(), task::wake);
   }
 
   public BackgroundTask task() {
@@ -99,10 +99,8 @@ public final class RestoreCoordinator {
 
   private void runOnce() throws InterruptedException {
     boolean isDone = true;
-    for (Table table : context.catalogue().tables()) {
-      if (isLoading(table)) {
-        isDone &= context.isSystemLeader().getAsBoolean() && tryLoad(table);
-      }
+    for (Table table : context.loading().tables()) {
+      isDone &= context.isSystemLeader().getAsBoolean() && tryLoad(table);
     }
     isDone &= purgeDeletedBackups();
     preloading.keySet().removeIf(number -> !isLoading(context.catalogue().owner(number)));
@@ -137,14 +135,12 @@ public final class RestoreCoordinator {
   /// Removes the objects and records of deleted backups, and returns whether none remain.
   private boolean purgeDeletedBackups() {
     try {
-      for (Backup backup : context.backups().all()) {
-        if (backup.state() == Backup.State.DELETED) {
-          if (!context.isSystemLeader().getAsBoolean()) {
-            return false;
-          }
-          context.archive().objects().deleteAll(BackupChunks.directory(backup));
-          context.backups().remove(backup.id());
+      for (Backup backup : context.backups().inState(Backup.State.DELETED)) {
+        if (!context.isSystemLeader().getAsBoolean()) {
+          return false;
         }
+        context.archive().objects().deleteAll(BackupChunks.directory(backup));
+        context.backups().remove(backup.id());
       }
       return true;
     } catch (ApiException | IOException e) {
@@ -175,7 +171,7 @@ public final class RestoreCoordinator {
     if (isRecent || task.isStopped()) {
       return;
     }
-    task.failed("restore of table " + table.name() + " is stalled", cause);
+    task.deferred("restore of table " + table.name() + " is stalled", cause);
     String problem = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     if (problem.equals(restore.problem())) {
       return;
@@ -255,7 +251,8 @@ public final class RestoreCoordinator {
     groups.open(table.schema().partitioning());
     int done = Objects.requireNonNull(table.restoreState()).done();
     int end = Math.min(backup.chunks(), done + PROGRESS_CHUNKS);
-    logBasedRestore.write(table.schema(), BackupChunks.of(backup.parts()).subList(done, end));
+    logBasedRestore.write(
+        table.schema(), BackupChunks.of(backup.partsInKeyOrder()).subList(done, end));
     if (end == backup.chunks()) {
       return finish(table, backup);
     }

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.Job.Subject;
 import dev.evenkeel.cluster.catalogue.JobSource;
 import dev.evenkeel.cluster.catalogue.JobStatus;
+import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import java.time.Instant;
@@ -12,11 +13,17 @@ import java.util.List;
 
 /// Reports the restores in progress. It is separate from [RestoreCoordinator], which does not run
 /// on a node without an archive.
-public record RestoreJobs(Catalogue catalogue) implements JobSource {
+public final class RestoreJobs implements JobSource {
+  private final TableSelection restoring;
+
+  public RestoreJobs(Catalogue catalogue) {
+    this.restoring = catalogue.select(table -> table.restoreState() != null);
+  }
+
   @Override
   public List<JobStatus> cachedJobs() {
     List<JobStatus> jobs = new ArrayList<>();
-    for (Table table : catalogue.tables()) {
+    for (Table table : restoring.tables()) {
       RestoreState restore = table.restoreState();
       if (restore != null) {
         Subject subject = Subject.table(table.name());

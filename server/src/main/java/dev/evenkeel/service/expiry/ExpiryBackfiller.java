@@ -1,6 +1,7 @@
 package dev.evenkeel.service.expiry;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.message.DescriptionOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
@@ -36,6 +37,7 @@ public final class ExpiryBackfiller {
   private final Catalogue catalogue;
   private final ExpiryOptions options;
   private final BackgroundTask task;
+  private final TableSelection expiring;
 
   /// Split children whose backfill is known to be complete. Accessed only by the background task.
   private final Set<Long> backfilled = new HashSet<>();
@@ -51,6 +53,7 @@ public final class ExpiryBackfiller {
     this.router = router;
     this.catalogue = catalogue;
     this.options = options;
+    this.expiring = catalogue.select(ExpiryBackfiller::mayNeedBackfill);
     this.task = BackgroundTask.every("expiry-backfiller", POLL_INTERVAL, this::runOnce);
   }
 
@@ -58,8 +61,16 @@ public final class ExpiryBackfiller {
     return task;
   }
 
+  private static boolean mayNeedBackfill(Table table) {
+    @Nullable Expiry expiry = table.derivedState().expiry();
+    return expiry != null
+        && (expiry.status() == Expiry.Status.ENABLING
+            || !table.schema().partitioning().splits().isEmpty());
+  }
+
   private void runOnce() throws InterruptedException {
-    for (Table table : catalogue.tables()) {
+    backfilled.removeIf(group -> nodes.stream().allMatch(node -> node.replica(group) == null));
+    for (Table table : expiring.tables()) {
       Expiry expiry = table.derivedState().expiry();
       if (expiry != null && expiry.status() == Expiry.Status.ENABLING) {
         backfill(table, expiry);

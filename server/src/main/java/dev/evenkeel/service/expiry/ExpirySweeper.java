@@ -158,7 +158,7 @@ public final class ExpirySweeper {
   }
 
   private @Nullable Table table(long id) {
-    return catalogue.tables().stream().filter(table -> table.id() == id).findFirst().orElse(null);
+    return catalogue.owner(id);
   }
 
   private long now() {

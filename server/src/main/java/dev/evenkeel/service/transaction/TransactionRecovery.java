@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Resolves transactions abandoned by their coordinators. One loop per node checks the locks of
@@ -59,7 +60,11 @@ final class TransactionRecovery {
   }
 
   private void runOnce() throws InterruptedException {
-    for (LocalReplica replica : localReplicas.get().toList()) {
+    List<? extends LocalReplica> replicas = localReplicas.get().toList();
+    locks
+        .keySet()
+        .retainAll(replicas.stream().map(LocalReplica::group).collect(Collectors.toSet()));
+    for (LocalReplica replica : replicas) {
       if (!task.isStopped() && replica.serves()) {
         resolveAbandoned(replica);
       }

@@ -167,6 +167,6 @@ final class CatalogueTest {
   }
 
   private static Table encodeAndDecode(Table table) {
-    return TableItem.CODEC.decode(TableItem.CODEC.encode("key", 1, table).toItem()).value();
+    return TableItem.CODEC.decode(TableItem.CODEC.encode(table, _ -> 0), PagedSamples.NO_PAGES);
   }
 }

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
 import dev.evenkeel.cluster.router.InMemorySystemTable;
+import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
@@ -48,7 +49,7 @@ public final class TestTables {
   private final TableService service =
       new TableService(
           environment,
-          new TableResolver(catalogue, new Arns("local")),
+          new TableResolver(catalogue, new Arns("local"), Limits.TABLES_MAX),
           statistics,
           (_, _, _) -> false,
           1);

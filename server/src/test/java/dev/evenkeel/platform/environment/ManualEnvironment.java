@@ -31,7 +31,7 @@ public final class ManualEnvironment implements Environment, AutoCloseable {
   /// @return the number of timers fired
   public int runTimers() {
     List<Runnable> due = List.copyOf(timers);
-    timers.clear();
+    timers.removeAll(due);
     due.forEach(Runnable::run);
     return due.size();
   }

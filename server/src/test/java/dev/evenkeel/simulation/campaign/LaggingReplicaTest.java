@@ -147,6 +147,8 @@ class LaggingReplicaTest {
   private ZonedNode fallBehind() {
     group.simulator.afterEachStep(new ReplicasGoForward(region)::check);
     group.start();
+    // A new replica retains its log until the archiver has found that it is not needed.
+    group.advance(2 * OneGroup.SECOND);
     write(leader(), ITEMS_BEFORE);
     await(() -> written == wanted && group.agreement.isQuiescent());
     ZonedNode laggard = follower();

@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation.control;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
@@ -154,6 +156,29 @@ final class Calls {
         "DeleteTable",
         named(table),
         response -> response.error().equals("ResourceNotFoundException"));
+  }
+
+  /// Returns the keys of a table's items.
+  Set<String> scan(String table) {
+    return new TreeSet<>(
+        ok("Scan", "{'TableName':'%s','ConsistentRead':true}".formatted(table)).strings("p"));
+  }
+
+  /// Backs up a table, and checks the keys of a restored copy. Deletes the backup and the copy.
+  void checkBackup(String table, String copy, Set<String> keys) {
+    ClientResponse created =
+        ok("CreateBackup", "{'TableName':'%s','BackupName':'reused'}".formatted(table));
+    String backupArn = member(created, "BackupArn");
+    String backup = "{'BackupArn':'%s'}".formatted(backupArn);
+    until("DescribeBackup", backup, response -> response.body().contains("\"AVAILABLE\""));
+    okOr(
+        "TableAlreadyExistsException",
+        "RestoreTableFromBackup",
+        "{'BackupArn':'%s','TargetTableName':'%s'}".formatted(backupArn, copy));
+    awaitActive(copy);
+    assertThat(scan(copy)).as("the restored items").isEqualTo(keys);
+    delete(copy);
+    okOr("BackupNotFoundException", "DeleteBackup", backup);
   }
 
   void await(String what, BooleanSupplier condition) {

@@ -13,12 +13,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// One run of the control-plane scenario, fully determined by its seed.
 
 public final class ControlPlaneScenario {
   private static final int ROUTERS = 2;
   private static final int ROUNDS = 2;
+
+  /// One in this many seeds splits a table often enough for its catalogue entry to get pages.
+  private static final int OFTEN_SPLIT_ONE_IN = 5;
+
+  private static final int PAGED_SPLITS = 18;
 
   /// One in this many seeds uses a catalogue larger than one message. These are the most expensive
   /// runs.
@@ -102,6 +108,8 @@ public final class ControlPlaneScenario {
     Witness witness = new Witness(calls);
     witness.create();
     Operator operator = new Operator(calls, witness);
+    @Nullable OftenSplitTable oftenSplit =
+        seed % OFTEN_SPLIT_ONE_IN == 1 ? new OftenSplitTable(calls) : null;
     Rollout rollout = new Rollout(calls, operator);
     ContestedTables tables = new ContestedTables(calls);
     region.injectRepeatedly("router lags", Calls.SECOND, this::delayRouter);
@@ -119,6 +127,10 @@ public final class ControlPlaneScenario {
       } else {
         calls.sleep(2 * Calls.SECOND);
         operator.act();
+      }
+      if (oftenSplit != null) {
+        oftenSplit.split(round == 0 ? PAGED_SPLITS : 2);
+        oftenSplit.checkBackup();
       }
       routersLag = false;
       tables.stopAndCheck();

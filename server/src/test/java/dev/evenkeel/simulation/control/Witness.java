@@ -84,16 +84,11 @@ final class Witness {
         "TagResource",
         "{'ResourceArn':'%s','Tags':[{'Key':'items','Value':'%d'}]}"
             .formatted(Calls.arn(TABLE), keys.size()));
-    assertThat(scan(TABLE)).as("the items").isEqualTo(keys);
+    assertThat(calls.scan(TABLE)).as("the items").isEqualTo(keys);
     streams.forEach((arn, written) ->
         assertThat(records(arn))
             .as("the stream " + arn)
             .containsExactlyInAnyOrderElementsOf(written));
-  }
-
-  private Set<String> scan(String table) {
-    return new TreeSet<>(
-        calls.ok("Scan", "{'TableName':'%s','ConsistentRead':true}".formatted(table)).strings("p"));
   }
 
   private List<String> records(String arn) {
@@ -118,18 +113,6 @@ final class Witness {
 
   /// Backs up and restores the table, reusing the same names each time.
   void checkBackup() {
-    ClientResponse created =
-        calls.ok("CreateBackup", "{'TableName':'%s','BackupName':'reused'}".formatted(TABLE));
-    String arn = Calls.member(created, "BackupArn");
-    String backup = "{'BackupArn':'%s'}".formatted(arn);
-    calls.until("DescribeBackup", backup, response -> response.body().contains("\"AVAILABLE\""));
-    calls.okOr(
-        "TableAlreadyExistsException",
-        "RestoreTableFromBackup",
-        "{'BackupArn':'%s','TargetTableName':'%s'}".formatted(arn, COPY));
-    calls.awaitActive(COPY);
-    assertThat(scan(COPY)).as("the restored items").isEqualTo(keys);
-    calls.delete(COPY);
-    calls.okOr("BackupNotFoundException", "DeleteBackup", backup);
+    calls.checkBackup(TABLE, COPY, keys);
   }
 }

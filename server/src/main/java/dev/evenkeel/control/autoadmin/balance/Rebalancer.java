@@ -47,6 +47,9 @@ public final class Rebalancer {
   /// Forces a full check after this many idle polls, because sizes change even when routes do not.
   private static final int IDLE_POLLS_MAX = 30;
 
+  /// Without jobs, the groups are checked at no more than this rate, however often routes change.
+  private static final int GROUPS_PER_POLL = 1_000;
+
   private static final String REBALANCE_REASON = "rebalancing the zone";
 
   private final RegionView region;
@@ -68,6 +71,7 @@ public final class Rebalancer {
 
   private final SmoothedLoad smoothedLoad = new SmoothedLoad();
   private int polls;
+  private int pollsToSkip;
 
   /// A summary of the region's state, used to skip polls when nothing has changed.
   ///
@@ -110,7 +114,8 @@ public final class Rebalancer {
       return;
     }
     List<Job> now = jobs.all();
-    if (hasChanged() || now.stream().anyMatch(job -> job.state().isOpen())) {
+    if (now.stream().anyMatch(job -> job.state().isOpen())
+        || (pollsToSkip-- <= 0 && hasChanged())) {
       reconcile();
     }
   }
@@ -127,6 +132,7 @@ public final class Rebalancer {
 
   private void reconcile() {
     SortedMap<Long, Route> routes = region.routes();
+    pollsToSkip = routes.size() / GROUPS_PER_POLL;
     jobs.step(new JobExecutor(region, routes, surveyor, nodeRegistry)::step);
     addRepairJobs(routes);
     boolean isBusy =

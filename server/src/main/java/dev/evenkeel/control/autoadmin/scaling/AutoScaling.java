@@ -62,9 +62,9 @@ final class AutoScaling {
             .add(consumed.getOrDefault(meter, 0L) / seconds / Capacity.HALVES);
       }
     }
-    if (!history.isEmpty()) {
-      catalogue.tables().forEach(table -> scale(table, all));
-    }
+    catalogue
+        .owners(history.keySet().stream().map(Usage::number))
+        .forEach(table -> scale(table, all));
   }
 
   /// Removes the scaling settings of dropped tables and indexes. Absence from the catalogue is not

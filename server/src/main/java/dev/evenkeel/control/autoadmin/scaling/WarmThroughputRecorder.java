@@ -40,9 +40,9 @@ public final class WarmThroughputRecorder {
   private void runOnce() {
     for (StorageNode node : localNodes) {
       Map<Long, Long> grown = node.admission().grown();
-      if (!grown.isEmpty()) {
-        catalogue.tables().forEach(table -> record(table, grown));
-      }
+      catalogue
+          .owners(grown.keySet().stream().map(Usage::number))
+          .forEach(table -> record(table, grown));
     }
   }
 

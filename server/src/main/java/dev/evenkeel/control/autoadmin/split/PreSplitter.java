@@ -1,6 +1,7 @@
 package dev.evenkeel.control.autoadmin.split;
 
 import dev.evenkeel.cluster.admission.PartitionLimiter;
+import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
@@ -32,10 +33,12 @@ public final class PreSplitter {
   private final RegionView region;
   private final SplitCoordinator splits;
   private final BackgroundTask task;
+  private final TableSelection warmed;
 
   public PreSplitter(RegionView region, SplitCoordinator splits) {
     this.region = region;
     this.splits = splits;
+    this.warmed = region.catalogue().select(PreSplitter::needsSeveralPartitions);
     this.task = BackgroundTask.every("pre-splitter", POLL_INTERVAL, this::runOnce).onSystemLeader();
   }
 
@@ -43,11 +46,27 @@ public final class PreSplitter {
     return task;
   }
 
+  private static boolean needsSeveralPartitions(Table table) {
+    return parts(table.settings().capacity().warm()) > 1
+        || table.derivedState().globalIndexes().stream()
+            .anyMatch(index -> parts(index.capacity().warm()) > 1);
+  }
+
+  /// Returns the number of partitions that a warm throughput requires. The default for on-demand
+  /// tables requires one, as at table creation.
+  private static long parts(Warm warm) {
+    long parts =
+        Math.max(
+            Math.ceilDiv(Capacity.HALVES * warm.readUnits(), PartitionLimiter.READS),
+            Math.ceilDiv(Capacity.HALVES * warm.writeUnits(), PartitionLimiter.WRITES));
+    return warm.equals(Warm.ON_DEMAND) ? 1 : Math.clamp(parts, 1, PARTS_MAX);
+  }
+
   private void runOnce() {
     if (!region.localNodes().limits().enforces()) {
       return;
     }
-    for (Table table : region.catalogue().tables()) {
+    for (Table table : warmed.tables()) {
       try {
         planSplits(table, table.schema().partitioning(), table.settings().capacity().warm());
         for (TableIndex index : table.derivedState().globalIndexes()) {
@@ -61,20 +80,13 @@ public final class PreSplitter {
     }
   }
 
-  /// Plans the splits that the given warm throughput requires. The default for on-demand tables
-  /// requires none, as at table creation.
+  /// Plans the splits that the given warm throughput requires.
   private void planSplits(Table table, Partitioning partitioning, Warm warm) {
-    if (!table.servesItems()
-        || warm.equals(Warm.ON_DEMAND)
-        || partitioning.splits().size() >= Partitioning.SPLITS_MAX) {
+    if (!table.servesItems() || partitioning.splits().size() >= Partitioning.SPLITS_MAX) {
       return;
     }
-    long parts =
-        Math.max(
-            Math.ceilDiv(Capacity.HALVES * warm.readUnits(), PartitionLimiter.READS),
-            Math.ceilDiv(Capacity.HALVES * warm.writeUnits(), PartitionLimiter.WRITES));
     // Allow for rounding of the partition bounds.
-    long widest = HASHES / Math.clamp(parts, 1, PARTS_MAX) + 2;
+    long widest = HASHES / parts(warm) + 2;
     int budget = CONCURRENT_SPLITS_MAX - partitioning.planned().size();
     for (Partition partition : partitioning.all()) {
       long from = hash(partition.from());

@@ -56,25 +56,28 @@ public final class SizeSplitter {
   }
 
   private void runOnce() {
+    failedAtBytes.keySet().removeIf(group -> localNodes.leader(group) == null);
     for (StorageReplica replica : localNodes.replicas()) {
       long bytes = replica.state().items().bytes();
       if (bytes > bytesMax && replica.serves() && !task.isStopped()) {
-        splitIfGrown(replica.group(), bytes);
+        splitIfGrown(replica.partition().table(), replica.group(), bytes);
       }
     }
   }
 
-  private void splitIfGrown(long group, long bytes) {
+  private void splitIfGrown(long number, long group, long bytes) {
     long before = failedAtBytes.getOrDefault(group, 0L);
     if (bytes < before + before / GROWTH_DIVISOR) {
       return;
     }
-    for (Table table : catalogue.tables()) {
-      for (Partitioning each : table.partitionings()) {
-        if (table.servesItems() && each.has(group) && each.end(group) == null) {
-          split(table, each, group, bytes);
-        }
-      }
+    @Nullable Table table = catalogue.owner(number);
+    @Nullable Partitioning partitioning = catalogue.partitioning(number);
+    if (table != null
+        && partitioning != null
+        && table.servesItems()
+        && partitioning.has(group)
+        && partitioning.end(group) == null) {
+      split(table, partitioning, group, bytes);
     }
   }
 

@@ -4,17 +4,20 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.Job.Subject;
 import dev.evenkeel.cluster.catalogue.JobSource;
 import dev.evenkeel.cluster.catalogue.JobStatus;
+import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.control.autoadmin.table.PartitionAdmin;
 import dev.evenkeel.control.autoadmin.table.Reconciler;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,6 +35,7 @@ public final class SplitCoordinator implements JobSource {
   private final PartitionAdmin partitions;
   private final Tombstones tombstones;
   private final Clock clock;
+  private final TableSelection splitting;
 
   public SplitCoordinator(
       Clock clock, Catalogue catalogue, PartitionAdmin partitions, Tombstones tombstones) {
@@ -39,17 +43,19 @@ public final class SplitCoordinator implements JobSource {
     this.partitions = partitions;
     this.tombstones = tombstones;
     this.clock = clock;
+    this.splitting = catalogue.select(SplitCoordinator::isDue);
   }
 
-  public void start(TaskRunner runner) {
-    new Reconciler(catalogue, "split-coordinator", SplitCoordinator::isDue, this::execute)
+  public void start(Environment environment, TaskRunner runner) {
+    new Reconciler(
+            environment, catalogue, "split-coordinator", SplitCoordinator::isDue, this::execute)
         .start(runner);
   }
 
   @Override
   public List<JobStatus> cachedJobs() {
     List<JobStatus> jobs = new ArrayList<>();
-    for (Table table : catalogue.tables()) {
+    for (Table table : splitting.tables()) {
       for (Partitioning each : table.partitionings()) {
         each.planned().forEach(split -> jobs.add(status(table, split)));
       }
@@ -70,6 +76,7 @@ public final class SplitCoordinator implements JobSource {
   /// @throws ApiException if the table has reached the split limit or the catalogue cannot be
   ///   updated
   public @Nullable Split plan(Table table, long number, long group, Bytes at) {
+    catalogue.checkRoomForSplit(table);
     long first = catalogue.newNumbers(Split.CHILDREN);
     Split split = new Split(group, at, first, clock.wallMillis(), Split.State.PLANNED);
     Table next =
@@ -147,17 +154,16 @@ public final class SplitCoordinator implements JobSource {
   }
 
   /// Drops a split parent whose change records are no longer needed. Blocks. Idempotent.
-  ///
-  /// @param group the parent's group
-  void settle(long group) throws IOException {
-    for (Table table : catalogue.tables()) {
-      for (Partitioning each : table.partitionings()) {
-        Split split = each.end(group);
-        if (split != null && split.state() != Split.State.PLANNED) {
-          change(table, each, split, (_, known) -> known.with(Split.State.SETTLED));
-          partitions.dropSplitParent(each, group);
-        }
-      }
+  void settle(Partition parent) throws IOException {
+    @Nullable Table table = catalogue.owner(parent.table());
+    @Nullable Partitioning partitioning = catalogue.partitioning(parent.table());
+    @Nullable Split split = partitioning == null ? null : partitioning.end(parent.group());
+    if (table != null
+        && partitioning != null
+        && split != null
+        && split.state() != Split.State.PLANNED) {
+      change(table, partitioning, split, (_, known) -> known.with(Split.State.SETTLED));
+      partitions.dropSplitParent(partitioning, parent.group());
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.evenkeel.control.autoadmin.split;
 
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -48,7 +49,7 @@ public final class SplitParentCleaner {
         if (replica.state().isSplit() && !task.isStopped()) {
           isStored &= replica.lineage().isSplitDurable();
           if (canDrop(node, replica)) {
-            settle(replica.group());
+            settle(replica.partition());
           }
         }
       }
@@ -77,11 +78,11 @@ public final class SplitParentCleaner {
     return route != null && !route.configuration().contains(member);
   }
 
-  private void settle(long group) {
+  private void settle(Partition parent) {
     try {
-      splits.settle(group);
+      splits.settle(parent);
     } catch (ApiException | IOException e) {
-      task.failed("cannot drop split parent " + group, e);
+      task.failed("cannot drop split parent " + parent.group(), e);
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,18 +50,27 @@ public final class TableLifecycle {
   }
 
   /// Starts the loops, which first finish any work left over from a previous run.
-  public void start(TaskRunner runner) {
+  public void start(Environment environment, TaskRunner runner) {
     List.of(
-            loop("create", TableLifecycle::needsCreating, this::create),
-            loop("finish-restore", TableLifecycle::isRestored, this::finish),
-            loop("update", table -> table.status() == Table.Status.UPDATING, this::update),
-            loop("configure", TableLifecycle::needsConfiguring, this::configure),
-            loop("delete", table -> table.status() == Table.Status.DELETING, this::delete))
+            loop(environment, "create", TableLifecycle::needsCreating, this::create),
+            loop(environment, "finish-restore", TableLifecycle::isRestored, this::finish),
+            loop(
+                environment,
+                "update",
+                table -> table.status() == Table.Status.UPDATING,
+                this::update),
+            loop(environment, "configure", TableLifecycle::needsConfiguring, this::configure),
+            loop(
+                environment,
+                "delete",
+                table -> table.status() == Table.Status.DELETING,
+                this::delete))
         .forEach(loop -> loop.start(runner));
   }
 
-  private Reconciler loop(String name, Predicate<Table> due, Reconciler.Step step) {
-    return new Reconciler(catalogue, "table-" + name, due, step);
+  private Reconciler loop(
+      Environment environment, String name, Predicate<Table> due, Reconciler.Step step) {
+    return new Reconciler(environment, catalogue, "table-" + name, due, step);
   }
 
   private void create(Table table) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.DescriptionOutcome;
 import dev.evenkeel.cluster.message.Total;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.ReplicaLocations;
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -47,6 +48,12 @@ final class ListPartitions implements Operation.Blocking {
 
   @Override
   public Response run(Members request) {
+    try {
+      // Describing a partition that has been split and dropped would wait for the whole deadline.
+      catalogue.refresh();
+    } catch (ApiException _) {
+      // The partitions can be described even while the catalogue is unavailable.
+    }
     JsonOut out = JsonOut.start().array("Partitions");
     TableOrIndex target = NAMES.of(request, catalogue);
     target.partitioning().all().forEach(each -> write(each, target.table().isLoading(), out));

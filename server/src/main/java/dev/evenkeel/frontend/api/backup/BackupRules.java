@@ -21,9 +21,6 @@ record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
   static final Shape<String> ARN = Shape.string(37, 1024);
   static final Shape<String> NAME = Shape.name(3, 255);
 
-  /// The most partitions that fit in a backup's catalogue entry.
-  private static final int PARTITIONS_MAX = 2_000;
-
   private static final Pattern BACKUP_ARN = Pattern.compile("arn:.+:table/[^/]+/backup/([^/]+)");
 
   /// @throws ApiException a ValidationException if the region has no archive
@@ -32,16 +29,6 @@ record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
       throw ApiException.validation(NO_ARCHIVE);
     }
     return archive;
-  }
-
-  /// @throws ApiException a ValidationException if the table has too many partitions to back up
-  static void checkSize(Table table) {
-    if (table.schema().partitioning().count() > PARTITIONS_MAX) {
-      throw ApiException.validation(
-          "A table of more than "
-              + PARTITIONS_MAX
-              + " partitions cannot be backed up or restored yet");
-    }
   }
 
   /// Returns the table's recovery settings, or null if recovery is disabled or the region currently

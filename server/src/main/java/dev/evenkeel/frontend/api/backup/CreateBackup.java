@@ -61,7 +61,7 @@ final class CreateBackup implements Operation.Blocking {
           ApiException.Kind.TABLE_IN_USE,
           "Table is being " + table.status().name().toLowerCase(Locale.ROOT) + ": " + table.name());
     }
-    BackupRules.checkSize(table);
+    backups.checkSize(table);
     long deadline = environment.clock().monotonicNanos() + RESPONSE_TIMEOUT.toNanos();
     long now = environment.clock().wallMillis();
     String id = ids.backup(now);

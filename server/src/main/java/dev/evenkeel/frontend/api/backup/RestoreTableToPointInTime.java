@@ -71,8 +71,8 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
           ApiException.Kind.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
           "Point in time recovery is not enabled for table '" + table.name() + "'");
     }
-    BackupRules.checkSize(table);
     BackupOperations.Archive archive = rules.requireArchive();
+    archive.backups().checkSize(table);
     boolean wasDeleted = isDeleted(table);
     long micros = RestorableTimes.of(table, recovery, archive).restoreTime(chosen, wasDeleted);
     long time = TimeUnit.MICROSECONDS.toMillis(micros);

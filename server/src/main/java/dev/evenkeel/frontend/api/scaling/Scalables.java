@@ -28,7 +28,7 @@ record Scalables(Catalogue catalogue, ScalingStore scalings, Arns arns) {
   List<Scalable> all() {
     SortedMap<Long, Scaling> known = scalings.all();
     List<Scalable> all = new ArrayList<>();
-    for (Table table : catalogue.tables()) {
+    for (Table table : catalogue.owners(known.keySet().stream().map(Usage::number))) {
       for (ProvisionedUnits units : ProvisionedUnits.of(table)) {
         @Nullable Scaling scaling = known.get(Usage.meter(units.number(), units.writes()));
         if (scaling != null) {

@@ -45,9 +45,9 @@ final class ListTables implements Operation.Blocking {
     @Nullable String start = request.get(START);
     int limit = request.get(LIMIT, Limits.LIST_TABLES_MAX);
     List<String> after =
-        catalogue.tables().stream()
+        catalogue
+            .tablesAfter(start == null ? "" : start)
             .map(Table::name)
-            .filter(name -> start == null || name.compareTo(start) > 0)
             .limit(limit + 1L)
             .toList();
     boolean more = after.size() > limit;

@@ -2,7 +2,6 @@ package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Arns;
 import java.util.function.UnaryOperator;
@@ -10,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Resolves the tables named in control-plane requests, by name or ARN. Tag and policy requests
 /// accept only ARNs. Invalid names and ARNs are rejected as on AWS.
-public record TableResolver(Catalogue catalogue, Arns arns) {
+///
+/// @param tablesMax the table quota
+public record TableResolver(Catalogue catalogue, Arns arns, int tablesMax) {
   /// @throws ApiException a ResourceNotFoundException if the table does not exist
   public Table named(String nameOrArn) {
     return catalogue.named(arns.tableName(nameOrArn));
@@ -22,12 +23,10 @@ public record TableResolver(Catalogue catalogue, Arns arns) {
 
   /// @throws ApiException a LimitExceededException if the table quota has been reached
   public void checkTableQuota() {
-    if (catalogue.tables().size() >= Limits.TABLES_MAX) {
+    if (catalogue.tableCount() >= tablesMax) {
       throw ApiException.of(
           ApiException.Kind.LIMIT_EXCEEDED,
-          "Subscriber limit exceeded: There is a limit of "
-              + Limits.TABLES_MAX
-              + " tables per subscriber");
+          "Subscriber limit exceeded: There is a limit of " + tablesMax + " tables per subscriber");
     }
   }
 

@@ -1,8 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
-import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
-import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.schema.InitialPartitions;
 import dev.evenkeel.platform.environment.Environment;
 
@@ -33,17 +31,19 @@ public final class TableService {
   }
 
   /// Creates a service whose operations wait briefly for autoadmin to complete the change.
+  ///
+  /// @param refresh see [TableWaiter#of]
   public static TableService settled(
       Environment environment,
-      Catalogue catalogue,
+      TableResolver tables,
+      Runnable refresh,
       TableStatistics statistics,
-      Arns arns,
       int partitions) {
     return new TableService(
         environment,
-        new TableResolver(catalogue, arns),
+        tables,
         statistics,
-        TableWaiter.of(environment.tasks(), catalogue),
+        TableWaiter.of(environment.tasks(), tables.catalogue(), refresh),
         partitions);
   }
 

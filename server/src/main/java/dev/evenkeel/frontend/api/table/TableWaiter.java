@@ -23,6 +23,8 @@ public interface TableWaiter {
   /// How long a request waits for an earlier change before it sees the table's transitional state.
   Duration BEFORE_REQUEST = Duration.ofMillis(500);
 
+  Duration POLL_INTERVAL = Duration.ofMillis(50);
+
   int ATTEMPTS_MAX = 10;
 
   /// Blocks until the table with this name or ARN is no longer pending, does not exist, or the
@@ -70,7 +72,9 @@ public interface TableWaiter {
     }
   }
 
-  static TableWaiter of(Tasks tasks, Catalogue catalogue) {
+  /// @param refresh fetches the changes of other processes, in case this one is not notified of
+  ///   them; may block, and must not throw
+  static TableWaiter of(Tasks tasks, Catalogue catalogue, Runnable refresh) {
     AtomicReference<CompletableFuture<Void>> change =
         new AtomicReference<>(new CompletableFuture<>());
     catalogue.onChange(() -> change.getAndSet(new CompletableFuture<>()).complete(null));
@@ -84,7 +88,13 @@ public interface TableWaiter {
       Tasks.Timer timer = tasks.after(timeout, () -> timedOut.complete(null));
       try {
         do {
-          CompletableFuture.anyOf(next, timedOut).get();
+          CompletableFuture<Void> poll = new CompletableFuture<>();
+          Tasks.Timer pollTimer = tasks.after(POLL_INTERVAL, () -> poll.complete(null));
+          CompletableFuture.anyOf(next, timedOut, poll).get();
+          pollTimer.cancel();
+          if (poll.isDone()) {
+            tasks.fork("catalogue-refresh", refresh);
+          }
           next = change.get();
           if (!isPending(catalogue, nameOrArn, pending)) {
             return true;

@@ -24,9 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -103,11 +101,13 @@ final class TableLifecycleTest {
     }
   }
 
+  private volatile boolean isLeader = true;
+
   private TaskRunner start() {
-    TaskRunner runner = new TaskRunner(environment, new Telemetry());
+    TaskRunner runner = new TaskRunner(environment, new Telemetry(), () -> isLeader);
     new TableLifecycle(
             environment.clock(), catalogue, new DeletedTables(items), partitions, _ -> false)
-        .start(runner);
+        .start(environment, runner);
     return runner;
   }
 
@@ -117,17 +117,11 @@ final class TableLifecycleTest {
     environment.close();
   }
 
-  private void await(BooleanSupplier condition) throws Exception {
-    CompletableFuture<Void> met = new CompletableFuture<>();
-    Runnable check =
-        () -> {
-          if (condition.getAsBoolean()) {
-            met.complete(null);
-          }
-        };
-    catalogue.onChange(check);
-    check.run();
-    met.get(20, TimeUnit.SECONDS);
+  /// Polls until the condition holds. The class's timeout ends a test in which it never does.
+  private static void await(BooleanSupplier condition) throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      Thread.sleep(1);
+    }
   }
 
   private boolean is(String table, Table.Status status) {
@@ -294,11 +288,10 @@ final class TableLifecycleTest {
     retireFails = true;
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.DELETING));
-    environment.awaitPause();
+    await(() -> !warnings.messages().isEmpty());
     assertThat(calls).containsOnly("retire 2");
     environment.wallMillis = 1_700_000_030_000L;
-    environment.endPauses();
-    await(() -> catalogue.find("abc") == null);
+    awaitRetries(() -> catalogue.find("abc") == null);
     assertThat(calls).endsWith("retire 2", "drop 2", "drop 77");
     assertThat(items.all()).isEmpty();
     runner.close();
@@ -351,16 +344,35 @@ final class TableLifecycleTest {
     failing = true;
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "bad", Table.Status.CREATING));
-    environment.awaitPause();
+    await(() -> !warnings.messages().isEmpty());
     assertThat(warnings.messages())
         .containsExactly("table bad is still CREATING, will retry: no disk");
     catalogue.create(Tables.rich(3, "good", Table.Status.CREATING));
-    environment.endPauses();
+    // No time passes, so the other table cannot have waited for the retry.
     await(() -> is("good", Table.Status.ACTIVE));
     assertThat(is("bad", Table.Status.CREATING)).isTrue();
     failing = false;
-    environment.endPauses();
-    await(() -> is("bad", Table.Status.ACTIVE));
+    environment.wallMillis = 1_700_000_001_000L;
+    awaitRetries(() -> is("bad", Table.Status.ACTIVE));
     runner.close();
+  }
+
+  @Test
+  void onlyTheSystemLeaderRunsSteps() throws Exception {
+    isLeader = false;
+    TaskRunner runner = start();
+    catalogue.create(Tables.rich(2, "abc", Table.Status.CREATING));
+    await(() -> environment.runTimers() > 0);
+    assertThat(calls).isEmpty();
+    isLeader = true;
+    awaitRetries(() -> is("abc", Table.Status.ACTIVE));
+    runner.close();
+  }
+
+  private void awaitRetries(BooleanSupplier condition) throws InterruptedException {
+    await(() -> {
+      environment.runTimers();
+      return condition.getAsBoolean();
+    });
   }
 }

@@ -21,7 +21,7 @@ final class TableWaiterTest {
   /// Completed with the timeout task once a request starts waiting.
   private final CompletableFuture<Runnable> waiting = new CompletableFuture<>();
 
-  private final TableWaiter waiter = TableWaiter.of(new Timers(), catalogue);
+  private final TableWaiter waiter = TableWaiter.of(new Timers(), catalogue, () -> {});
 
   private CompletableFuture<Void> request() {
     return CompletableFuture.runAsync(() -> waiter.awaitStable("abc"));

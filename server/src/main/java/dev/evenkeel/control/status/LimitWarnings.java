@@ -1,0 +1,62 @@
+package dev.evenkeel.control.status;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.TableSelection;
+import dev.evenkeel.cluster.message.HealthVerdict.Problem;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Table;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Reports the catalogue's limits of which at least 80 % are used.
+public final class LimitWarnings {
+  private final Catalogue catalogue;
+  private final int tablesMax;
+  private final TableSelection oftenSplit;
+
+  public LimitWarnings(Catalogue catalogue, int tablesMax) {
+    this.catalogue = catalogue;
+    this.tablesMax = tablesMax;
+    this.oftenSplit = catalogue.select(table -> isNear(splits(table), Partitioning.SPLITS_MAX));
+  }
+
+  private static boolean isNear(long used, long limit) {
+    return used > 0 && 5 * used >= 4 * limit;
+  }
+
+  private static int splits(Table table) {
+    return table.partitionings().stream().mapToInt(each -> each.splits().size()).max().orElse(0);
+  }
+
+  List<Problem> problems() {
+    List<Problem> problems = new ArrayList<>();
+    int tables = catalogue.tableCount();
+    if (isNear(tables, tablesMax)) {
+      problems.add(
+          new Problem(
+              "tables",
+              "near the limit",
+              "the cluster has "
+                  + tables
+                  + " of at most "
+                  + tablesMax
+                  + " tables: raise --tables-max or delete tables",
+              "the number of tables is no longer near its limit"));
+    }
+    for (Table table : oftenSplit.tables()) {
+      problems.add(
+          new Problem(
+              "splits of table " + table.name(),
+              "near the limit",
+              "table "
+                  + table.name()
+                  + " has had "
+                  + splits(table)
+                  + " of at most "
+                  + Partitioning.SPLITS_MAX
+                  + " splits: raise --partition-max",
+              "table " + table.name() + " is no longer near its split limit"));
+    }
+    return problems;
+  }
+}
