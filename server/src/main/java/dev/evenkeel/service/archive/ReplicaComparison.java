@@ -50,6 +50,14 @@ final class ReplicaComparison {
     }
   }
 
+  /// Whether the partition has archived snapshots, but all are later than the replica's. That is
+  /// normal shortly after a split or after archiving was enabled.
+  boolean startsAfter(ArchivedLog.Snapshot snapshot) throws IOException {
+    List<PartitionSnapshot> all = archive.group(snapshot.state().partition().group()).snapshots();
+    return !all.isEmpty()
+        && all.stream().allMatch(each -> each.slot() > snapshot.state().appliedSlot());
+  }
+
   private Replay begin(Partition partition, long slot, ItemStore store) throws IOException {
     @Nullable PartitionSnapshot found = null;
     for (PartitionSnapshot snapshot : archive.group(partition.group()).snapshots()) {

@@ -152,12 +152,20 @@ public final class RestoreVerifier {
         if (task.isStopped()) {
           throw new IOException("the node is shutting down");
         }
-        if (replica.progress().archived().released() >= snapshot.state().appliedSlot()) {
+        long released = replica.progress().archived().released();
+        if (released == Long.MAX_VALUE) {
+          // The replica has moved or its table was deleted, so the archive may never catch up.
+          throw new IOException("partition " + replica.group() + " is no longer archived here");
+        }
+        if (released >= snapshot.state().appliedSlot()) {
           try {
             return comparison.compare(snapshot);
           } catch (IOException | RuntimeException e) {
             // Blame the archive only if the object store is reachable. Otherwise this call throws.
-            context.archive().objects().get(name());
+            if (comparison.startsAfter(snapshot)) {
+              throw new IOException(
+                  "the first snapshot of partition " + replica.group() + " is too recent", e);
+            }
             problem = "the archive is unusable: " + e.getMessage();
           }
         }
