@@ -183,10 +183,7 @@ public final class MultiProcessTopology implements Topology {
     NetworkMessenger<NodeMessage> messenger = messenger(environment, file, affiliation);
     SelfFencing fencing =
         new SelfFencing(
-            environment.clock(),
-            messenger::connected,
-            () -> isReady && !member.isRouterOnly(),
-            stopHandlers.stop());
+            environment.clock(), messenger::connected, this::isEstablished, stopHandlers.stop());
     messenger.onRejection(fencing::onRejected);
     LogThrottle logThrottle = new LogThrottle();
     messenger.onUnidentifiedFailure(failure -> {
@@ -208,6 +205,15 @@ public final class MultiProcessTopology implements Topology {
             zones,
             log,
             setup.storage.withRoles(member.hasMemdsRole(), member.hasAdmissionRole())));
+  }
+
+  /// Whether this is a storage node that has reached the cluster that it was configured for. The
+  /// directory of a one-node cluster becomes ready without peers, which proves nothing if `--nodes`
+  /// lists others.
+  private boolean isEstablished() {
+    return isReady
+        && !member.isRouterOnly()
+        && (zones.published().nodes().size() > 1 || zones.places().size() == 1);
   }
 
   private Opened opened(RealEnvironment environment, StorageNode node, Affiliation affiliation)
