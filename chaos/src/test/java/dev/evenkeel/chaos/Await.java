@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 /// Waits for events in other processes by polling.
 final class Await {
   private static final long PAUSE_NANOS = 10_000_000;
+  private static final long PAUSE_NANOS_MAX = 250_000_000;
 
   private Await() {}
 
@@ -17,7 +18,9 @@ final class Await {
       if (System.nanoTime() - start > limit.toNanos()) {
         throw new AssertionError("not within " + limit + ": " + description);
       }
-      LockSupport.parkNanos(PAUSE_NANOS);
+      // Frequent polling would slow down the processes on a busy machine.
+      long waited = System.nanoTime() - start;
+      LockSupport.parkNanos(Math.clamp(waited / 10, PAUSE_NANOS, PAUSE_NANOS_MAX));
     }
   }
 

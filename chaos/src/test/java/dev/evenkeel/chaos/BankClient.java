@@ -83,7 +83,7 @@ final class BankClient implements Runnable {
       return true;
     } else {
       if (!response.isError("TransactionInProgressException")) {
-        response.assertServerError();
+        response.assertRetryable();
         load.counts().errors.incrementAndGet();
       }
       sessions.backOff();
@@ -106,7 +106,7 @@ final class BankClient implements Runnable {
       assertSumUnchanged(response);
       load.counts().reads.incrementAndGet();
     } else if (!response.isError("TransactionCanceledException")) {
-      response.assertServerError();
+      response.assertRetryable();
       load.counts().errors.incrementAndGet();
       sessions.backOff();
     }

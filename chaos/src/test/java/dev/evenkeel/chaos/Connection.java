@@ -28,7 +28,8 @@ final class Connection implements AutoCloseable {
           "DecommissionNode",
           "ListJobs",
           "DescribeSafeToStop",
-          "DescribeUpgrade");
+          "DescribeUpgrade",
+          "FinalizeUpgrade");
   private static final Set<String> SCALING_OPERATIONS =
       Set.of(
           "RegisterScalableTarget",

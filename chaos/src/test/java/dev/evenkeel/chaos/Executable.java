@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// A build of Evenkeel.
 ///
@@ -31,7 +32,8 @@ record Executable(String name, int version, String classPath, List<String> optio
   static Executable previous() throws IOException, InterruptedException {
     String jar = System.getProperty("chaos.previous");
     if (jar == null) {
-      Result build = run(List.of("../scripts/build-release", PREVIOUS_COMMIT, "target/releases"));
+      Result build =
+          run(List.of("../scripts/build-release", PREVIOUS_COMMIT, "target/releases"), Map.of());
       if (build.status() == NO_HISTORY) {
         System.out.println("chaos: skipped: " + build.output());
         abort(build.output());
@@ -69,15 +71,18 @@ record Executable(String name, int version, String classPath, List<String> optio
   }
 
   /// Runs a CLI command and waits for it to exit.
-  Result run(String... arguments) throws IOException, InterruptedException {
+  Result run(Map<String, String> environment, String... arguments)
+      throws IOException, InterruptedException {
     List<String> command = shortLived().command(Path.of(System.getProperty("java.io.tmpdir")));
     command.addAll(List.of(arguments));
-    return run(command);
+    return run(command, environment);
   }
 
-  private static Result run(List<String> command) throws IOException, InterruptedException {
+  private static Result run(List<String> command, Map<String, String> environment)
+      throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().keySet().removeIf(variable -> variable.startsWith("EVENKEEL_"));
+    builder.environment().putAll(environment);
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Result(process.waitFor(), output.strip());

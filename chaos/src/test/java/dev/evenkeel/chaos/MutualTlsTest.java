@@ -26,8 +26,9 @@ class MutualTlsTest {
 
   @Test
   void clusterWorksOverTlsAndRejectsNodeFromAnotherCa() throws Exception {
-    RegionSetup setup = RegionSetup.plain().with(nodes(directory.resolve("authority")));
-    List<String> foreign = nodes(directory.resolve("other-authority")).get(LAST);
+    RegionSetup setup =
+        RegionSetup.plain().with(nodes(Certificates.in(directory.resolve("authority"))));
+    List<String> foreign = nodes(Certificates.in(directory.resolve("other-authority"))).get(LAST);
     RegionRun.of(
         MutualTlsTest.class,
         new RegionProcesses(directory, setup),
@@ -53,18 +54,44 @@ class MutualTlsTest {
         });
   }
 
+  @Test
+  void routersWithoutNumbersShareOneCertificate() throws Exception {
+    Certificates authority = Certificates.in(directory.resolve("authority"));
+    RegionSetup setup = RegionSetup.plain().with(nodes(authority));
+    List<String> shared = arguments(authority.issue("router"));
+    try (RegionProcesses region = new RegionProcesses(directory, setup, 2)) {
+      for (int process = 0; process < region.processes(); process++) {
+        region.launch(process, region.isRouter(process) ? shared : setup.arguments().get(process));
+      }
+      for (int process = 0; process < region.processes(); process++) {
+        region.node(process).awaitReady();
+      }
+      Machines.label(region.node(LAST + 1), "secure");
+      Machines.assertServes(region.node(LAST + 1), "secure");
+      Machines.assertServes(region.node(LAST + 2), "secure");
+      assertThat(Machines.nodes(region.node(0))).hasSize(region.processes());
+
+      region.kill(LAST);
+      ServerProcess storage = region.launch(LAST, shared);
+      assertThat(storage.exitsWithin(START_LIMIT)).as("a storage node cannot use it").isTrue();
+      System.out.println("chaos: " + storage.errors().lines().toList().getLast());
+      assertThat(storage.errors()).contains("certificate");
+    }
+  }
+
   /// Returns each node's TLS arguments, with certificates from one CA.
-  private static List<List<String>> nodes(Path directory) throws Exception {
-    Certificates authority = Certificates.in(directory);
+  private static List<List<String>> nodes(Certificates authority) throws Exception {
     List<List<String>> nodes = new ArrayList<>();
     for (int node = 1; node <= RegionProcesses.NODES; node++) {
-      TlsFiles files = authority.issue("node-" + node);
-      nodes.add(
-          List.of(
-              "--node-cert=" + files.certificate(),
-              "--node-key=" + files.key(),
-              "--node-ca=" + files.authority()));
+      nodes.add(arguments(authority.issue("node-" + node)));
     }
     return nodes;
+  }
+
+  private static List<String> arguments(TlsFiles files) {
+    return List.of(
+        "--node-cert=" + files.certificate(),
+        "--node-key=" + files.key(),
+        "--node-ca=" + files.authority());
   }
 }

@@ -69,7 +69,7 @@ final class RegionClient implements Runnable {
       load.counts().conditionsFailed.incrementAndGet();
       load.counts().recordLatency(sentAt);
     } else {
-      response.assertServerError();
+      response.assertRetryable();
       load.counts().recordError(sentAt);
       unknown(key, operation);
     }
@@ -130,7 +130,7 @@ final class RegionClient implements Runnable {
       return null;
     }
     if (!response.isSuccess()) {
-      response.assertServerError();
+      response.assertRetryable();
       load.counts().recordError(sentAt);
       return null;
     }

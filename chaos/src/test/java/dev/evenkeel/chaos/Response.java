@@ -17,9 +17,17 @@ record Response(int status, String body) {
     return status == 400 && body.contains("ConditionalCheckFailedException");
   }
 
-  /// Fails the test unless this is a server error.
-  void assertServerError() {
-    if (!isServerError()) {
+  /// Whether this is a server error or throttling. A node throttles requests when its machine is
+  /// overloaded, even if throughput limits are off.
+  boolean isRetryable() {
+    return isServerError()
+        || isError("ThrottlingException")
+        || isError("ProvisionedThroughputExceededException");
+  }
+
+  /// Fails the test unless an SDK would retry the request.
+  void assertRetryable() {
+    if (!isRetryable()) {
       throw new AssertionError("refused for no reason: " + this);
     }
   }

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,16 +10,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A client that retries as boto3 does for DynamoDB by default: up to ten attempts with exponential
-/// backoff. Like a load balancer, it moves to the next process only if a connection fails.
+/// backoff. Like a load balancer, it moves to the next process only if a connection fails or the
+/// process is not ready.
 final class RetryingClient implements AutoCloseable {
   private static final int ATTEMPTS = 10;
   private static final Duration FIRST_DELAY = Duration.ofMillis(50);
 
+  private final RegionProcesses region;
+  private final int first;
   private final List<Session> sessions = new ArrayList<>();
   private int attemptsMax;
 
   /// @param first selects the process that receives each first attempt, modulo their number
   RetryingClient(RegionProcesses region, int first) {
+    this.region = region;
+    this.first = first;
     for (int i = 0; i < region.processes(); i++) {
       int process = (first + i) % region.processes();
       sessions.add(new Session(() -> region.connect(process)));
@@ -55,13 +61,24 @@ final class RetryingClient implements AutoCloseable {
         target++;
       } else if (attempt > 1 && Stream.of(ifRepeated).anyMatch(response::isError)) {
         return new Response(200, "{}");
-      } else if (!response.isServerError() && !response.isError("TransactionInProgressException")) {
+      } else if (!response.isRetryable() && !response.isError("TransactionInProgressException")) {
         return response;
+      } else if (!isReady(first + target)) {
+        target++;
       }
       System.out.printf("%s attempt %d of %s: %s%n", Instant.now(), attempt, operation, response);
     }
     throw new AssertionError(
         "%s failed after %d attempts: %s for %s".formatted(operation, ATTEMPTS, response, body));
+  }
+
+  /// Uses `/health`, because release 08f59b2 has no `/health/ready`.
+  private boolean isReady(int process) {
+    try (Connection connection = region.connect(process % region.processes())) {
+      return connection.get("/health").isSuccess();
+    } catch (IOException unreachable) {
+      return false;
+    }
   }
 
   /// Returns the highest number of attempts that a request has needed.

@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 /// prescribes. Fails if a process has exited without being stopped.
 final class RollingRestart {
   private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final Duration POLL = Duration.ofMillis(100);
 
   private final RegionProcesses region;
   private final RegionCounts counts;
@@ -85,7 +84,6 @@ final class RollingRestart {
         description,
         () -> {
           assertAllRunning();
-          Await.sleep(POLL);
           return condition.call();
         });
   }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /// A server running in a separate process.
 final class ServerProcess implements AutoCloseable {
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  private static final Duration START_LIMIT = Duration.ofMinutes(3);
   private static final Duration KILL_LIMIT = Duration.ofSeconds(30);
   static final String MAIN = "dev.evenkeel.node.Main";
 

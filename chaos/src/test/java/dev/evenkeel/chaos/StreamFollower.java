@@ -149,7 +149,7 @@ final class StreamFollower {
       return response;
     }
     if (response != null) {
-      response.assertServerError();
+      response.assertRetryable();
     }
     sessions.next();
     return null;

@@ -102,7 +102,7 @@ final class StreamWriter implements Runnable {
     if (response == null) {
       load.counts().broken.incrementAndGet();
     } else {
-      response.assertServerError();
+      response.assertRetryable();
       load.counts().recordError(sentAt);
       sessions.backOff();
     }

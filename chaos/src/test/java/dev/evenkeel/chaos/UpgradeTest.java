@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class UpgradeTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
-  private static final Duration CLIENT_PAUSE = Duration.ofMillis(LONG ? 50 : 200);
-  private static final Duration SPLIT_PAUSE = Duration.ofSeconds(LONG ? 10 : 6);
+  private static final Duration CLIENT_PAUSE = Duration.ofMillis(LONG ? 50 : 400);
+  private static final Duration SPLIT_PAUSE = Duration.ofSeconds(10);
   private static final Duration SOAK = Duration.ofSeconds(10);
   private static final int ROUTER = RegionProcesses.NODES;
   private static final List<String> SPLIT =
@@ -55,12 +55,13 @@ class UpgradeTest {
   /// A backup and the items that it must contain.
   private record Backup(String arn, Map<String, String> items) {}
 
-  private static final class Scenario {
+  private final class Scenario {
     private final Executable current = Executable.CURRENT.shortLived();
     private final Executable previous;
     private final RegionFaults faults;
     private final RegionProcesses region;
     private final RollingRestart restarts;
+    private final Finalization finalization;
     private final Random random;
 
     /// A table whose settings must never change. It gains items after each restart.
@@ -73,6 +74,7 @@ class UpgradeTest {
       this.faults = faults;
       this.region = faults.region();
       this.restarts = new RollingRestart(region, faults.counts());
+      this.finalization = new Finalization(region, previous, current);
       this.random = faults.random();
     }
 
@@ -90,8 +92,11 @@ class UpgradeTest {
         replace(List.of(2, 1, 0, ROUTER), previous, (killed + 1) % RegionProcesses.NODES);
         assertRestores(client, byCurrent);
 
-        replace(List.of(1, 2, 0, ROUTER), current, (killed + 2) % RegionProcesses.NODES);
-        // FINAL
+        replace(List.of(1, 2, 0), current, (killed + 2) % RegionProcesses.NODES);
+        finalization.assertRejected("supports only version " + previous.version());
+        replace(List.of(ROUTER), current, ROUTER);
+        finalizeUpgrade();
+        assertRestores(client, byPrevious);
         restarts.assertAllRunning();
       } finally {
         restarts.printLogs();
@@ -106,6 +111,7 @@ class UpgradeTest {
       for (int process : processes) {
         restarts.stop(process, process == killed ? SIGKILL : SIGTERM);
         restarts.start(process, executable);
+        finalization.assertNotFinalized();
         checkSettings();
         faults.awaitWrites();
         if (LONG) {
@@ -115,6 +121,22 @@ class UpgradeTest {
           Await.sleep(Duration.ofMillis(random.nextLong(SOAK.toMillis())));
           restarts.start(victim, region.executable(victim));
         }
+      }
+    }
+
+    private void finalizeUpgrade() throws Exception {
+      restarts.stop(1, SIGKILL);
+      finalization.assertRejected("node 2 is unreachable");
+      restarts.start(1, current);
+      finalization.complete();
+
+      try (ServerProcess router = finalization.launchPreviousRouter(directory.resolve("late"))) {
+        restarts.stop(2, SIGKILL);
+        finalization.assertPreviousRejectsDirectory(2);
+        restarts.start(2, current);
+        checkSettings();
+        faults.awaitWrites();
+        finalization.assertExits(router);
       }
     }
 

@@ -28,6 +28,8 @@
 ///   [LossTest], [CopiedDirectoryTest], [SplitTest], [MutualTlsTest], [BankTest], [StreamTest],
 ///   [StreamConsumerTest].
 /// - Membership changes: [JoiningTest], [GrowingRegionTest] and the nine-node [FleetTest].
+/// - Cluster identity: [EmptyFounderTest], [ForeignVolumeTest] and [RouterIdentityTest] start the
+///   processes of several clusters on [Machines].
 /// - [UpgradeTest] switches each process between two [Executable]s with a [RollingRestart]. Its
 ///   [MixedLoad] includes an [ApplicationLoad], whose [RetryingClient]s must never fail.
 ///

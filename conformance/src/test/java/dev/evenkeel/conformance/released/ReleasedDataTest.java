@@ -57,6 +57,10 @@ final class ReleasedDataTest {
     return Archive.all().stream().filter(archive -> archive.form() != Form.KEYS);
   }
 
+  static Stream<Archive> singleProcesses() throws IOException {
+    return Archive.all().stream().filter(archive -> archive.form() == Form.REGION);
+  }
+
   static Stream<Archive> keys() throws IOException {
     return Archive.all().stream().filter(archive -> archive.form() == Form.KEYS);
   }
@@ -78,6 +82,24 @@ final class ReleasedDataTest {
       assertSettings(ddb);
       assertTokensRetained(ddb);
       assertChangesPropagate(ddb, streams);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("singleProcesses")
+  void singleProcessRaisesTheFormatUnlessItKeepsTheVersion(Archive archive) throws Exception {
+    Path directory = archive.unpack(home);
+    Path marker = directory.resolve("evenkeel.format");
+    try (ReleasedRegion region = ReleasedRegion.startKeepingVersion(directory);
+        DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
+      assertItems(ddb);
+    }
+    assertThat(marker).hasContent("evenkeel data directory, format 1");
+
+    try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory);
+        DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
+      assertThat(marker).hasContent("evenkeel data directory, format 3");
+      assertItems(ddb);
     }
   }
 

@@ -37,6 +37,11 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
         });
   }
 
+  /// Starts a single process with `--keep-version`.
+  static ReleasedRegion startKeepingVersion(Path directory) throws Exception {
+    return new ReleasedRegion(List.of(start(SettingsFixture.of(directory, "keep-version=true"))));
+  }
+
   /// Starts a new cluster that shares a released version's archive.
   static ReleasedRegion startEmpty(Path directory, Path archive) throws Exception {
     return new ReleasedRegion(
