@@ -1,6 +1,5 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.simulation.Region;
 import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
 import java.time.Duration;
