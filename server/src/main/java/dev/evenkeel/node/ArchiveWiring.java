@@ -53,21 +53,19 @@ final class ArchiveWiring {
   private final RegionView region;
   private final Options options;
   private final RegionArchive archive;
-  private final Partitioning ledger;
   private final RecoveryWindowCache windows;
 
   /// Creates the wiring for one region.
   ///
   /// @param id the region's ID
-  /// @param ledger the partitioning of the transaction ledger
-  ArchiveWiring(
-      Environment environment, RegionView region, Options options, String id, Partitioning ledger) {
+  ArchiveWiring(Environment environment, RegionView region, Options options, String id) {
     this.environment = environment;
     this.region = region;
     this.options = options;
     this.archive = new RegionArchive(options.objects, id);
-    this.ledger = ledger;
-    this.windows = new RecoveryWindowCache(environment.tasks(), archive, options.log, ledger);
+    this.windows =
+        new RecoveryWindowCache(
+            environment.tasks(), archive, options.log, region.catalogue()::ledger);
   }
 
   /// Returns the storage options that the given settings imply.
@@ -134,7 +132,11 @@ final class ArchiveWiring {
   /// Returns the view of the archive that backup operations need.
   BackupOperations.Archive forBackups(Autoadmin autoadmin) {
     return new BackupOperations.Archive(
-        autoadmin.backups(), archive.region(), ledger, region.peers().time(), windows::of);
+        autoadmin.backups(),
+        archive.region(),
+        region.catalogue()::ledger,
+        region.peers().time(),
+        windows::of);
   }
 
   RegionRestorer restorer(Autoadmin autoadmin, Arns arns) {
@@ -164,7 +166,6 @@ final class ArchiveWiring {
             region.localNodes(),
             region.catalogue(),
             autoadmin.backups(),
-            ledger,
             archive,
             options.log,
             options.stores,

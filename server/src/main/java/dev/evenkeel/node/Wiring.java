@@ -28,7 +28,6 @@ import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.upgrade.UpgradeService;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
@@ -136,8 +135,7 @@ final class Wiring {
     this.archiving =
         options.archive() == null
             ? null
-            : new ArchiveWiring(
-                environment, region, options.archive(), startupState.region, startupState.ledger);
+            : new ArchiveWiring(environment, region, options.archive(), startupState.region);
     this.autoadmin =
         new Autoadmin(
             new Autoadmin.Setup(
@@ -146,7 +144,6 @@ final class Wiring {
                 router,
                 system,
                 startupState.tombstones,
-                startupState.ledger,
                 options.partitionBytesMax(),
                 isMultiProcess,
                 archiving == null ? null : archiving::awaitEnd));
@@ -159,7 +156,7 @@ final class Wiring {
             options.telemetry(),
             () -> nodes.stream().flatMap(node -> node.needingMaintenance().stream()),
             router,
-            startupState.ledger,
+            catalogue::ledger,
             refresher::isGroup);
     transactions.start(runner);
     NodeRegistry nodeRegistry = followRegion();
@@ -372,14 +369,12 @@ final class Wiring {
   /// The state that must be read from the system partition before any request is served.
   ///
   /// @param enforces whether table throughput limits are enforced
-  /// @param ledger the partitioning of the transaction ledger
   /// @param region the region's ID
   private record StartupState(
       ClusterVersion version,
       Catalogue catalogue,
       Tombstones tombstones,
       boolean enforces,
-      Partitioning ledger,
       String region) {
     /// Reads the state, initializing it in a new region. Blocks.
     ///
@@ -400,9 +395,8 @@ final class Wiring {
       Tombstones tombstones = new Tombstones(system);
       tombstones.initialize();
       boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
-      Partitioning ledger = LedgerBootstrap.decide(system, options.partitions());
-      return new StartupState(
-          version, Catalogue.open(system), tombstones, enforces, ledger, region);
+      LedgerBootstrap.decide(system, options.partitions());
+      return new StartupState(version, Catalogue.open(system), tombstones, enforces, region);
     }
   }
 

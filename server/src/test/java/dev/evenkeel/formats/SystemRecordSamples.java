@@ -33,7 +33,7 @@ final class SystemRecordSamples {
           Map.entry("region", "cluster.catalogue.RegionId#CODEC"),
           Map.entry("nodes", "control.membership.NodeRegistry#CODEC"),
           Map.entry("placement/*", "control.autoadmin.table.Placement#CODEC"),
-          Map.entry("ledger", "control.autoadmin.table.LedgerBootstrap#CODEC"),
+          Map.entry("ledger", "cluster.catalogue.LedgerRecord#CODEC"),
           Map.entry("capacity", "control.autoadmin.table.CapacityDecision#CODEC"));
 
   private SystemRecordSamples() {}

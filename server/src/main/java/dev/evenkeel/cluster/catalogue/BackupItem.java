@@ -21,9 +21,9 @@ import java.util.function.ToIntFunction;
 /// Encodes a backup as an item of the system table.
 ///
 /// Attributes: `key`, `version`, `id`, `name`, `created`, `type` (USER if absent), `moment`
-/// [region, ledger, time]?, `state`, `table` {as in the catalogue entry}, `parts` [[group, from,
-/// to, folder, pieces, items, bytes]…], `problem`?. Earlier parts may be in the pages of the list
-/// `parts`.
+/// [region, ledger, time]?, `ledgerSplits`?, `state`, `table` {as in the catalogue entry}, `parts`
+/// [[group, from, to, folder, pieces, items, bytes]…], `problem`?. Earlier parts may be in the
+/// pages of the list `parts`.
 final class BackupItem implements PagedCodec<Backup> {
   static final BackupItem CODEC = new BackupItem();
 
@@ -31,6 +31,7 @@ final class BackupItem implements PagedCodec<Backup> {
   private static final int PART_BYTES = 100;
 
   private static final String PARTS = "parts";
+  private static final String LEDGER_SPLITS = "ledgerSplits";
 
   private BackupItem() {}
 
@@ -69,6 +70,10 @@ final class BackupItem implements PagedCodec<Backup> {
             "moment",
             backup.moment(),
             it -> tuple(new S(it.region()), N.of(it.ledger()), N.of(it.micros())))
+        .put(
+            LEDGER_SPLITS,
+            backup.needsLedgerSplits() ? backup.moment() : null,
+            it -> N.of(it.ledgerSplits()))
         .put("state", backup.state().name())
         .put("table", table.toValue())
         .put("problem", backup.isStalled() ? backup.problem() : null)
@@ -99,16 +104,17 @@ final class BackupItem implements PagedCodec<Backup> {
         table,
         item.number("created"),
         item.has("type") ? Backup.Type.valueOf(item.text("type")) : Backup.Type.USER,
-        item.optional("moment", BackupItem::moment),
+        item.has("moment") ? moment(item) : null,
         Backup.State.valueOf(item.text("state")),
         parts,
         item.has("problem") ? item.text("problem") : "");
   }
 
-  private static Backup.Moment moment(AttributeValue stored) {
-    List<AttributeValue> moment = asList(stored);
+  private static Backup.Moment moment(ItemFields item) {
+    List<AttributeValue> moment = item.list("moment");
+    int splits = item.has(LEDGER_SPLITS) ? (int) item.number(LEDGER_SPLITS) : 0;
     return new Backup.Moment(
-        asText(moment.get(0)), (int) asNumber(moment.get(1)), asNumber(moment.get(2)));
+        asText(moment.get(0)), (int) asNumber(moment.get(1)), splits, asNumber(moment.get(2)));
   }
 
   private static Backup.Part part(long table, List<AttributeValue> part) {

@@ -53,7 +53,11 @@ public final class BackupStore implements JobSource {
     }
   }
 
+  /// @throws ApiException if the backup needs a later cluster version
   public void add(Backup backup) {
+    if (backup.needsLedgerSplits()) {
+      new ClusterVersion(items).require(Feature.LEDGER_SPLITS);
+    }
     records.replace(key(backup), null, backup);
     listeners.forEach(Runnable::run);
   }

@@ -83,6 +83,8 @@ public final class Catalogue {
   /// The keys of `partitionings`, in order.
   private final NavigableSet<Long> numbers = new ConcurrentSkipListSet<>();
 
+  private volatile Partitioning ledger = new Partitioning(ReservedGroups.LEDGER, 1);
+
   private Catalogue(SystemTable items) {
     this.items = items;
     this.records = new PagedRecords<>(items, TableItem.CODEC);
@@ -148,6 +150,8 @@ public final class Catalogue {
       if (key.startsWith(TableItem.PREFIX) && (before == null || !before.item().equals(item))) {
         cache(records.decode(item));
         isChanged = true;
+      } else if (key.equals(LedgerRecord.KEY)) {
+        ledger = LedgerRecord.CODEC.decode(item).value();
       }
     }
     for (ItemListener listener : itemListeners) {
@@ -167,6 +171,11 @@ public final class Catalogue {
   /// Returns the system table position that the view reflects, or 0 if unknown.
   long position() {
     return position;
+  }
+
+  /// Returns the partitioning of the transaction ledger; see [LedgerRecord].
+  public Partitioning ledger() {
+    return ledger;
   }
 
   /// Returns the table for a data-plane request.

@@ -11,6 +11,7 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.control.autoadmin.balance.Rebalancer;
 import dev.evenkeel.control.autoadmin.scaling.ScalingLoop;
 import dev.evenkeel.control.autoadmin.scaling.WarmThroughputRecorder;
+import dev.evenkeel.control.autoadmin.split.LedgerSplitter;
 import dev.evenkeel.control.autoadmin.split.LoadSplitter;
 import dev.evenkeel.control.autoadmin.split.PreSplitter;
 import dev.evenkeel.control.autoadmin.split.SizeSplitter;
@@ -25,7 +26,6 @@ import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -52,7 +52,6 @@ public final class Autoadmin {
 
   /// The dependencies of the loops.
   ///
-  /// @param ledger the partitioning of the transaction ledger
   /// @param partitionBytesMax the size above which a partition is split; 0 for no limit
   /// @param rebalances whether to rebalance across nodes; false if all nodes share one process
   /// @param archive waits briefly for a table that is being deleted to be fully archived, and
@@ -63,7 +62,6 @@ public final class Autoadmin {
       RequestRouter router,
       SystemTable items,
       Tombstones tombstones,
-      Partitioning ledger,
       long partitionBytesMax,
       boolean rebalances,
       @Nullable BiPredicate<Table, Long> archive) {}
@@ -85,7 +83,7 @@ public final class Autoadmin {
         new SplitCoordinator(
             setup.region.peers().time(), setup.region.catalogue(), partitions, setup.tombstones);
     this.jobs = new JobStore(setup.items, setup.environment.clock());
-    this.surveyor = new Surveyor(setup.region, deleted, setup.tombstones, setup.ledger);
+    this.surveyor = new Surveyor(setup.region, deleted, setup.tombstones);
   }
 
   /// Whether deleting the table must wait for a backup or for the archive. Starts a final backup if
@@ -161,7 +159,7 @@ public final class Autoadmin {
     new TableLifecycle(regionTime, catalogue, deleted, partitions, this::isBeingBackedUp)
         .start(setup.environment, runner);
     runner.start(new DeletedTableCleaner(regionTime, deleted, partitions).task());
-    runner.start(new LedgerBootstrap(region, partitions, setup.ledger).task());
+    runner.start(new LedgerBootstrap(region, partitions).task());
     runner.start(new OrphanReplicaCleaner(nodes, setup.tombstones).task());
     splits.start(setup.environment, runner);
     if (setup.partitionBytesMax > 0) {
@@ -172,7 +170,11 @@ public final class Autoadmin {
     runner.start(new PreSplitter(region, splits).task());
     runner.start(new WarmThroughputRecorder(nodes, catalogue).task());
     runner.start(new ScalingLoop(clock, region, scalingStore, setup.tombstones).task());
-    runner.start(new SplitParentCleaner(nodes, splits, dropConditions).task());
+    LedgerSplitter ledgerSplitter =
+        new LedgerSplitter(
+            setup.environment.tasks(), region, setup.items, partitions, setup.rebalances);
+    runner.start(ledgerSplitter.task());
+    runner.start(new SplitParentCleaner(nodes, splits, ledgerSplitter, dropConditions).task());
     runner.start(
         new Rebalancer(clock, region, setup.router, jobs, surveyor, nodeRegistry, setup.rebalances)
             .task());

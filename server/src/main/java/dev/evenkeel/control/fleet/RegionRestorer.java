@@ -80,9 +80,10 @@ public final class RegionRestorer {
     if (system.tables().isEmpty()) {
       throw ApiException.validation("Region " + source.id() + " had no tables at " + time(micros));
     }
-    Partitioning ledger = LedgerBootstrap.decide(system, 1);
+    // The ledger is replayed beyond the target time, so its later splits matter too.
+    Partitioning ledger = LedgerBootstrap.decide(newest, 1);
     requireLog(source, system, ledger, micros);
-    Backup.Moment moment = new Backup.Moment(source.id(), ledger.initialCount(), micros);
+    Backup.Moment moment = Backup.Moment.of(source.id(), ledger, micros);
     List<String> names = new ArrayList<>();
     for (Table table : system.tables()) {
       if (table.servesItems() && catalogue.find(table.name()) == null) {

@@ -1,7 +1,6 @@
 package dev.evenkeel.control.membership;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.Route;
@@ -39,14 +38,15 @@ public record RegionView(LocalNodes localNodes, Zones zones, Catalogue catalogue
   /// Returns the routes of the region's current groups. Blocks if this process does not hold the
   /// full partition map.
   public SortedMap<Long, Route> routes() {
-    Set<Long> groups = new HashSet<>();
+    Set<Long> groups = new HashSet<>(catalogue.ledger().groups());
+    groups.add(SystemPartition.ID);
     catalogue
         .tables()
         .forEach(table ->
             table.partitionings().stream().map(Partitioning::groups).forEach(groups::addAll));
     SortedMap<Long, Route> routes = new TreeMap<>();
     for (Route route : localNodes.routeService().all()) {
-      if (ReservedGroups.has(route.group()) || groups.contains(route.group())) {
+      if (groups.contains(route.group())) {
         routes.put(route.group(), route);
       }
     }

@@ -25,15 +25,12 @@ public final class Surveyor {
   private final RegionView region;
   private final DeletedTables deleted;
   private final Tombstones tombstones;
-  private final Partitioning ledger;
   private final StorageNodeClient client;
 
-  public Surveyor(
-      RegionView region, DeletedTables deleted, Tombstones tombstones, Partitioning ledger) {
+  public Surveyor(RegionView region, DeletedTables deleted, Tombstones tombstones) {
     this.region = region;
     this.deleted = deleted;
     this.tombstones = tombstones;
-    this.ledger = ledger;
     this.client = new StorageNodeClient(region.localNodes());
   }
 
@@ -75,7 +72,7 @@ public final class Surveyor {
     region.catalogue().refresh();
     List<Listed> listed = new ArrayList<>();
     listed.add(new Listed(new Partitioning(SystemPartition.ID, 1), true));
-    listed.add(new Listed(ledger, true));
+    listed.add(new Listed(region.catalogue().ledger(), true));
     for (Table table : region.catalogue().tables()) {
       listed.add(new Listed(table.schema().partitioning(), table.servesItems()));
       for (TableIndex index : table.derivedState().globalIndexes()) {

@@ -41,8 +41,18 @@ public record Backup(
   ///
   /// @param region the ID of the region that wrote the log
   /// @param ledger the initial partition count of that region's transaction ledger
+  /// @param ledgerSplits the number of that ledger's splits, including all before the time
   /// @param micros the time in epoch microseconds
-  public record Moment(String region, int ledger, long micros) {}
+  public record Moment(String region, int ledger, int ledgerSplits, long micros) {
+    public static Moment of(String region, Partitioning ledger, long micros) {
+      return new Moment(region, ledger.initialCount(), ledger.splits().size(), micros);
+    }
+  }
+
+  /// Whether the backup is built from an archive whose transaction ledger has been split.
+  public boolean needsLedgerSplits() {
+    return moment != null && moment.ledgerSplits > 0;
+  }
 
   /// The lifecycle states of a backup.
   public enum State {

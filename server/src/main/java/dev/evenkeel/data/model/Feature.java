@@ -12,7 +12,8 @@ public enum Feature {
   RELAYS(3, "relaying around partial network failures"),
   HEALTH_SURVEYS(3, "health surveys"),
   CLUSTER_IDENTITY(3, "cluster IDs and cluster versions"),
-  UNBOUNDED_RECORDS(3, "tables and backups with this many partitions");
+  UNBOUNDED_RECORDS(3, "tables and backups with this many partitions"),
+  LEDGER_SPLITS(3, "a transaction ledger that has been split");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 ///
 /// @param node this process's node number
 /// @param localNodes the storage nodes in this process
-/// @param ledger the partitioning of the transaction ledger
 /// @param stores opens scratch stores for rebuilding partitions
 /// @param isSystemLeader whether this process is the system leader, which runs the region's
 ///   singleton tasks
@@ -33,7 +32,6 @@ public record ArchiveContext(
     LocalNodes localNodes,
     Catalogue catalogue,
     BackupStore backups,
-    Partitioning ledger,
     RegionArchive archive,
     ArchiveOptions options,
     ScratchStore.Opener stores,
@@ -46,6 +44,11 @@ public record ArchiveContext(
   /// premature deletion.
   public Clock time() {
     return localNodes.peers().time();
+  }
+
+  /// Returns the partitioning of the transaction ledger.
+  Partitioning ledger() {
+    return catalogue.ledger();
   }
 
   /// Returns the sink for items and log batches.

@@ -7,6 +7,7 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.replication.partition.SplitRecord;
 import dev.evenkeel.replication.replica.Replay;
 import java.io.IOException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Rebuilds a table's partitions as of a point in time, from the latest earlier snapshot and the
@@ -41,28 +42,32 @@ public final class PartitionRebuilder {
   ///
   /// @throws IOException if the archive does not cover that time yet, or no longer does
   public void rebuildAll(Visitor visitor) throws IOException {
+    rebuild(_ -> true, visitor);
+  }
+
+  /// Like [#rebuildAll], but skips the partitions that are not wanted, and their descendants.
+  public void rebuild(Predicate<Partition> wanted, Visitor visitor) throws IOException {
     for (Partition partition : new Partitioning(table.table(), table.initialCount()).all()) {
-      take(partition, visitor);
+      take(partition, wanted, visitor);
     }
   }
 
-  /// Rebuilds a partition that was never split into the given store.
-  public void rebuildInto(Partition partition, ItemStore store) throws IOException {
-    replayLog(begin(partition, store));
-  }
-
   /// Rebuilds the partitions that covered the given partition's key range at the target time.
-  private void take(Partition partition, Visitor visitor) throws IOException {
+  private void take(Partition partition, Predicate<Partition> wanted, Visitor visitor)
+      throws IOException {
+    if (!wanted.test(partition)) {
+      return;
+    }
     long group = partition.group();
     @Nullable Split split = table.end(group);
     if (split != null && (archive.replacedFrom(table, group) <= micros || !hasBase(group))) {
       for (Partition child : partition.split(split.at(), split.first())) {
-        take(child, visitor);
+        take(child, wanted, visitor);
       }
       return;
     }
     try (ScratchStore scratch = stores.open()) {
-      take(replayLog(begin(partition, scratch.store())), scratch.store(), visitor);
+      take(replayLog(begin(partition, scratch.store())), scratch.store(), wanted, visitor);
     }
   }
 
@@ -104,7 +109,8 @@ public final class PartitionRebuilder {
     return replay;
   }
 
-  private void take(Replay replay, ItemStore store, Visitor visitor) throws IOException {
+  private void take(Replay replay, ItemStore store, Predicate<Partition> wanted, Visitor visitor)
+      throws IOException {
     @Nullable SplitRecord splitRecord = SplitRecord.load(store, replay.partition());
     if (splitRecord == null) {
       visitor.visit(store, replay.partition());
@@ -112,9 +118,9 @@ public final class PartitionRebuilder {
     }
     for (Partition child : splitRecord.children()) {
       if (archive.independentFrom(table, child.group()) <= micros) {
-        take(child, visitor);
-      } else {
-        take(replayLog(Replay.ofChild(store, child.group())), store, visitor);
+        take(child, wanted, visitor);
+      } else if (wanted.test(child)) {
+        take(replayLog(Replay.ofChild(store, child.group())), store, wanted, visitor);
       }
     }
   }

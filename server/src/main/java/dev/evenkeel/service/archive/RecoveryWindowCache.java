@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /// Looks up a table's recovery window for callers that cannot wait long. Returns the last known
 /// window while the object store is slow or unreachable. Thread-safe. Methods block for at most
@@ -26,7 +27,7 @@ public final class RecoveryWindowCache {
   private final Tasks tasks;
   private final RegionArchive archive;
   private final ArchiveOptions options;
-  private final Partitioning ledger;
+  private final Supplier<Partitioning> ledger;
   private final Semaphore lookups = new Semaphore(LOOKUPS_MAX);
 
   /// The last known windows, by table ID.
@@ -34,9 +35,9 @@ public final class RecoveryWindowCache {
 
   /// Creates an empty cache.
   ///
-  /// @param ledger the partitioning of the transaction ledger
+  /// @param ledger returns the partitioning of the transaction ledger
   public RecoveryWindowCache(
-      Tasks tasks, RegionArchive archive, ArchiveOptions options, Partitioning ledger) {
+      Tasks tasks, RegionArchive archive, ArchiveOptions options, Supplier<Partitioning> ledger) {
     this.tasks = tasks;
     this.archive = archive;
     this.options = options;
@@ -59,7 +60,7 @@ public final class RecoveryWindowCache {
       cache.clear();
     }
     await(coverage -> {
-      RecoveryWindow window = coverage.window(table.schema().partitioning(), ledger);
+      RecoveryWindow window = coverage.window(table.schema().partitioning(), ledger.get());
       cache.put(table.id(), window);
       return window.latest() >= earliest;
     });

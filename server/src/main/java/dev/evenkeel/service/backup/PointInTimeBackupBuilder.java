@@ -1,14 +1,10 @@
 package dev.evenkeel.service.backup;
 
-import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.message.Transaction;
-import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
-import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
-import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.replication.partition.OrphanedLocks;
@@ -16,14 +12,11 @@ import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Coverage;
 import dev.evenkeel.service.archive.PartitionRebuilder;
 import dev.evenkeel.service.archive.RegionArchive;
-import dev.evenkeel.service.archive.ScratchStore;
-import dev.evenkeel.service.transaction.LedgerOutcome;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /// Builds a backup of a table as of a point in time from the archived log. Blocks.
 final class PointInTimeBackupBuilder implements AutoCloseable {
@@ -31,12 +24,9 @@ final class PointInTimeBackupBuilder implements AutoCloseable {
   private final Backup backup;
   private final long micros;
   private final Coverage coverage;
-  private final Partitioning ledgerPartitioning;
+  private final ArchivedLedger ledger;
   private final int nonce;
   private final BooleanSupplier isClosed;
-
-  /// Ledger partitions, rebuilt on demand as of slightly after the target time.
-  private final Map<Long, ScratchStore> ledgerStores = new HashMap<>();
 
   /// See [BackupChunks#save] for `nonce` and `isClosed`.
   PointInTimeBackupBuilder(
@@ -46,8 +36,8 @@ final class PointInTimeBackupBuilder implements AutoCloseable {
     this.context = context;
     this.backup = backup;
     this.micros = moment.micros();
-    this.ledgerPartitioning = new Partitioning(ReservedGroups.LEDGER, moment.ledger());
     this.coverage = new Coverage(new RegionArchive(context.archive().objects(), moment.region()));
+    this.ledger = new ArchivedLedger(coverage, moment, context.stores());
     this.nonce = nonce;
     this.isClosed = isClosed;
   }
@@ -77,32 +67,13 @@ final class PointInTimeBackupBuilder implements AutoCloseable {
       throws IOException {
     Map<Transaction, Boolean> outcomes = new HashMap<>();
     for (Transaction transaction : OrphanedLocks.transactions(store, partition)) {
-      outcomes.put(transaction, hasCommitted(transaction));
+      outcomes.put(transaction, ledger.hasCommitted(transaction));
     }
     return outcomes;
   }
 
-  /// Whether the transaction committed according to the ledger, which is authoritative for all
-  /// partitions.
-  private boolean hasCommitted(Transaction transaction) throws IOException {
-    byte[] key = StoredKeys.item(ledgerPartitioning.table(), new S(transaction.ledgerKey()), null);
-    long group = PartitionKeys.group(ledgerPartitioning, key);
-    @Nullable ScratchStore known = ledgerStores.get(group);
-    if (known == null) {
-      known = context.stores().open();
-      ledgerStores.put(group, known);
-      Partition partition = Objects.requireNonNull(ledgerPartitioning.find(group));
-      new PartitionRebuilder(
-              coverage, ledgerPartitioning, micros + Coverage.LEDGER_LOOKAHEAD, context.stores())
-          .rebuildInto(partition, known.store());
-    }
-    byte @Nullable [] entry = known.store().get(key);
-    return LedgerOutcome.isCommittedBy(
-        micros, transaction, entry == null ? null : BinaryItem.parse(entry));
-  }
-
   @Override
   public void close() {
-    ledgerStores.values().forEach(ScratchStore::close);
+    ledger.close();
   }
 }

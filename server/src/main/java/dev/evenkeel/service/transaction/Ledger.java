@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ final class Ledger {
   private static final String NEEDS_CLEANUP =
       "s = :begun OR s = :committed OR ((s = :done OR s = :canceled) AND f < :before)";
 
-  private final TableSchema schema;
+  private final Supplier<Partitioning> partitioning;
   private final PartitionClient partitions;
   private final RequestRouter router;
   private final Clock clock;
@@ -57,9 +58,13 @@ final class Ledger {
 
   /// Creates a client of the ledger.
   ///
-  /// @param ledger the ledger's partitioning
-  Ledger(Partitioning ledger, PartitionClient partitions, RequestRouter router, Clock clock) {
-    this.schema = schema(ledger);
+  /// @param partitioning returns the ledger's latest known partitioning
+  Ledger(
+      Supplier<Partitioning> partitioning,
+      PartitionClient partitions,
+      RequestRouter router,
+      Clock clock) {
+    this.partitioning = partitioning;
     this.partitions = partitions;
     this.router = router;
     this.clock = clock;
@@ -156,7 +161,8 @@ final class Ledger {
 
   private ItemWrite itemWrite(
       Transaction transaction, Condition condition, ItemWrite.Change change) {
-    return new ItemWrite(schema, new S(transaction.ledgerKey()), null, condition, change);
+    return new ItemWrite(
+        schema(partitioning()), new S(transaction.ledgerKey()), null, condition, change);
   }
 
   /// The result of a ledger read.
@@ -170,7 +176,7 @@ final class Ledger {
 
   /// Reads the entry with the given key.
   Found read(String key) {
-    ReadOutcome outcome = partitions.read(schema, new S(key));
+    ReadOutcome outcome = partitions.read(schema(partitioning()), new S(key));
     return switch (outcome) {
       case ReadOutcome.Item(var item) ->
           new Found.Entry(item == null ? null : LedgerEntry.of(item));
@@ -203,7 +209,7 @@ final class Ledger {
     values.put(":before", N.of(beforeMillis));
     Page page =
         router.page(
-            schema.partitioning(),
+            partitioning(),
             new PageRead(
                 range, false, entriesMax, Long.MAX_VALUE, condition(NEEDS_CLEANUP, values), null),
             true);
@@ -213,7 +219,7 @@ final class Ledger {
     AttributeValue key = last == null ? null : last.get(LedgerEntry.KEY);
     return new CleanupPage(
         entries,
-        key == null ? null : StoredKeys.successor(StoredKeys.item(schema.id(), key, null)));
+        key == null ? null : StoredKeys.successor(StoredKeys.item(partition.table(), key, null)));
   }
 
   private Condition condition(String text, Map<String, AttributeValue> values) {
@@ -226,7 +232,7 @@ final class Ledger {
   }
 
   Partitioning partitioning() {
-    return schema.partitioning();
+    return partitioning.get();
   }
 
   boolean isLedLocally(Partition partition) {

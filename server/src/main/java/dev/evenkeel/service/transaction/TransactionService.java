@@ -27,14 +27,14 @@ public final class TransactionService {
   /// with [#start].
   ///
   /// @param localReplicas the local replicas that may hold locks or commit markers
-  /// @param ledger the ledger's partitioning
+  /// @param ledger returns the ledger's latest known partitioning
   /// @param exists whether a group's table still exists
   public static TransactionService of(
       Environment environment,
       Telemetry telemetry,
       Supplier<Stream<? extends LocalReplica>> localReplicas,
       RequestRouter router,
-      Partitioning ledger,
+      Supplier<Partitioning> ledger,
       LongPredicate exists) {
     PartitionClient partitions = new PartitionClient(router);
     Ledger entries = new Ledger(ledger, partitions, router, environment.clock());

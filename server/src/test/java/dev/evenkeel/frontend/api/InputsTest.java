@@ -49,7 +49,7 @@ final class InputsTest {
             new Telemetry(),
             Stream::of,
             router,
-            new Partitioning(1, 1),
+            () -> new Partitioning(1, 1),
             _ -> true);
     ItemService items =
         new ItemService(

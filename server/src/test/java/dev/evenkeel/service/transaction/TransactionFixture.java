@@ -95,7 +95,7 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
   final RequestRouter router = new RequestRouter(environment, this);
   private final RouteMap routes = new RouteMap();
   final PartitionClient partitions = new PartitionClient(router);
-  final Ledger ledger = new Ledger(WHOLE_LEDGER, partitions, router, environment.clock());
+  final Ledger ledger = new Ledger(() -> WHOLE_LEDGER, partitions, router, environment.clock());
   final AsyncCleanup cleanup = new AsyncCleanup(environment.tasks(), partitions, ledger);
   private final Probes probes = new Telemetry().probes();
   final TransactionResolver resolver =
@@ -422,7 +422,7 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
         telemetry,
         () -> node.node().needingMaintenance().stream(),
         router,
-        WHOLE_LEDGER,
+        () -> WHOLE_LEDGER,
         group -> exists.test(group));
   }
 

@@ -55,6 +55,16 @@ class ArchiveBugsTest {
             "        && entry.commitMicros() <= micros;",
             "        && entry.commitMicros() > 0;"),
         new InjectedBug(
+            "looks up every transaction in one ledger partition",
+            "service/backup/ArchivedLedger.java",
+            "rebuilt.stream().noneMatch(partition -> PartitionKeys.isIn(partition, key))",
+            "rebuilt.isEmpty()"),
+        new InjectedBug(
+            "restores without the ledger's splits",
+            "data/model/Backup.java",
+            "ledger.initialCount(), ledger.splits().size(), micros",
+            "ledger.initialCount(), 0, micros"),
+        new InjectedBug(
             "gives two regions the same archive location",
             "cluster/catalogue/RegionId.java",
             "createIfAbsent(generator)",

@@ -22,6 +22,7 @@ class InjectedBugsFitTest {
             ControlPlaneBugsTest.faults().flatMap(fault -> fault.bugs().stream()).distinct(),
             IndexBugsTest.bugs(),
             TransactionBugsTest.bugs(),
+            TransactionBugsTest.bugsOfLedgerGrowth(),
             ReplicaBugsTest.bugs().map(ReplicaBugsTest.BugWithFaults::bug),
             ReplicaBugsTest.bugsOfOneHistory().map(ReplicaBugsTest.BugWithTest::bug),
             ReplicaBugsTest.bugsOfOneFact().map(ReplicaBugsTest.BugWithTest::bug),

@@ -29,6 +29,9 @@ final class RecoveryScenario {
   /// The maximum offset between the nodes' clocks.
   private static final long CLOCK_OFFSET_NANOS_MAX = 2 * RegionCalls.SECOND;
 
+  /// How long it takes until the archive has deleted the parents of the ledger's splits.
+  private static final long PARENTS_EXPIRED_NANOS = 35 * RegionCalls.SECOND;
+
   private static final long DAY_MICROS = 86_400_000_000L;
   private static final Pattern ITEM =
       Pattern.compile("\"n\":\\{\"N\":\"(\\d+)\"},\"p\":\\{\"S\":\"(\\d+)\"}");
@@ -127,7 +130,14 @@ final class RecoveryScenario {
 
   private void lose(long seed) {
     ObjectStore archive = new MemoryObjectStore();
-    RegionCalls lost = RegionCalls.start(seed, 3, 2, each -> each.archiveAll(archive));
+    RegionCalls lost = RegionCalls.startGrowing(seed, 3, 2, each -> each.archiveAll(archive));
+    if (seed % 2 == 1) {
+      lost.region().join("a");
+      lost.sleep(PARENTS_EXPIRED_NANOS);
+    }
+    // The ledger is split again at about the latest time that can be restored.
+    long joinNanos = lost.simulator().stream("join").nextLong(6, 12) * RegionCalls.SECOND;
+    lost.simulator().after(joinNanos, "join", () -> lost.region().join("b"));
     TABLES.forEach(lost::createTable);
     for (int key = 0; key < KEYS; key++) {
       write(lost, key);
@@ -145,7 +155,8 @@ final class RecoveryScenario {
   }
 
   private void play(long seed) {
-    RegionCalls region = RegionCalls.start(seed, 4, 2, RecoveryScenario::useUnreliableArchive);
+    RegionCalls region =
+        RegionCalls.startGrowing(seed, 4, 2, RecoveryScenario::useUnreliableArchive);
     Simulator simulator = region.simulator();
     RandomGenerator random = simulator.stream("recovery");
     for (String table : TABLES) {
@@ -163,6 +174,10 @@ final class RecoveryScenario {
       region.sleep(random.nextLong(RegionCalls.SECOND));
       if (i % 2 == 1) {
         region.call("SplitPartition", table(TABLES.get(i / 2)));
+      }
+      if (i == 1) {
+        // Splits the ledger between two of the restored times.
+        region.region().join("b");
       }
       skewed.machine().jumpClock(random.nextLong(-DAY_MICROS, DAY_MICROS));
       ZonedNode victim = region.region().any(random);

@@ -22,8 +22,19 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
   /// @param before configures the region before its first start
   public static RegionCalls start(
       long seed, int nodes, int partitions, Consumer<ZonedRegion> before) {
-    Simulator simulator = new Simulator(seed);
-    RegionCalls calls = new RegionCalls(simulator, new ZonedRegion(simulator, nodes));
+    return start(new ZonedRegion(new Simulator(seed), nodes), partitions, before);
+  }
+
+  /// Like [#start], for a region that further nodes can join.
+  static RegionCalls startGrowing(
+      long seed, int nodes, int partitions, Consumer<ZonedRegion> before) {
+    return start(
+        ZonedRegion.growing(new Simulator(seed), nodes, ZonedRegion.LOG), partitions, before);
+  }
+
+  private static RegionCalls start(
+      ZonedRegion region, int partitions, Consumer<ZonedRegion> before) {
+    RegionCalls calls = new RegionCalls(region.simulator(), region);
     calls.region.partitions(partitions);
     before.accept(calls.region);
     calls.region.start();

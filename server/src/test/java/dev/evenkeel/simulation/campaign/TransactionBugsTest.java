@@ -39,7 +39,32 @@ class TransactionBugsTest {
             "commits a canceled transaction during recovery",
             "service/transaction/TransactionRecovery.java",
             "boolean commits = state == State.COMMITTED || state == State.DONE;",
-            "boolean commits = state != State.BEGUN;"));
+            "boolean commits = state != State.BEGUN;"),
+        new InjectedBug(
+            "keeps the ledger's split parents",
+            "control/autoadmin/split/LedgerSplitter.java",
+            "partitions.dropSplitParent(ledger(), parent);",
+            ""));
+  }
+
+  /// The bugs that [LedgerGrowthTest] catches.
+  static Stream<InjectedBug> bugsOfLedgerGrowth() {
+    return Stream.of(
+        new InjectedBug(
+            "keeps the ledger's partitioning from startup",
+            "service/transaction/Ledger.java",
+            "this.partitioning = partitioning;",
+            "Partitioning first = partitioning.get(); this.partitioning = () -> first;"),
+        new InjectedBug(
+            "surveys only the ledger's initial partitions",
+            "control/membership/Surveyor.java",
+            "new Listed(region.catalogue().ledger(),",
+            "new Listed(new Partitioning(region.catalogue().ledger().table(), 1),"),
+        new InjectedBug(
+            "splits the ledger before the upgrade is finalized",
+            "control/autoadmin/split/LedgerSplitter.java",
+            " && version.allowsNow(Feature.LEDGER_SPLITS)",
+            ""));
   }
 
   /// Runs the scenario for one seed. Invoked through the class loader that contains the injected
@@ -61,5 +86,13 @@ class TransactionBugsTest {
   @Tag("mutants")
   void isCaughtWithinSomeSeeds(InjectedBug bug) throws Exception {
     BugHunt.requireCaught(bug, TransactionBugsTest.class, SEEDS_MAX);
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugsOfLedgerGrowth")
+  @Tag("slow")
+  @Tag("mutants")
+  void isCaughtWhenTheLedgerGrows(InjectedBug bug) throws Exception {
+    BugHunt.requireCaughtByTests(bug, LedgerGrowthTest.class);
   }
 }

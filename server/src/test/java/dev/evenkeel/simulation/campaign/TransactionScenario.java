@@ -6,6 +6,7 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.Histories;
+import dev.evenkeel.simulation.invariant.LedgerGrowth;
 import dev.evenkeel.simulation.invariant.TransactionsEnd;
 import dev.evenkeel.simulation.workload.Bank;
 import dev.evenkeel.simulation.workload.Counters;
@@ -19,8 +20,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/// One run of a three-node cluster whose clients transfer money and append to lists in
-/// transactions, while coordinators and leaders crash.
+/// One run of a cluster whose clients transfer money and append to lists in transactions, while
+/// coordinators and leaders crash. Every third seed has five nodes instead of three, so its ledger
+/// is split during the run.
 final class TransactionScenario {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
@@ -51,7 +53,7 @@ final class TransactionScenario {
     this.simulator = new Simulator(seed);
     this.random = simulator.stream("scenario");
     this.quiet = faults.areDrawn() && Math.floorMod(seed, QUIET_ONE_IN) == 0;
-    this.region = new ZonedRegion(simulator, 3, ZonedRegion.LOG, telemetry);
+    this.region = new ZonedRegion(simulator, seed % 3 == 1 ? 5 : 3, ZonedRegion.LOG, telemetry);
     region.partitions(TestPartitions.pick(simulator.stream("partitions")));
     this.histories = new Histories(region);
     this.session = new Session(region, histories, 1_000, quiet);
@@ -120,6 +122,12 @@ final class TransactionScenario {
     await("requests end", () -> region.inFlight() == 0);
     TransactionsEnd end = new TransactionsEnd(region);
     await("no transaction is left unfinished", end::isSettled);
+    if (region.nodes().size() > 3) {
+      await(
+          "the ledger has grown and its split parents are gone",
+          new LedgerGrowth(region)::isComplete);
+      region.hit("simulation.ledger-split");
+    }
     bank.audit();
     lists.audit();
     await("the bank is audited", bank::isAudited);

@@ -21,6 +21,7 @@ class TransactionSimulationTest {
   private static final List<String> COVERAGE =
       List.of(
           "simulation.bank-total",
+          "simulation.ledger-split",
           "simulation.lists-appended",
           "simulation.lists-read",
           "simulation.money-moved",

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.autoadmin.split;
 
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partition;
@@ -21,6 +22,7 @@ public final class SplitParentCleaner {
 
   private final LocalNodes localNodes;
   private final SplitCoordinator splits;
+  private final LedgerSplitter ledgerSplitter;
   private final List<Predicate<StorageReplica>> dropConditions;
   private final BackgroundTask task;
 
@@ -31,9 +33,11 @@ public final class SplitParentCleaner {
   public SplitParentCleaner(
       LocalNodes localNodes,
       SplitCoordinator splits,
+      LedgerSplitter ledgerSplitter,
       List<Predicate<StorageReplica>> dropConditions) {
     this.localNodes = localNodes;
     this.splits = splits;
+    this.ledgerSplitter = ledgerSplitter;
     this.dropConditions = List.copyOf(dropConditions);
     this.task = BackgroundTask.every("split-parent-cleaner", POLL_INTERVAL, this::runOnce);
   }
@@ -80,7 +84,11 @@ public final class SplitParentCleaner {
 
   private void settle(Partition parent) {
     try {
-      splits.settle(parent);
+      if (parent.table() == ReservedGroups.LEDGER) {
+        ledgerSplitter.settle(parent.group());
+      } else {
+        splits.settle(parent);
+      }
     } catch (ApiException | IOException e) {
       task.failed("cannot drop split parent " + parent.group(), e);
     }

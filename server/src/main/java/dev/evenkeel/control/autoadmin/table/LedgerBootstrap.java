@@ -1,8 +1,7 @@
 package dev.evenkeel.control.autoadmin.table;
 
+import dev.evenkeel.cluster.catalogue.LedgerRecord;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
-import dev.evenkeel.cluster.catalogue.SystemRecord;
-import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.model.Partitioning;
@@ -14,18 +13,15 @@ import java.time.Duration;
 /// system leader, which knows a node in each zone. Idempotent, like opening a table's partitions.
 public final class LedgerBootstrap {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-  private static final Codec<Long> CODEC = Codec.number("partitions");
 
   private static final Partitioning SINGLE_PARTITION = new Partitioning(ReservedGroups.LEDGER, 1);
 
   private final RegionView region;
   private final PartitionAdmin partitions;
-  private final Partitioning ledger;
   private final BackgroundTask task;
 
-  public LedgerBootstrap(RegionView region, PartitionAdmin partitions, Partitioning ledger) {
+  public LedgerBootstrap(RegionView region, PartitionAdmin partitions) {
     this.region = region;
-    this.ledger = ledger;
     this.partitions = partitions;
     this.task = BackgroundTask.every("ledger-bootstrap", POLL_INTERVAL, this::runOnce);
   }
@@ -33,7 +29,7 @@ public final class LedgerBootstrap {
   /// Whether the ledger's partitioning has been decided, which is true in every region that is not
   /// new.
   static boolean isDecided(SystemTable items) {
-    return partitionCount(items).get() != null || hasPlacement(items);
+    return LedgerRecord.in(items).get() != null || hasPlacement(items);
   }
 
   /// Returns the ledger's partitioning, deciding it on first use. A ledger that predates this
@@ -41,12 +37,8 @@ public final class LedgerBootstrap {
   ///
   /// @param requested the partition count for a new ledger
   public static Partitioning decide(SystemTable items, int requested) {
-    long count = partitionCount(items).createIfAbsent(() -> hasPlacement(items) ? 1L : requested);
-    return new Partitioning(ReservedGroups.LEDGER, Math.toIntExact(count));
-  }
-
-  private static SystemRecord<Long> partitionCount(SystemTable items) {
-    return new SystemRecord<>(items, "ledger", CODEC);
+    return LedgerRecord.in(items)
+        .createIfAbsent(() -> LedgerRecord.after(hasPlacement(items) ? 1 : requested, 0));
   }
 
   private static boolean hasPlacement(SystemTable items) {
@@ -59,15 +51,19 @@ public final class LedgerBootstrap {
   }
 
   private void runOnce() throws IOException, InterruptedException {
-    if (hasLeaders()) {
+    Partitioning ledger = region.catalogue().ledger();
+    if (isOpen(region, ledger)) {
       task.stop();
     } else if (region.isSystemLeader()) {
       partitions.create(ledger);
     }
   }
 
-  private boolean hasLeaders() {
-    return ledger.groups().stream()
-        .allMatch(group -> region.localNodes().stream().anyMatch(node -> node.knowsLeader(group)));
+  /// Whether the ledger's initial partitions are known to have been opened. The first split waits
+  /// for this, so that no split parent is ever opened again.
+  public static boolean isOpen(RegionView region, Partitioning ledger) {
+    return !ledger.splits().isEmpty()
+        || ledger.groups().stream()
+            .allMatch(group -> region.localNodes().stream().anyMatch(it -> it.knowsLeader(group)));
   }
 }

@@ -12,6 +12,7 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,18 +23,18 @@ public final class BackupOperations {
   /// The archive that stores table backups.
   ///
   /// @param region this region's ID in the archive
-  /// @param ledger the partitioning of the transaction ledger
+  /// @param ledger returns the partitioning of the transaction ledger
   /// @param time the regional clock that supplies commit timestamps
   /// @param windows returns the recovery window of a table with point-in-time recovery; blocks
   ///   briefly
   public record Archive(
       BackupStore backups,
       String region,
-      Partitioning ledger,
+      Supplier<Partitioning> ledger,
       Clock time,
       Function<Table, RecoveryWindow> windows) {
     Backup.Moment at(long micros) {
-      return new Backup.Moment(region, ledger.initialCount(), micros);
+      return Backup.Moment.of(region, ledger.get(), micros);
     }
   }
 
