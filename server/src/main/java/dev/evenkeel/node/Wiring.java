@@ -167,6 +167,7 @@ final class Wiring {
             nodes,
             router,
             catalogue,
+            startupState.version,
             IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
             options.telemetry());
     IndexReadBarrier readBarrier =

@@ -16,6 +16,14 @@ public record ChangePosition(long slot, int number) implements Comparable<Change
     return new ChangePosition(slot, Integer.MAX_VALUE);
   }
 
+  public ChangePosition min(ChangePosition other) {
+    return compareTo(other) <= 0 ? this : other;
+  }
+
+  public ChangePosition max(ChangePosition other) {
+    return compareTo(other) >= 0 ? this : other;
+  }
+
   @Override
   public int compareTo(ChangePosition other) {
     int bySlot = Long.compare(slot, other.slot);

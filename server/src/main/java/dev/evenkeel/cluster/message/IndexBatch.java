@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// The changes that advance a global index from one position of a base table partition to another.
 ///
 /// @param base the base table partition
-/// @param from the position that the index must be at; otherwise the batch has no effect
+/// @param from a position up to which the sender has nothing left to send; the batch has no effect
+///   if the index is beyond it
 /// @param to the position of the index afterwards
 /// @param changes at most one change per key
 /// @param size the change in the index's entry count and size
@@ -29,6 +30,15 @@ public record IndexBatch(
   public IndexBatch(
       long base, IndexPosition from, IndexPosition to, List<Change> changes, Size size) {
     this(base, from, to, changes, size, List.of());
+  }
+
+  /// Returns a batch that changes only the position.
+  public static IndexBatch empty(long base, IndexPosition from, IndexPosition to) {
+    return new IndexBatch(base, from, to, List.of(), Size.NONE);
+  }
+
+  public IndexBatch startingAt(IndexPosition start) {
+    return new IndexBatch(base, start, to, changes, size, children);
   }
 
   /// Returns a copy that is marked as the base partition's last batch.

@@ -43,6 +43,23 @@ public record IndexPosition(ChangePosition upTo, Bytes filled) {
     return Arrays.compareUnsigned(item, filled.array()) < 0;
   }
 
+  /// Whether the change or the backfill cursor is beyond that of the other position.
+  public boolean exceeds(IndexPosition other) {
+    return upTo.compareTo(other.upTo) > 0 || filled.compareTo(other.filled) > 0;
+  }
+
+  /// Returns the earlier change with the lower backfill cursor.
+  public IndexPosition min(IndexPosition other) {
+    return new IndexPosition(
+        upTo.min(other.upTo), filled.compareTo(other.filled) <= 0 ? filled : other.filled);
+  }
+
+  /// Returns the later change with the higher backfill cursor.
+  public IndexPosition max(IndexPosition other) {
+    return new IndexPosition(
+        upTo.max(other.upTo), filled.compareTo(other.filled) >= 0 ? filled : other.filled);
+  }
+
   public BinaryItem toItem() {
     Map<String, AttributeValue> item = new LinkedHashMap<>();
     item.put(SLOT, AttributeValue.N.of(upTo.slot()));

@@ -65,11 +65,12 @@ public sealed interface Request {
   ///   changed since, a new consumer may need the records and nothing is deleted
   record TrimChanges(long group, ChangePosition upTo, long generation) implements Change {}
 
-  /// Applies a batch of base table changes to a global index. If the index is not at the batch's
+  /// Applies a batch of base table changes to a global index. If the index is beyond the batch's
   /// start position, nothing changes and the response is a failed condition that carries the
-  /// current [IndexPosition]. Duplicate, late and out-of-order batches are therefore harmless.
+  /// current [IndexPosition]. Duplicate and late batches are therefore harmless.
   ///
-  /// @param group the group of the index partition
+  /// @param group the group of the index partition, or of a table partition that stores an index
+  ///   checkpoint
   record ApplyIndexBatch(long group, IndexBatch batch) implements Change {}
 
   /// Creates expiry entries for items that were written before TTL was enabled.

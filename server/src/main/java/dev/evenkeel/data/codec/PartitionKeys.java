@@ -22,7 +22,12 @@ public final class PartitionKeys {
 
   /// Returns the group that stores the key.
   public static long group(Partitioning table, byte[] key) {
-    return table.partition(table.indexOf(key, prefixBytes(key))).group();
+    return partition(table, key).group();
+  }
+
+  /// Returns the partition that stores the key.
+  public static Partition partition(Partitioning table, byte[] key) {
+    return table.partition(table.indexOf(key, prefixBytes(key)));
   }
 
   /// Returns the partitions that a range overlaps, in key order. There is always at least one.

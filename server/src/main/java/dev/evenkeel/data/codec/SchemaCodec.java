@@ -13,6 +13,7 @@ import dev.evenkeel.data.model.TableSchema;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes table schemas. Requests carry the schema because the leader's catalogue may be older
@@ -43,6 +44,10 @@ public final class SchemaCodec {
   private static final int PARTITION_VERSION_DIVIDED = 0x02;
 
   private static final int BYTES_TYPICAL = 128;
+
+  /// Recently decoded index partitionings, by index ID modulo a prime.
+  private static final AtomicReferenceArray<@Nullable Partitioning> RECENT =
+      new AtomicReferenceArray<>(127);
 
   private SchemaCodec() {}
 
@@ -125,12 +130,24 @@ public final class SchemaCodec {
     List<GlobalIndex> indexes = new ArrayList<>();
     for (int left = in.count(Limits.GLOBAL_INDEXES_MAX); left > 0; left--) {
       GlobalIndex index = globalIndex(in);
-      indexes.add(isDivided ? index.numbered(index.id(), partitions(in)) : index);
+      indexes.add(isDivided ? index.with(shared(index.id(), partitions(in))) : index);
     }
     StreamSettings stream = in.bool() ? stream(in) : null;
     String expiry = in.bool() ? in.text() : null;
     in.end();
     return new PartitionSchema(generation, indexes, stream, expiry);
+  }
+
+  /// Returns an index's initial partitioning. Every replica of a table decodes the same one, and a
+  /// copy for each would take memory for every pair of table and index partitions.
+  private static Partitioning shared(long index, int count) {
+    int slot = Math.floorMod(index, RECENT.length());
+    Partitioning known = RECENT.get(slot);
+    if (known == null || known.table() != index || known.initialCount() != count) {
+      known = new Partitioning(index, count);
+      RECENT.set(slot, known);
+    }
+    return known;
   }
 
   private static GlobalIndex globalIndex(WireReader in) throws IOException {

@@ -12,6 +12,7 @@ public enum Feature {
   RELAYS(3, "relaying around partial network failures"),
   HEALTH_SURVEYS(3, "health surveys"),
   CLUSTER_IDENTITY(3, "cluster IDs and cluster versions"),
+  INDEX_CHECKPOINTS(3, "global index checkpoints"),
   UNBOUNDED_RECORDS(3, "tables and backups with this many partitions"),
   LEDGER_SPLITS(3, "a transaction ledger that has been split");
 

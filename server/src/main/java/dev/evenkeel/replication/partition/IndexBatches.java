@@ -21,7 +21,7 @@ final class IndexBatches {
   static Verdict evaluate(
       long group, IndexBatch batch, SpeculativeState.Known.Value stored, long micros) {
     BinaryItem item = stored.item();
-    if (!IndexPosition.of(item).equals(batch.from())) {
+    if (IndexPosition.of(item).exceeds(batch.from())) {
       return new Verdict.Respond(new WriteOutcome.ConditionFailed(item), stored.dependsOn());
     }
     List<Command.Mutation> mutations = new ArrayList<>(batch.changes().size() + 1);

@@ -10,6 +10,7 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.SchemaCodec;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.engine.storage.ItemStore;
@@ -239,6 +240,12 @@ public final class WriteEvaluator {
     StreamBounds.change(group(), schema.stream(), next.stream(), mutations);
     if (!Objects.equals(schema.expiryAttribute(), next.expiryAttribute())) {
       ExpiryBackfill.begin(partition, next.expiryAttribute() != null, mutations);
+    }
+    for (GlobalIndex index : schema.globalIndexes()) {
+      if (next.globalIndexes().stream().noneMatch(kept -> kept.id() == index.id())) {
+        // Delete the checkpoint of a deleted index.
+        mutations.add(new Command.Mutation.Delete(StoredKeys.indexPosition(group(), index.id())));
+      }
     }
     mutations.addAll(extraMutations);
     schema = next;

@@ -40,10 +40,10 @@
 /// before TTL was enabled.
 ///
 /// A **global index** has its own partitions, which store its entries like items
-/// (`GlobalIndexEntry`). Each index partition follows each base table partition in batches
-/// (`IndexBatch`). A batch is one log entry that advances the index from its exact current
-/// `IndexPosition` to the next. A duplicate, late or out-of-order batch changes nothing and returns
-/// the current position.
+/// (`GlobalIndexEntry`). Table partitions send their changes in batches (`IndexBatch`). A batch is
+/// one log entry that advances the index partition from one `IndexPosition` to the next. If the
+/// stored position is already beyond the batch's start, as for a duplicate or late batch, nothing
+/// changes and the response carries that position.
 ///
 /// A single-group **transaction** is one log entry. A multi-group transaction locks its items with
 /// one entry in each group and finishes with another (`Request.Prepare`, `Request.Finish`). A

@@ -89,7 +89,7 @@ final class Applier implements ChosenEntry.Observer {
   /// Why the replica stopped writing to the store; null while it participates in its group.
   private @Nullable String closedReason;
 
-  /// Whether change records were applied since the last call to [#takeRecorded].
+  /// Whether change records, a schema or a split were applied since the last [#takeRecorded].
   private boolean recorded;
 
   /// See [#takeHalves].
@@ -192,7 +192,7 @@ final class Applier implements ChosenEntry.Observer {
     splitRecord = SplitRecord.load(store, state.partition());
   }
 
-  /// Whether change records were applied since the last call.
+  /// Whether change records, a schema or a split were applied since the last call.
   boolean takeRecorded() {
     boolean taken = recorded;
     recorded = false;
@@ -229,6 +229,7 @@ final class Applier implements ChosenEntry.Observer {
     for (Command.Mutation mutation : applied.command.mutations()) {
       if (mutation instanceof Command.Mutation.Put(_, var value) && isSchema(mutation)) {
         schema = SchemaCodec.decodePartition(value);
+        recorded = true;
       }
       recorded |= mutation instanceof Command.Mutation.RecordChange;
     }
@@ -374,6 +375,7 @@ final class Applier implements ChosenEntry.Observer {
       splitRecord =
           new SplitRecord(
               entries.getLast().slot(), children.stream().map(ReplicaState::partition).toList());
+      recorded = true;
       splitListener.onSplit(List.copyOf(children));
     }
     // Publish the state last, so that a thread that sees the slot as applied also sees its schema.

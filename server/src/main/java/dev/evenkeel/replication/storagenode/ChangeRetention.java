@@ -27,7 +27,7 @@ public final class ChangeRetention {
   private final Environment environment;
   private final List<ChangeConsumer> consumers = new CopyOnWriteArrayList<>();
 
-  /// The position up to which this process has trimmed each partition since it started.
+  /// The position up to which each partition is known to have no records left.
   private final Map<Long, ChangePosition> trimmed = new ConcurrentHashMap<>();
 
   private final BackgroundTask task;
@@ -74,14 +74,16 @@ public final class ChangeRetention {
   private void poll(StorageReplica replica) {
     PartitionSchema schema = replica.schema();
     ChangePosition upTo = ChangePosition.endOf(replica.state().appliedSlot());
+    ChangePosition from = trimmed.getOrDefault(replica.group(), ChangePosition.START);
     for (ChangeConsumer consumer : consumers) {
       ChangePosition consumed = consumer.consumedUpTo(replica, schema);
-      if (consumed == null) {
+      // Stopping early keeps idle partitions from reading the store.
+      if (consumed == null || upTo.min(consumed).compareTo(from) <= 0) {
         return;
       }
-      upTo = consumed.compareTo(upTo) < 0 ? consumed : upTo;
+      upTo = upTo.min(consumed);
     }
-    if (hasOldRecords(replica, upTo)) {
+    if (hasOldRecords(replica, from, upTo)) {
       ChangePosition trimmedUpTo = upTo;
       replica.change(
           new Request.TrimChanges(replica.group(), upTo, schema.generation()),
@@ -94,14 +96,14 @@ public final class ChangeRetention {
     }
   }
 
-  private boolean hasOldRecords(StorageReplica replica, ChangePosition upTo) {
-    ChangePosition from = trimmed.getOrDefault(replica.group(), ChangePosition.START);
-    if (from.compareTo(upTo) >= 0) {
-      return false;
-    }
+  private boolean hasOldRecords(StorageReplica replica, ChangePosition from, ChangePosition upTo) {
     try {
       List<ChangeRecord> oldest = replica.changes(from, 1, 1);
-      return !oldest.isEmpty() && oldest.getFirst().position().compareTo(upTo) <= 0;
+      if (!oldest.isEmpty() && oldest.getFirst().position().compareTo(upTo) <= 0) {
+        return true;
+      }
+      trimmed.put(replica.group(), upTo);
+      return false;
     } catch (IOException _) {
       // Keep all records. The next poll retries.
       return false;

@@ -388,8 +388,8 @@ public final class StorageNode implements AutoCloseable {
     return mayBootstrap;
   }
 
-  /// Adds a listener that is called when a replica applies change records or becomes leader. The
-  /// listener must not block.
+  /// Adds a listener that is called when a replica applies change records, a schema or a split, or
+  /// becomes leader. The listener must not block.
   public void addChangeListener(Consumer<StorageReplica> listener) {
     changeListeners.add(listener);
   }

@@ -24,11 +24,9 @@ record BackPressure(Catalogue catalogue) {
   /// @param tableId the table ID
   /// @param lagging the lagging indexes; not empty
   ApiException rejection(long tableId, List<GlobalIndex> lagging) {
+    Table table = catalogue.owner(tableId);
     List<Map<String, String>> reasons =
-        catalogue.tables().stream()
-            .filter(table -> table.id() == tableId)
-            .flatMap(table -> lagging.stream().map(index -> reason(table, index)))
-            .toList();
+        table == null ? List.of() : lagging.stream().map(index -> reason(table, index)).toList();
     // The ARNs are unavailable if this node's catalogue does not have the table yet.
     return ApiException.with(
         ApiException.Kind.PROVISIONED_THROUGHPUT_EXCEEDED,

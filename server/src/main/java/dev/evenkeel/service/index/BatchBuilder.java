@@ -82,15 +82,15 @@ final class BatchBuilder {
     upTo = change.position();
   }
 
-  /// Returns the batch, or null if it would not advance the index.
-  @Nullable IndexBatch build() {
+  /// Returns the batch.
+  ///
+  /// @param readUpTo the position up to which no other change affects the index partition
+  IndexBatch build(ChangePosition readUpTo) {
     for (BinaryItem item : backfillItems.values()) {
       replace(null, entry(item));
     }
-    IndexPosition to = new IndexPosition(upTo, backfilledTo);
-    return to.equals(from)
-        ? null
-        : new IndexBatch(base.group(), from, to, new ArrayList<>(changes.values()), size);
+    IndexPosition to = new IndexPosition(upTo.max(readUpTo), backfilledTo);
+    return new IndexBatch(base.group(), from, to, new ArrayList<>(changes.values()), size);
   }
 
   /// Returns the item's index entry, or null if it has none or the entry belongs to another index

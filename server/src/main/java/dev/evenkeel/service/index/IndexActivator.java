@@ -1,28 +1,45 @@
 package dev.evenkeel.service.index;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.message.IndexPosition;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Marks a fully backfilled index as readable in the catalogue.
-record IndexActivator(Catalogue catalogue, RequestRouter router) {
+/// Marks a fully backfilled index as readable in the catalogue. Not thread-safe.
+final class IndexActivator {
+  private final Catalogue catalogue;
+  private final RequestRouter router;
+  private final ClusterVersion version;
+
+  /// The groups of the table partitions that are known to be backfilled.
+  private final Set<Long> backfilled = new HashSet<>();
+
+  IndexActivator(Catalogue catalogue, RequestRouter router, ClusterVersion version) {
+    this.catalogue = catalogue;
+    this.router = router;
+    this.version = version;
+  }
+
   /// Activates the index if all its partitions are backfilled. Blocks.
   ///
   /// @param follower the follower that is responsible for activating the index
   /// @return whether the index is active; false if the catalogue does not have it yet or cannot be
   ///   updated, or other partitions are still backfilling
   boolean activate(IndexFollower follower) {
-    Table table = table(follower.base().partition().table());
+    Table table = catalogue.owner(follower.base().partition().table());
     TableIndex index = table == null ? null : index(table, follower.index().id());
     if (table == null || index == null) {
       return false;
@@ -43,30 +60,37 @@ record IndexActivator(Catalogue catalogue, RequestRouter router) {
     }
   }
 
-  /// Whether every index partition has backfilled every table partition. Reads the stored
-  /// positions, because other nodes may lead some of the partitions.
+  /// Whether every table partition is backfilled. Reads the stored positions, because other nodes
+  /// may lead some of the partitions.
   private boolean isBackfilled(Table table, GlobalIndex index) {
     for (Partition base : table.schema().partitioning().all()) {
-      for (long indexGroup : index.partitioning().groups()) {
-        byte[] key = StoredKeys.indexPosition(indexGroup, base.group());
-        CompletableFuture<ReadOutcome> found = new CompletableFuture<>();
-        router.read(new Request.Read(indexGroup, key, true), found::complete);
-        if (!(found.join() instanceof ReadOutcome.Item(var item))
-            || !IndexPosition.of(item).isBackfilled(base)) {
-          return false;
-        }
+      if (!backfilled.contains(base.group()) && !isBackfilled(base, index)) {
+        return false;
       }
+      backfilled.add(base.group());
     }
     return true;
+  }
+
+  private boolean isBackfilled(Partition base, GlobalIndex index) {
+    if (version.allows(Feature.INDEX_CHECKPOINTS)) {
+      return covers(base.group(), Checkpoint.key(base.group(), index.id()), base);
+    }
+    return index.partitioning().groups().stream()
+        .allMatch(group -> covers(group, StoredKeys.indexPosition(group, base.group()), base));
+  }
+
+  /// Whether the position that a group stores under the key covers all items of a table partition.
+  private boolean covers(long group, byte[] key, Partition base) {
+    CompletableFuture<ReadOutcome> found = new CompletableFuture<>();
+    router.read(new Request.Read(group, key, true), found::complete);
+    return found.join() instanceof ReadOutcome.Item(var item)
+        && IndexPosition.of(item).isBackfilled(base);
   }
 
   private static Table withIndexBackfilled(Table table, long index) {
     return table.withDerivedState(derivation ->
         derivation.mapIndexes(at -> at.id() == index && at.backfilling() ? at.backfilled() : at));
-  }
-
-  private @Nullable Table table(long id) {
-    return catalogue.tables().stream().filter(table -> table.id() == id).findFirst().orElse(null);
   }
 
   private static @Nullable TableIndex index(Table table, long id) {

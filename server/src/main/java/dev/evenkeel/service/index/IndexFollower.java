@@ -4,20 +4,13 @@ import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.IndexBatch;
 import dev.evenkeel.cluster.message.IndexPosition;
-import dev.evenkeel.cluster.message.NotLeader;
-import dev.evenkeel.cluster.message.Page;
-import dev.evenkeel.cluster.message.PageOutcome;
-import dev.evenkeel.cluster.message.PageRead;
-import dev.evenkeel.cluster.message.ReadFailed;
 import dev.evenkeel.cluster.message.ReadOutcome;
-import dev.evenkeel.cluster.message.ReadRejected;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
-import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.GlobalIndex;
-import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.partition.ParentRecord;
@@ -25,65 +18,75 @@ import dev.evenkeel.replication.partition.SplitRecord;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/// Replicates one table partition to one partition of a global index. Runs on the table partition's
-/// leader, with at most one batch in flight.
+/// Replicates one table partition to all partitions of a global index. Runs on the table
+/// partition's leader, with at most one request in flight per index partition.
 ///
-/// All fields are caches. The authoritative position is stored in the index partition, which
-/// rejects a batch that starts anywhere else and responds with its position.
+/// All work happens in steps on the read pool, one step at a time. Responses and timers only queue
+/// an event for the next step. All fields are caches: the authoritative state is the [Checkpoint]
+/// and the positions that the index partitions store.
 final class IndexFollower {
   /// Retry delay while the index is still catching up with this partition's split parent.
   private static final Duration PARENT_RETRY_DELAY = Duration.ofMillis(10);
+
+  /// Added to that delay per index partition, which bounds the total rate of retries.
+  private static final Duration PARENT_RETRY_SPACING = Duration.ofMillis(1);
+
+  /// The state after a step.
+  ///
+  /// @param floor a position up to which nothing remains to be sent, or null if unknown
+  /// @param released the position up to which change records may be deleted, or null if unknown
+  /// @param backlog the approximate number of changes that the index has yet to apply
+  private record Status(
+      @Nullable IndexPosition floor, @Nullable ChangePosition released, long backlog) {}
+
+  /// The state that is rebuilt whenever the follower resumes from the checkpoint.
+  private record Session(Checkpoint checkpoint, Targets targets) {}
 
   private final Propagator propagator;
   private final Environment environment;
   private final IndexOptions options;
   private final GlobalIndex index;
 
-  /// The target index partition.
-  private final Partition indexPartition;
-
   /// The table replica, which was the leader when last checked.
   private final StorageReplica base;
 
-  /// Written before `busy` is cleared.
-  private volatile IndexPosition position = IndexPosition.START;
+  private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
+  private volatile boolean isStepping;
+  private volatile Status status = new Status(null, null, 0);
 
-  /// The position up to which all changes relevant to this index partition have been delivered. It
-  /// may be ahead of the stored position, because irrelevant changes are not sent.
-  private volatile ChangePosition seen = ChangePosition.START;
+  /// A step is due once the table partition has applied more than this slot.
+  private volatile long idleUpTo = -1;
 
-  /// Whether the index partition has reported its position during this leadership.
-  private volatile boolean isPositionKnown;
-
-  private volatile boolean busy;
-
-  /// The table partition's applied slot when this follower last ran out of work.
-  private volatile long idleAt = -1;
-
-  /// Nothing is sent before this time, on the monotonic clock.
-  private volatile long pausedUntil;
-
-  private volatile long backlog;
-
-  /// The table slot up to which the index reflects every change, or −1 if unknown.
-  private volatile long caughtUpSlot = -1;
+  /// Whether the last step was sparse; see [Targets].
+  private volatile boolean isSparse;
 
   /// Whether activation of the index in the catalogue is in progress or done.
   private volatile boolean activated;
 
-  IndexFollower(
-      Propagator propagator, GlobalIndex index, Partition indexPartition, StorageReplica base) {
+  // The fields below are accessed only by steps.
+
+  private @Nullable Session session;
+  private Partitioning partitioning;
+
+  /// No backfill page is read before this time, on the monotonic clock.
+  private long nextPageAt;
+
+  /// When the latest timer fires, on the monotonic clock, or null if it has fired.
+  private @Nullable Long timerAt;
+
+  IndexFollower(Propagator propagator, GlobalIndex index, StorageReplica base) {
     this.propagator = propagator;
     this.environment = propagator.environment();
     this.options = propagator.options();
     this.index = index;
-    this.indexPartition = indexPartition;
     this.base = base;
-    this.pausedUntil = environment.clock().monotonicNanos();
+    this.partitioning = index.partitioning();
+    this.nextPageAt = now();
   }
 
   StorageReplica base() {
@@ -94,291 +97,296 @@ final class IndexFollower {
     return index;
   }
 
-  Partition indexPartition() {
-    return indexPartition;
-  }
-
-  boolean isBackfilled() {
-    return isPositionKnown && position.isBackfilled(base.partition());
-  }
-
-  /// Whether this follower should activate the index. Only the follower that links the first
-  /// partitions of the table and the index does so.
+  /// Whether this follower should activate the index. Only the table's first partition does so.
   boolean shouldActivate() {
-    boolean isFirst = base.partition().from().length() == 0 && indexPartition.from().length() == 0;
-    return isFirst && base.serves() && isBackfilled() && !activated;
+    return !activated
+        && base.partition().from().length() == 0
+        && base.serves()
+        && isBackfilled(status.floor);
   }
 
   void setActivated(boolean value) {
     activated = value;
   }
 
+  private boolean isBackfilled(@Nullable IndexPosition floor) {
+    return floor != null && floor.isBackfilled(base.partition());
+  }
+
   /// Whether the index has applied all changes of a split parent and moved on to its children.
   boolean isAtEnd() {
-    SplitRecord splitRecord = base.lineage().splitRecord();
-    return isPositionKnown
-        && splitRecord != null
-        && position.upTo().equals(ChangePosition.endOf(splitRecord.slot()));
+    SplitRecord split = base.lineage().splitRecord();
+    IndexPosition floor = status.floor;
+    return floor != null
+        && split != null
+        && floor.upTo().equals(ChangePosition.endOf(split.slot()));
   }
 
   /// Returns the backfill progress, from 0 to 1.
   double backfillProgress() {
-    return isBackfilled() ? 1 : PartitionKeys.fraction(base.partition(), position.filled().array());
+    IndexPosition floor = status.floor;
+    if (floor == null) {
+      return 0;
+    }
+    return isBackfilled(floor)
+        ? 1
+        : PartitionKeys.fraction(base.partition(), floor.filled().array());
   }
 
   /// Returns the position up to which the index no longer needs change records, or null if unknown.
   @Nullable ChangePosition done() {
-    return isPositionKnown ? followed() : null;
-  }
-
-  private ChangePosition followed() {
-    return seen.compareTo(position.upTo()) > 0 ? seen : position.upTo();
+    return status.released;
   }
 
   /// Returns the approximate number of changes that the index has yet to apply.
   long backlog() {
-    return backlog;
+    return status.backlog;
   }
 
-  /// Returns the table slot up to which the index has every change, or −1 if unknown.
+  /// Returns the table slot up to which the index has every change, or −1 if that is unknown or
+  /// older items are still missing.
   long caughtUpSlot() {
-    return caughtUpSlot;
+    IndexPosition floor = status.floor;
+    if (floor == null || !isBackfilled(floor)) {
+      return -1;
+    }
+    long slot = floor.upTo().slot();
+    if (!floor.upTo().equals(ChangePosition.endOf(slot))) {
+      return slot - 1;
+    }
+    return isAtEnd() ? Long.MAX_VALUE : slot;
   }
 
-  boolean isBusy() {
-    return busy;
+  /// Whether a step should start. A step that is running checks this again when it ends.
+  boolean hasWork() {
+    return !isStepping
+        && (!events.isEmpty()
+            || base.state().appliedSlot() > idleUpTo
+            || (!isSparse && propagator.maySkipPartitions()));
   }
 
-  /// Sends the next batch, if any. Must not be called concurrently.
+  /// Starts a step if there is work. Must not be called concurrently.
   void advance() {
-    if (busy || environment.clock().monotonicNanos() - pausedUntil < 0) {
-      return;
+    if (hasWork()) {
+      isStepping = true;
+      environment.tasks().reads().execute(this::step);
     }
-    if (idleAt == base.state().appliedSlot()) {
-      return;
-    }
-    busy = true;
-    environment.tasks().reads().execute(this::step);
   }
 
   private void step() {
-    long applied = base.state().appliedSlot();
-    IndexBatch batch = null;
-    List<ChangeRecord> records = List.of();
-    boolean all = false;
-    SplitRecord splitRecord = base.lineage().splitRecord();
-    try {
-      if (!base.lineage().deliversChanges() || applied < position.upTo().slot()) {
-        // This replica is not the leader, or lags behind what another leader has propagated. It may
-        // regain leadership without a new entry, so do not mark it as idle.
-        idleAt = -1;
-        busy = false;
-        return;
-      }
-      if (isAtEnd()) {
-        markCaughtUp(applied);
-        becomeIdle(applied);
-        return;
-      }
-      if (isInherited() && !isPositionKnown) {
-        requestPosition();
-        return;
-      }
-      if (position.equals(IndexPosition.START)) {
-        // A new index starts at the current position. The backfill covers all earlier changes.
-        IndexPosition first =
-            new IndexPosition(ChangePosition.endOf(applied), IndexPosition.START.filled());
-        batch = new IndexBatch(base.group(), position, first, List.of(), IndexBatch.Size.NONE);
-        all = splitRecord != null;
-      } else {
-        Page page = isBackfilled() || splitRecord != null ? null : page();
-        // Read this after the page, so that it covers every applied change, including those the
-        // page reflects.
-        ChangePosition newest = ChangeRecords.newest(base.store(), base.group());
-        records = base.changes(followed(), options.recordsMax(), options.bytesMax());
-        all = last(records).compareTo(newest) >= 0;
-        batch = batch(all ? page : null, records);
-      }
-      if (splitRecord != null && all) {
-        batch = last(batch, splitRecord);
-      }
-    } catch (IOException _) {
-      retry();
-      return;
+    for (Runnable event = events.poll(); event != null; event = events.poll()) {
+      event.run();
     }
-    backlog = records.isEmpty() ? 0 : Math.max(0, applied - followed().slot());
-    if (batch == null) {
-      markCaughtUp(applied);
-      becomeIdle(applied);
-    } else if (canSkip(batch)) {
-      seen = batch.to().upTo();
-      markCaughtUp(all ? applied : seen.slot() - 1);
-      if (all) {
-        becomeIdle(applied);
-      } else {
-        idleAt = -1;
-        end();
-      }
-    } else {
-      send(batch, records, all ? applied : last(records).slot() - 1);
+    Status before = status;
+    isSparse |= propagator.maySkipPartitions();
+    try {
+      work();
+    } catch (IOException _) {
+      idleUpTo = Long.MAX_VALUE;
+      wakeAt(now() + options.retryAfter().toNanos());
+    }
+    isStepping = false;
+    propagator.onStep(this);
+    boolean isLagging = status.backlog > options.backlogMax();
+    if (hasWork() || isLagging != before.backlog > options.backlogMax()) {
+      propagator.schedule(base);
     }
   }
 
-  /// Whether the index followed this partition's split parent. If so, it must finish the parent
-  /// first and then continues from that position.
+  private void work() throws IOException {
+    // Read this first: if it includes a split, the split record is visible too.
+    long applied = base.state().appliedSlot();
+    SplitRecord split = base.lineage().splitRecord();
+    requireLeadership();
+    partitioning = propagator.partitioning(index, partitioning);
+    Session current = session == null ? resume() : session;
+    session = current;
+    Targets targets = current.targets;
+    targets.update(partitioning, isSparse, split);
+    for (Target target : targets.tracked()) {
+      if (target.state == Target.State.PAUSED && now() - target.pausedUntil >= 0) {
+        target.state = Target.State.READY;
+      }
+      if (target.state == Target.State.READY && target.needsProbe) {
+        probe(target, targets.probe(applied));
+      }
+    }
+    targets.compact();
+    List<Target> due = targets.due(applied, now() - nextPageAt >= 0);
+    if (!due.isEmpty()) {
+      Round round = read(Targets.start(due), applied, split == null);
+      if (!round.records().isEmpty()) {
+        current.checkpoint.onRead(round.records().getLast().position());
+      }
+      targets.plan(due, round, applied).forEach(this::send);
+      targets.compact();
+    }
+    IndexPosition floor = targets.isKnown() ? targets.floor() : null;
+    if (floor != null && isSparse && split == null) {
+      checkpoint(current.checkpoint, floor);
+    }
+    IndexPosition resumesAt = isSparse ? current.checkpoint.position() : floor;
+    status =
+        new Status(floor, resumesAt == null ? null : resumesAt.upTo(), targets.backlog(applied));
+    scheduleNext(targets, applied);
+  }
+
+  private void requireLeadership() throws IOException {
+    if (!base.lineage().deliversChanges()) {
+      throw new IOException("this replica is no longer the leader");
+    }
+  }
+
+  /// Starts from the checkpoint or, if there is none, from the oldest change record.
+  private Session resume() throws IOException {
+    ChangePosition trimmed = ChangeRecords.trimmed(base.store(), base.group());
+    Checkpoint checkpoint = new Checkpoint(base, index, trimmed, now());
+    IndexPosition start = checkpoint.position();
+    isSparse |= start != null;
+    boolean probesAll = start == null && (!isSparse || isInherited() || isCheaperToProbe(trimmed));
+    return new Session(
+        checkpoint,
+        new Targets(
+            index,
+            base.partition(),
+            partitioning,
+            start == null ? new IndexPosition(trimmed, IndexPosition.START.filled()) : start,
+            probesAll,
+            options.positionLagMax()));
+  }
+
+  /// Whether the index followed this partition's split parent. If so, each index partition must
+  /// finish the parent first and then continues from that position.
   private boolean isInherited() {
     ParentRecord origin = base.lineage().parentRecord();
     return origin != null && origin.hadIndex(index);
   }
 
-  /// Reads the index partition's position, which does not exist until it has finished the split
-  /// parent.
-  private void requestPosition() {
-    byte[] key = StoredKeys.indexPosition(indexPartition.group(), base.group());
-    propagator.readPosition(
-        new Request.Read(indexPartition.group(), key, true),
-        outcome -> {
-          if (outcome instanceof ReadOutcome.Item(var item) && item != null) {
-            onPosition(IndexPosition.of(item), caughtUpSlot);
-          } else {
-            pausedUntil = environment.clock().monotonicNanos() + PARENT_RETRY_DELAY.toNanos();
-            idleAt = -1;
-            end();
-          }
-        });
+  /// Whether the partition has more items and change records than the index has partitions. Probes
+  /// avoid reading a stream's old records, or items that an earlier release has backfilled.
+  private boolean isCheaperToProbe(ChangePosition trimmed) throws IOException {
+    List<ChangeRecord> oldest = base.changes(trimmed, 1, 1);
+    long records =
+        oldest.isEmpty() ? 0 : base.state().appliedSlot() - oldest.getFirst().position().slot();
+    return base.state().items().count() + records > partitioning.count();
   }
 
-  /// Returns the final batch of a split parent, which hands the index's position to the children.
-  private IndexBatch last(@Nullable IndexBatch batch, SplitRecord splitRecord) {
-    IndexPosition end =
-        new IndexPosition(ChangePosition.endOf(splitRecord.slot()), position.filled());
-    IndexBatch changes =
-        batch == null
-            ? new IndexBatch(base.group(), position, end, List.of(), IndexBatch.Size.NONE)
-            : batch;
-    return changes.last(end, splitRecord.children().stream().map(Partition::group).toList());
-  }
-
-  /// Whether the batch can be skipped because it changes only the position. The position is still
-  /// sent occasionally, because a new leader resumes reading there.
-  private boolean canSkip(IndexBatch batch) {
-    return isBackfilled()
-        && batch.changes().isEmpty()
-        && batch.children().isEmpty()
-        && batch.to().upTo().slot() - position.upTo().slot() < options.positionLagMax();
-  }
-
-  private ChangePosition last(List<ChangeRecord> records) {
-    return records.isEmpty() ? followed() : records.getLast().position();
-  }
-
-  /// Builds a batch from change records and an optional backfill page.
-  ///
-  /// @param page null if there is no page, or if the records do not cover all changes that it
-  ///   reflects
-  private @Nullable IndexBatch batch(@Nullable Page page, List<ChangeRecord> records) {
-    BatchBuilder builder = new BatchBuilder(index, indexPartition, base.partition(), position);
-    if (page != null) {
-      Bytes end =
-          page.last() == null
-              ? IndexPosition.end(base.partition())
-              : new Bytes(
-                  StoredKeys.successor(
-                      BatchBuilder.storedKey(index, base.partition(), page.last()).array()));
-      builder.backfill(page.items(), end);
-      pausedUntil = environment.clock().monotonicNanos() + nanosFor(page.evaluated());
+  private Round read(IndexPosition from, long applied, boolean hasItems) throws IOException {
+    Round round = new RoundReader(base, index, options).read(from, applied, hasItems);
+    requireLeadership();
+    if (ChangeRecords.trimmed(base.store(), base.group()).compareTo(from.upTo()) > 0) {
+      session = null;
+      throw new IOException("another leader has delivered and deleted these changes");
     }
-    records.forEach(builder::apply);
-    return builder.build();
+    Round.Backfill page = round.page();
+    if (page != null) {
+      nextPageAt = now() + page.items().size() * 1_000_000_000L / options.backfillItemsPerSecond();
+    }
+    return round;
   }
 
-  /// Reads the next page of items to backfill.
-  private Page page() throws IOException {
-    StoredKeys.Range all = PartitionKeys.items(base.partition());
-    byte[] filled = position.filled().array();
-    // After a split, the position may be inherited from the parent and precede this partition's
-    // range.
-    byte[] from = Arrays.compareUnsigned(filled, all.from()) > 0 ? filled : all.from();
-    PageRead read =
-        new PageRead(
-            new StoredKeys.Range(from, all.to()),
-            false,
-            options.backfillItemsMax(),
-            options.bytesMax(),
-            null,
-            null);
-    return switch (base.readForNode(read)) {
-      case PageOutcome.Read(var page) -> page;
-      case NotLeader _ -> throw new IOException("this replica is no longer the leader");
-      case ReadRejected(var error) -> throw new IOException(error);
-      case ReadFailed(var reason) -> throw new IOException(reason);
-    };
+  /// Requests an index partition's position. A split child only reads the position, which does not
+  /// exist until the index partition has finished the parent.
+  private void probe(Target target, IndexBatch probe) {
+    target.state = Target.State.BUSY;
+    if (!isInherited()) {
+      send(new Targets.Delivery(target, probe, List.of()));
+      return;
+    }
+    long group = target.partition.group();
+    long delay =
+        PARENT_RETRY_DELAY.plus(PARENT_RETRY_SPACING.multipliedBy(partitioning.count())).toNanos();
+    propagator.readPosition(
+        new Request.Read(group, StoredKeys.indexPosition(group, base.group()), true),
+        outcome ->
+            post(() -> {
+              if (outcome instanceof ReadOutcome.Item(var item) && item != null) {
+                target.onStored(IndexPosition.of(item));
+              } else {
+                target.pause(now() + delay);
+              }
+            }));
   }
 
-  private long nanosFor(int items) {
-    return items * 1_000_000_000L / options.backfillItemsPerSecond();
-  }
-
-  /// Sends a batch to the index partition.
-  ///
-  /// @param upTo the table slot up to which the index is complete once the batch is applied
-  private void send(IndexBatch batch, List<ChangeRecord> records, long upTo) {
+  private void send(Targets.Delivery delivery) {
     propagator.send(
-        new Request.ApplyIndexBatch(indexPartition.group(), batch),
-        outcome -> onResponse(batch, records, upTo, outcome));
+        new Request.ApplyIndexBatch(delivery.target().partition.group(), delivery.batch()),
+        outcome -> post(() -> onResponse(delivery, outcome)));
   }
 
-  private void onResponse(
-      IndexBatch batch, List<ChangeRecord> records, long upTo, WriteOutcome outcome) {
+  private void onResponse(Targets.Delivery delivery, WriteOutcome outcome) {
     switch (outcome) {
       case WriteOutcome.Applied _ -> {
-        onPosition(batch.to(), upTo);
-        propagator.onPropagated(batch, records);
+        delivery.target().onStored(delivery.batch().to());
+        propagator.onPropagated(delivery.batch(), delivery.records());
       }
       case WriteOutcome.ConditionFailed(var item) -> {
+        delivery.target().onStored(IndexPosition.of(item));
         propagator.onRejected();
-        onPosition(IndexPosition.of(item), caughtUpSlot);
       }
-      default -> retry();
+      default -> delivery.target().pause(now() + options.retryAfter().toNanos());
     }
   }
 
-  private void onPosition(IndexPosition at, long upTo) {
-    position = at;
-    isPositionKnown = true;
-    idleAt = -1;
-    markCaughtUp(upTo);
-    propagator.onPosition(this);
-    end();
-  }
-
-  /// Records that the index is complete up to a slot. Ignored during backfill, when older items are
-  /// still missing. Must be called before `busy` is cleared.
-  private void markCaughtUp(long slot) {
-    if (slot > caughtUpSlot && isBackfilled()) {
-      caughtUpSlot = slot;
-      propagator.reached(indexPartition.group(), base.group(), slot);
+  private void checkpoint(Checkpoint checkpoint, IndexPosition floor) {
+    if (!checkpoint.isBehind(floor)) {
+      return;
+    }
+    long now = now();
+    long dueAt = checkpoint.dueAt(floor);
+    if (dueAt - now > 0) {
+      wakeAt(dueAt);
+    } else {
+      base.change(
+          checkpoint.write(floor),
+          now + Request.DEADLINE.toNanos(),
+          outcome -> post(() -> checkpoint.onOutcome(floor, outcome, now())));
     }
   }
 
-  private void becomeIdle(long applied) {
-    idleAt = applied;
-    backlog = 0;
-    busy = false;
-    if (applied != base.state().appliedSlot()) {
-      // Entries applied while this follower was busy did not trigger a poll.
+  /// Determines what starts the next step, apart from responses.
+  private void scheduleNext(Targets targets, long applied) {
+    for (Target target : targets.tracked()) {
+      if (target.state == Target.State.PAUSED) {
+        wakeAt(target.pausedUntil);
+      }
+    }
+    if (!targets.due(applied, false).isEmpty()) {
+      idleUpTo = -1;
+      return;
+    }
+    if (!targets.due(applied, true).isEmpty()) {
+      wakeAt(nextPageAt);
+    }
+    idleUpTo = targets.awaitsChanges() ? applied : Long.MAX_VALUE;
+  }
+
+  /// Makes a step run at the given time or earlier, on the monotonic clock.
+  private void wakeAt(long at) {
+    long remaining = at - now();
+    if (remaining <= 0) {
+      events.add(() -> {});
+    } else if (timerAt == null || at - timerAt < 0) {
+      timerAt = at;
+      environment.tasks().after(Duration.ofNanos(remaining), () -> post(() -> onTimer(at)));
+    }
+  }
+
+  private void onTimer(long at) {
+    if (timerAt != null && timerAt == at) {
+      timerAt = null;
+    }
+  }
+
+  /// Queues an event for the next step. Thread-safe.
+  private void post(Runnable event) {
+    events.add(event);
+    if (!isStepping) {
       propagator.schedule(base);
     }
   }
 
-  private void retry() {
-    idleAt = -1;
-    pausedUntil = environment.clock().monotonicNanos() + options.retryAfter().toNanos();
-    end();
-  }
-
-  private void end() {
-    busy = false;
-    propagator.poll(base, pausedUntil);
+  private long now() {
+    return environment.clock().monotonicNanos();
   }
 }

@@ -10,7 +10,8 @@ import java.time.Duration;
 /// @param backfillItemsMax maximum number of items per backfill page
 /// @param backfillItemsPerSecond backfill read rate limit per index
 /// @param backlogMax approximate index lag, in changes, above which the table rejects writes
-/// @param positionLagMax how many slots an index's stored position may trail its actual progress
+/// @param positionLagMax how many slots a stored position may trail the actual progress while the
+///   cluster version has no checkpoints
 /// @param retryAfter delay before a failed batch is retried
 public record IndexOptions(
     int recordsMax,

@@ -51,11 +51,9 @@ public final class IndexReadBarrier {
     List<CompletableFuture<Void>> late = new ArrayList<>(0);
     for (int base = 0; base < table.count(); base++) {
       long committed = committed(table.group(base));
-      for (int indexOrdinal = 0; indexOrdinal < index.count(); indexOrdinal++) {
-        Propagator.Pair pair = new Propagator.Pair(index.group(indexOrdinal), table.group(base));
-        if (propagator.caughtUpSlot(pair) < committed) {
-          late.add(awaitSlot(pair, committed));
-        }
+      Propagator.Pair pair = new Propagator.Pair(index.table(), table.group(base));
+      if (propagator.caughtUpSlot(pair) < committed) {
+        late.add(awaitSlot(pair, committed));
       }
     }
     return late.isEmpty() ? null : CompletableFuture.allOf(late.toArray(CompletableFuture[]::new));

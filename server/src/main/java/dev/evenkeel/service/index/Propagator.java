@@ -1,6 +1,7 @@
 package dev.evenkeel.service.index;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.IndexBatch;
@@ -8,8 +9,8 @@ import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalIndex;
-import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
@@ -24,20 +25,29 @@ import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Propagates changes from locally led partitions to their global indexes. A single loop wakes when
 /// change records are applied and sends each index its next batch. Idle partitions cost nothing.
 public final class Propagator implements ChangeRetention.ChangeConsumer {
-  /// Interval at which all partitions are polled even without a wake-up.
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Duration SWEEP_INTERVAL = Duration.ofMillis(500);
+
+  /// How many replicas of each node, and how many followed partitions, one sweep checks. Events
+  /// start all regular work, so the sweep only has to catch what changes without an event.
+  private static final int SWEEP_SIZE = 500;
 
   private static final Duration ACTIVATION_RETRY_DELAY = Duration.ofMillis(20);
 
@@ -52,19 +62,14 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   /// @param backlog the approximate number of unapplied changes on the partition with the most lag
   public record IndexProgress(long index, long table, double backfillProgress, long backlog) {}
 
-  /// An index partition and a table partition that it follows.
+  /// An index and a table partition that it follows.
   ///
-  /// @param index the index partition's group
+  /// @param index the index ID
   /// @param base the table partition's group
-  record Pair(long index, long base) implements Comparable<Pair> {
-    private static final Comparator<Pair> ORDER =
-        Comparator.comparingLong(Pair::index).thenComparingLong(Pair::base);
+  record Pair(long index, long base) {}
 
-    @Override
-    public int compareTo(Pair other) {
-      return ORDER.compare(this, other);
-    }
-  }
+  /// A table replica and the followers of its indexes.
+  private record Source(StorageReplica replica, List<IndexFollower> followers) {}
 
   /// Notified when an index reflects every change up to a slot of a table partition.
   @FunctionalInterface
@@ -76,7 +81,7 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   private final LocalNodes localNodes;
   private final RequestRouter router;
   private final Catalogue catalogue;
-  private final IndexActivator activator;
+  private final ClusterVersion version;
   private final BackPressure backPressure;
   private final IndexOptions options;
   private final Telemetry telemetry;
@@ -84,34 +89,44 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   private final Counter records;
   private final Counter filled;
 
-  private final Map<Pair, IndexFollower> followers = new ConcurrentSkipListMap<>();
+  /// The followed partitions, by group. Changed only by the loop.
+  private final NavigableMap<Long, Source> sources = new ConcurrentSkipListMap<>();
 
-  /// Partitions that may have changes to propagate, by group.
-  private final Map<Long, StorageReplica> pending = new ConcurrentSkipListMap<>();
+  /// Leaders that cannot serve yet, by group. The next sweep polls them again.
+  private final Map<Long, StorageReplica> deferred = new TreeMap<>();
+
+  /// The last group in `sources` that was swept.
+  private long sweptSource;
+
+  /// The replicas that remain to be swept, for each local node.
+  private final List<Iterator<StorageReplica>> unswept = new ArrayList<>();
+
+  /// Replicas that may have changes to propagate, in order of arrival.
+  private final Queue<StorageReplica> pending = new ConcurrentLinkedQueue<>();
 
   private volatile ProgressListener progressListener = (_, _) -> {};
   private final BackgroundTask propagation;
-  private final BackgroundTask fullPoll;
+  private final BackgroundTask sweeper;
 
-  /// Whether a poll of all partitions is due.
-  private volatile boolean allDue = true;
+  private volatile boolean isSweepDue = true;
 
   public Propagator(
       Environment environment,
       LocalNodes localNodes,
       RequestRouter router,
       Catalogue catalogue,
+      ClusterVersion version,
       IndexOptions options,
       Telemetry telemetry) {
     this.environment = environment;
     this.localNodes = localNodes;
     this.router = router;
     this.catalogue = catalogue;
-    this.activator = new IndexActivator(catalogue, router);
+    this.version = version;
     this.backPressure = new BackPressure(catalogue);
     this.options = options;
     this.propagation = BackgroundTask.onDemand("index-propagator", this::propagate);
-    this.fullPoll = BackgroundTask.every("index-poller", POLL_INTERVAL, this::requestFullPoll);
+    this.sweeper = BackgroundTask.every("index-poller", SWEEP_INTERVAL, this::requestSweep);
     this.telemetry = telemetry;
     this.lag =
         telemetry.latency(
@@ -125,17 +140,13 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
     telemetry.gauge(
         "index.filled.share",
         "Backfill progress of the least complete index, from 0 to 1.",
-        () ->
-            followers.values().stream()
-                .mapToDouble(IndexFollower::backfillProgress)
-                .min()
-                .orElse(1));
+        () -> followers().mapToDouble(IndexFollower::backfillProgress).min().orElse(1));
   }
 
   /// Returns the progress of every index that follows a locally led partition.
   public List<IndexProgress> progress() {
     SortedMap<Long, List<IndexFollower>> byIndex = new TreeMap<>();
-    for (IndexFollower each : followers.values()) {
+    for (IndexFollower each : followers().toList()) {
       byIndex.computeIfAbsent(each.index().id(), _ -> new ArrayList<>()).add(each);
     }
     return byIndex.entrySet().stream()
@@ -154,60 +165,79 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   public void start(TaskRunner runner) {
     localNodes.forEach(node -> node.addChangeListener(this::onRecords));
     runner.start(propagation);
-    runner.start(fullPoll);
+    runner.start(sweeper);
   }
 
   @Override
   public @Nullable ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema) {
     ChangePosition min = ChangePosition.END;
     for (GlobalIndex index : schema.globalIndexes()) {
-      for (long indexGroup : partitioning(index).groups()) {
-        IndexFollower follower = followers.get(new Pair(indexGroup, partition.group()));
-        ChangePosition done =
-            follower == null || follower.base() != partition ? null : follower.done();
-        if (done == null) {
-          return null;
-        }
-        min = done.compareTo(min) < 0 ? done : min;
+      IndexFollower follower = follower(new Pair(index.id(), partition.group()));
+      ChangePosition done = follower == null ? null : follower.done();
+      if (done == null) {
+        return null;
       }
+      min = min.min(done);
     }
     return min;
   }
 
-  /// Returns an index's current partitioning. The table partition's schema has only the initial
-  /// one.
-  private Partitioning partitioning(GlobalIndex index) {
-    Partitioning known = catalogue.partitioning(index.id());
-    return known == null ? index.partitioning() : known;
+  /// Returns an index's current partitioning, or `known` if the catalogue does not have the index.
+  Partitioning partitioning(GlobalIndex index, Partitioning known) {
+    Partitioning current = catalogue.partitioning(index.id());
+    return current == null ? known : current;
+  }
+
+  /// Whether index partitions that have nothing to receive may be left out.
+  boolean maySkipPartitions() {
+    return version.allows(Feature.INDEX_CHECKPOINTS);
   }
 
   /// Whether every index has applied all changes of a split parent and moved on to its children.
   /// Deleted indexes are ignored.
   public boolean isDoneWith(StorageReplica ended) {
+    // A member can become responsible for a split parent without any event.
+    onRecords(ended);
     for (GlobalIndex index : ended.schema().globalIndexes()) {
-      Partitioning known = catalogue.partitioning(index.id());
-      for (long indexGroup : known == null ? List.<Long>of() : known.groups()) {
-        IndexFollower follower = followers.get(new Pair(indexGroup, ended.group()));
-        if (follower == null || follower.base() != ended || !follower.isAtEnd()) {
-          return false;
-        }
+      IndexFollower follower = follower(new Pair(index.id(), ended.group()));
+      if (catalogue.partitioning(index.id()) != null && (follower == null || !follower.isAtEnd())) {
+        return false;
       }
     }
     return true;
   }
 
-  /// Returns the table slot up to which an index partition is known to have every change.
+  /// Returns the table slot up to which an index is known to have every change.
   long caughtUpSlot(Pair pair) {
-    IndexFollower follower = followers.get(pair);
+    IndexFollower follower = follower(pair);
     return follower == null ? -1 : follower.caughtUpSlot();
+  }
+
+  private @Nullable IndexFollower follower(Pair pair) {
+    Source source = sources.get(pair.base);
+    for (IndexFollower follower : source == null ? List.<IndexFollower>of() : source.followers) {
+      if (follower.index().id() == pair.index) {
+        return follower;
+      }
+    }
+    return null;
+  }
+
+  private Stream<IndexFollower> followers() {
+    return sources.values().stream().flatMap(source -> source.followers.stream());
   }
 
   void onProgress(ProgressListener listener) {
     progressListener = listener;
   }
 
-  void reached(long index, long base, long slot) {
-    progressListener.reached(new Pair(index, base), slot);
+  /// Called after each step of a follower.
+  void onStep(IndexFollower follower) {
+    Pair pair = new Pair(follower.index().id(), follower.base().group());
+    progressListener.reached(pair, follower.caughtUpSlot());
+    if (follower.shouldActivate()) {
+      schedule(follower.base());
+    }
   }
 
   Environment environment() {
@@ -218,36 +248,40 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
     return options;
   }
 
-  /// Schedules a poll after new change records, unless all followers are busy. A busy follower
-  /// polls again when it finishes.
+  /// Schedules a poll if the replica has followers with work to do, or needs different followers.
   private void onRecords(StorageReplica replica) {
-    for (GlobalIndex index : replica.schema().globalIndexes()) {
-      for (long indexGroup : partitioning(index).groups()) {
-        IndexFollower follower = followers.get(new Pair(indexGroup, replica.group()));
-        if (follower == null || follower.base() != replica || !follower.isBusy()) {
-          if (replica.lineage().deliversChanges()) {
-            schedule(replica);
-          }
-          return;
-        }
+    List<GlobalIndex> indexes = replica.schema().globalIndexes();
+    Source source = sources.get(replica.group());
+    if (source == null || source.replica != replica) {
+      if (!indexes.isEmpty() && (replica.lineage().deliversChanges() || isElected(replica))) {
+        schedule(replica);
       }
+    } else if (!follows(source, indexes) || source.followers.stream().anyMatch(Propagator::isDue)) {
+      schedule(replica);
     }
+  }
+
+  private static boolean isDue(IndexFollower follower) {
+    return follower.hasWork() || follower.shouldActivate();
+  }
+
+  private static boolean follows(Source source, List<GlobalIndex> indexes) {
+    boolean isSame = source.followers.size() == indexes.size();
+    for (int i = 0; isSame && i < indexes.size(); i++) {
+      isSame = source.followers.get(i).index().id() == indexes.get(i).id();
+    }
+    return isSame;
+  }
+
+  /// Whether the replica is the leader, although it may be waiting for its barrier or its lease.
+  private static boolean isElected(StorageReplica replica) {
+    return replica.participant().lease() != null;
   }
 
   /// Schedules a poll of the partition. Thread-safe.
   void schedule(StorageReplica replica) {
-    pending.put(replica.group(), replica);
+    pending.add(replica);
     propagation.wake();
-  }
-
-  /// Schedules a poll of the partition for no earlier than `at`, on the monotonic clock.
-  void poll(StorageReplica replica, long at) {
-    long remaining = at - environment.clock().monotonicNanos();
-    if (remaining <= 0) {
-      schedule(replica);
-    } else {
-      environment.tasks().after(Duration.ofNanos(remaining), () -> schedule(replica));
-    }
   }
 
   void send(Request.ApplyIndexBatch batch, Consumer<WriteOutcome> done) {
@@ -256,13 +290,6 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
 
   void readPosition(Request.Read position, Consumer<ReadOutcome> done) {
     router.read(position, done);
-  }
-
-  /// Called when an index partition has reported its position.
-  void onPosition(IndexFollower follower) {
-    if (follower.shouldActivate()) {
-      activate(follower);
-    }
   }
 
   void onPropagated(IndexBatch batch, List<ChangeRecord> changes) {
@@ -281,58 +308,74 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   }
 
   private double backlog() {
-    return followers.values().stream().mapToLong(IndexFollower::backlog).max().orElse(0);
+    return followers().mapToLong(IndexFollower::backlog).max().orElse(0);
   }
 
-  private void requestFullPoll() {
-    allDue = true;
+  private void requestSweep() {
+    isSweepDue = true;
     propagation.wake();
   }
 
   private void propagate() {
-    if (allDue) {
-      allDue = false;
-      refreshFollowers();
+    if (isSweepDue) {
+      isSweepDue = false;
+      sweep();
     }
-    pollPending();
+    Set<StorageReplica> replicas = new LinkedHashSet<>();
+    for (StorageReplica next = pending.poll(); next != null; next = pending.poll()) {
+      replicas.add(next);
+    }
+    replicas.forEach(this::poll);
   }
 
-  /// Removes obsolete followers, retries activations and queues every locally led partition that
-  /// has indexes.
-  private void refreshFollowers() {
-    followers.values().removeIf(this::isObsolete);
-    followers.values().stream().filter(IndexFollower::shouldActivate).forEach(this::activate);
-    for (StorageNode node : localNodes) {
-      for (StorageReplica replica : node.needingMaintenance()) {
-        if (!replica.schema().globalIndexes().isEmpty() && replica.lineage().deliversChanges()) {
-          pending.put(replica.group(), replica);
-        }
+  /// Checks the deferred leaders, and the next part of the followed partitions and local replicas.
+  private void sweep() {
+    List<StorageReplica> leaders = List.copyOf(deferred.values());
+    deferred.clear();
+    leaders.forEach(this::poll);
+    List<Source> part =
+        sources.tailMap(sweptSource, false).values().stream().limit(SWEEP_SIZE).toList();
+    sweptSource = part.size() < SWEEP_SIZE ? 0 : part.getLast().replica.group();
+    for (Source source : part) {
+      if (!delivers(source.replica)) {
+        poll(source.replica);
+      }
+    }
+    if (unswept.stream().noneMatch(Iterator::hasNext)) {
+      unswept.clear();
+      localNodes.forEach(node -> unswept.add(node.needingMaintenance().iterator()));
+    }
+    for (Iterator<StorageReplica> replicas : unswept) {
+      for (int left = SWEEP_SIZE; left > 0 && replicas.hasNext(); left--) {
+        onRecords(replicas.next());
       }
     }
   }
 
-  private boolean isObsolete(IndexFollower follower) {
-    StorageReplica base = follower.base();
-    boolean obsolete =
-        !base.lineage().deliversChanges()
-            || !base.schema().globalIndexes().contains(follower.index())
-            || !partitioning(follower.index()).has(follower.indexPartition().group());
-    if (obsolete) {
-      base.setOverloadError(null);
+  private boolean isOpen(StorageReplica replica) {
+    for (StorageNode node : localNodes) {
+      if (node.replica(replica.group()) == replica) {
+        return true;
+      }
     }
-    return obsolete;
+    return false;
+  }
+
+  private boolean delivers(StorageReplica replica) {
+    return replica.lineage().deliversChanges() && isOpen(replica);
   }
 
   /// Activates a backfilled index in the catalogue, retrying in the background.
   private void activate(IndexFollower follower) {
     follower.setActivated(true);
+    IndexActivator activator = new IndexActivator(catalogue, router, version);
     environment
         .tasks()
         .fork(
-            "index-filled-" + follower.indexPartition().group(),
+            "index-filled-" + follower.index().id(),
             () -> {
               try {
-                while (!propagation.isStopped() && follower.base().serves()) {
+                while (!propagation.isStopped() && isCurrent(follower)) {
                   if (activator.activate(follower)) {
                     return;
                   }
@@ -347,41 +390,66 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
             });
   }
 
-  private void pollPending() {
-    for (long group : List.copyOf(pending.keySet())) {
-      StorageReplica replica = pending.remove(group);
-      if (replica != null) {
-        poll(replica);
-      }
-    }
+  private static boolean isCurrent(IndexFollower follower) {
+    StorageReplica base = follower.base();
+    return base.serves() && base.schema().globalIndexes().contains(follower.index());
   }
 
   private void poll(StorageReplica replica) {
-    List<GlobalIndex> indexes = replica.schema().globalIndexes();
-    List<GlobalIndex> lagging = new ArrayList<>();
-    for (GlobalIndex index : indexes) {
-      long backlog = 0;
-      for (Partition indexPartition : partitioning(index).all()) {
-        IndexFollower follower = follower(index, indexPartition, replica);
-        follower.advance();
-        backlog = Math.max(backlog, follower.backlog());
+    if (!replica.lineage().deliversChanges() && isElected(replica) && isOpen(replica)) {
+      deferred.put(replica.group(), replica);
+    }
+    Source source = follow(replica);
+    if (source == null) {
+      return;
+    }
+    List<GlobalIndex> lagging = new ArrayList<>(0);
+    for (IndexFollower follower : source.followers) {
+      follower.advance();
+      if (follower.shouldActivate()) {
+        activate(follower);
       }
-      if (backlog > options.backlogMax()) {
-        lagging.add(index);
+      if (follower.backlog() > options.backlogMax()) {
+        lagging.add(follower.index());
       }
     }
-    replica.setOverloadError(
+    source.replica.setOverloadError(
         lagging.isEmpty() ? null : backPressure.rejection(replica.partition().table(), lagging));
   }
 
-  private IndexFollower follower(GlobalIndex index, Partition indexPartition, StorageReplica base) {
-    Pair pair = new Pair(indexPartition.group(), base.group());
-    IndexFollower known = followers.get(pair);
-    if (known != null && known.base() == base) {
-      return known;
+  /// Creates and removes the followers of the replica's group as needed. Another local replica
+  /// keeps the group for as long as it delivers the changes.
+  ///
+  /// @return null if the group has no followers in this process
+  private @Nullable Source follow(StorageReplica candidate) {
+    Source known = sources.get(candidate.group());
+    if (known != null && !delivers(known.replica)) {
+      remove(known);
+      known = null;
     }
-    IndexFollower follower = new IndexFollower(this, index, indexPartition, base);
-    followers.put(pair, follower);
-    return follower;
+    if (known == null && !delivers(candidate)) {
+      return null;
+    }
+    Source source = known == null ? new Source(candidate, List.of()) : known;
+    List<GlobalIndex> indexes = source.replica.schema().globalIndexes();
+    if (indexes.isEmpty()) {
+      remove(source);
+      return null;
+    }
+    if (!follows(source, indexes)) {
+      List<IndexFollower> followers = new ArrayList<>();
+      for (GlobalIndex index : indexes) {
+        IndexFollower kept = follower(new Pair(index.id(), candidate.group()));
+        followers.add(kept == null ? new IndexFollower(this, index, source.replica) : kept);
+      }
+      source = new Source(source.replica, List.copyOf(followers));
+      sources.put(candidate.group(), source);
+    }
+    return source;
+  }
+
+  private void remove(Source source) {
+    sources.remove(source.replica.group());
+    source.replica.setOverloadError(null);
   }
 }

@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Tests that a global index batch applies only if the index is exactly at the batch's start
+/// Tests that a global index batch applies only if the index is not beyond the batch's start
 /// position.
 class IndexBatchesTest {
   private static final long BASE = 3;
@@ -83,9 +83,18 @@ class IndexBatchesTest {
   }
 
   @Test
-  void batchThatLeavesAGapChangesNothing() {
-    assertThat(position(applyBatch(FIRST, SECOND, "a", "2"))).isEqualTo(IndexPosition.START);
-    assertThat(partition.read("a")).isNull();
+  void batchMayStartBeyondTheStoredPosition() {
+    assertThat(applyBatch(FIRST, SECOND, "a", "2")).isInstanceOf(WriteOutcome.Applied.class);
+    assertThat(partition.read("a")).isEqualTo(OnePartition.item("a", "2"));
+  }
+
+  @Test
+  void repeatedBackfillPageOnlyReturnsThePosition() {
+    IndexPosition empty = new IndexPosition(FIRST.upTo(), IndexPosition.START.filled());
+    applyBatch(empty, FIRST, "a", "1");
+
+    assertThat(position(applyBatch(empty, FIRST, "a", "1"))).isEqualTo(FIRST);
+    assertThat(partition.replica().state().items()).isEqualTo(new Total(1, 10));
   }
 
   @Test

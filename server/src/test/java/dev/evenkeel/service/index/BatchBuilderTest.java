@@ -126,15 +126,13 @@ class BatchBuilderTest {
       backfill(builder, versions.get(time), 1 + random.nextInt(4));
     }
     changes.subList(done, upTo).forEach(builder::apply);
-    IndexBatch batch = builder.build();
-    if (batch != null) {
-      assertThat(batch.from()).isEqualTo(position);
-      batch.changes().forEach(this::apply);
-      position = batch.to();
-      size =
-          new IndexBatch.Size(
-              size.entries() + batch.size().entries(), size.bytes() + batch.size().bytes());
-    }
+    IndexBatch batch = builder.build(ChangePosition.START);
+    assertThat(batch.from()).isEqualTo(position);
+    batch.changes().forEach(this::apply);
+    position = batch.to();
+    size =
+        new IndexBatch.Size(
+            size.entries() + batch.size().entries(), size.bytes() + batch.size().bytes());
   }
 
   private void backfill(BatchBuilder builder, SortedMap<Bytes, BinaryItem> snapshot, int count) {

@@ -21,6 +21,8 @@ class InjectedBugsFitTest {
             ArchiveBugsTest.bugs(),
             ControlPlaneBugsTest.faults().flatMap(fault -> fault.bugs().stream()).distinct(),
             IndexBugsTest.bugs(),
+            IndexBugsTest.bugsOfOutages(),
+            IndexBugsTest.bugsOfTargets(),
             TransactionBugsTest.bugs(),
             TransactionBugsTest.bugsOfLedgerGrowth(),
             ReplicaBugsTest.bugs().map(ReplicaBugsTest.BugWithFaults::bug),

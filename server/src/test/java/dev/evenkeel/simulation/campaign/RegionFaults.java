@@ -90,14 +90,9 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
 
   /// Starts injecting faults into a multi-node region, and returns their names.
   Set<String> begin(ZonedRegion region, RandomGenerator random) {
-    return begin(region, random, 0);
-  }
-
-  /// @param meanNanosMin a lower bound on the mean interval between two injections of a fault
-  Set<String> begin(ZonedRegion region, RandomGenerator random, long meanNanosMin) {
     region.injectFaultsUntil(untilNanos());
     Set<String> started = new TreeSet<>();
-    long mean = Math.max(meanNanosMin, MEANS[random.nextInt(MEANS.length)]);
+    long mean = MEANS[random.nextInt(MEANS.length)];
     begin(commonFaults(), random, ONE_IN, fault -> fault.begin(region, mean), started);
     begin(clusterFaults(), random, ONE_IN, fault -> fault.begin(region, mean), started);
     // Use a separate stream, so that these faults do not change what existing seeds draw from

@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// One run of the multi-node simulation, from the first start to the final check. The seed selects
 /// the cluster size, workloads and faults.
@@ -47,12 +48,11 @@ final class ZonedScenario {
 
   private static final int INDEXED_FROM = 3;
 
+  /// One in this many runs with global indexes starts at the previous cluster version.
+  private static final int UPGRADED_ONE_IN = 3;
+
   /// The maximum number of partition splits in an ordinary run.
   private static final int SPLITS_MAX = 4;
-
-  /// With more frequent faults, an index of hundreds of partitions never catches up. It then keeps
-  /// a follower for each pair of partitions, and the nodes together exceed the test's heap.
-  private static final long MANY_SPLITS_MEAN_NANOS = 600 * MILLI;
 
   private static final int STEPS_BETWEEN_CHECKS = 50;
 
@@ -85,6 +85,10 @@ final class ZonedScenario {
   private final Histories histories;
   private final Session session;
   private final StreamFollower follower;
+
+  /// Null if the region starts at the newest cluster version.
+  private final @Nullable Finalization finalization;
+
   private String stage = "start";
 
   /// The names of the injected faults.
@@ -116,6 +120,8 @@ final class ZonedScenario {
     int nodes = random.nextInt(3) == 0 ? 4 + random.nextInt(2) : 3;
     this.region = new ZonedRegion(simulator, nodes, ZonedRegion.LOG, telemetry);
     region.partitions(TestPartitions.pick(simulator.stream("partitions")));
+    boolean isUpgraded = indexed && simulator.stream("upgrade").nextInt(UPGRADED_ONE_IN) == 0;
+    this.finalization = isUpgraded ? new Finalization(region) : null;
     this.histories = new Histories(region);
     this.session = new Session(region, histories, padding, quiet);
     this.follower = new StreamFollower(session, region.machines());
@@ -170,6 +176,11 @@ final class ZonedScenario {
   private Result run() {
     region.start();
     createTables();
+    if (finalization != null) {
+      finalization.upgradeNodes();
+      await("all nodes are upgraded", region::serves);
+      finalization.schedule(simulator.stream("finalization"));
+    }
     enforce(new OneLeaseHolder(region));
     enforce(new ReplicasGoForward(region));
     int clients = 1 + random.nextInt(3);
@@ -180,7 +191,7 @@ final class ZonedScenario {
     follower.start();
     stage = "faults";
     if (!quiet) {
-      activeFaults = faults.begin(region, random, splits == 0 ? 0 : MANY_SPLITS_MEAN_NANOS);
+      activeFaults = faults.begin(region, random);
     }
     long end = simulator.nowNanos() + 2 * SECOND + random.nextLong(6 * SECOND);
     simulator.runUntil(
@@ -349,7 +360,8 @@ final class ZonedScenario {
 
   private void matchIndexes() {
     if (indexed || splits > 0) {
-      IndexesMatch indexes = new IndexesMatch(region);
+      IndexesMatch indexes =
+          new IndexesMatch(region, finalization != null && !finalization.isRequested());
       await("indexes", indexes::problem, INDEXES_NANOS_MAX);
       boolean[] active = new boolean[1];
       awaitIndexes(active);

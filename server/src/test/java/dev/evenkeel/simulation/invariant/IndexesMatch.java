@@ -33,8 +33,13 @@ import org.jspecify.annotations.Nullable;
 public final class IndexesMatch {
   private final ZonedRegion region;
 
-  public IndexesMatch(ZonedRegion region) {
+  /// Whether the previous release must still be able to take over. It needs a position for every
+  /// pair of table and index partitions, and no checkpoint may be stored.
+  private final boolean isPreviousVersion;
+
+  public IndexesMatch(ZonedRegion region, boolean isPreviousVersion) {
     this.region = region;
+    this.isPreviousVersion = isPreviousVersion;
   }
 
   /// A partition's leader replica and the node that hosts it.
@@ -114,8 +119,13 @@ public final class IndexesMatch {
     try {
       List<String> expected = new ArrayList<>();
       for (Leader part : table) {
-        for (Leader each : entries) {
-          if (!isBackfilled(each, part.replica.partition())) {
+        Partition base = part.replica.partition();
+        IndexPosition checkpoint = position(part, index.id());
+        if (isPreviousVersion && !checkpoint.equals(IndexPosition.START)) {
+          return "has a checkpoint before finalization";
+        }
+        for (Leader each : checkpoint.isBackfilled(base) ? List.<Leader>of() : entries) {
+          if (!position(each, base.group()).isBackfilled(base)) {
             return "is not filled";
           }
         }
@@ -132,10 +142,10 @@ public final class IndexesMatch {
     }
   }
 
-  private static boolean isBackfilled(Leader into, Partition base) throws IOException {
-    byte[] key = StoredKeys.indexPosition(into.replica.group(), base.group());
-    byte[] position = into.node.store().get(key);
-    return position != null && IndexPosition.of(BinaryItem.wrap(position)).isBackfilled(base);
+  private static IndexPosition position(Leader leader, long source) throws IOException {
+    byte[] position =
+        leader.node.store().get(StoredKeys.indexPosition(leader.replica.group(), source));
+    return IndexPosition.of(position == null ? null : BinaryItem.wrap(position));
   }
 
   private static List<BinaryItem> items(Leader led) throws IOException {
