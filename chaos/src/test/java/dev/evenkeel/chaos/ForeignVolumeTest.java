@@ -42,10 +42,7 @@ class ForeignVolumeTest {
       assertThat(misplaced.errors()).doesNotContain("Exception", "AssertionError");
       assertThat(misplaced.errors().lines().toList().getLast())
           .contains("belongs to cluster", "--data-dir");
-      // The node of a one-node cluster has a quorum, so it records its address before it exits.
-      if (size > 1) {
-        assertThat(identity(machines.directory("theirs-1"))).isEqualTo(before);
-      }
+      assertThat(identity(machines.directory("theirs-1"))).isEqualTo(before);
       assertServes(ours.get(1), "ours");
       assertServes(ours.get(2), "ours");
       assertServes(machines.listed(CURRENT, "ours-1", 1, OURS).started(), "ours");

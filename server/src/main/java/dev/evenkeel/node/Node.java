@@ -64,7 +64,7 @@ final class Node implements Launcher.Running {
   private static final int KEY_POLLS_PER_REQUEST = 20;
   private static final Duration KEY_POLL_INTERVAL = Duration.ofMillis(50);
 
-  /// The reason with which a node stops in order to be opened again.
+  /// The reason with which a node stops when it must be opened again.
   static final String RESTART = "the node is restarting to join its cluster";
 
   private static final String STOPPED_EARLY = "the node was stopped during startup";

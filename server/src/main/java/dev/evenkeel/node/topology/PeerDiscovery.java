@@ -29,6 +29,9 @@ final class PeerDiscovery {
   /// Delay between attempts to contact a node of the region.
   private static final Duration JOIN_RETRY_DELAY = Duration.ofMillis(500);
 
+  /// Longer than [SelfFencing] takes to stop a node that its peers reject.
+  private static final Duration REJECTION_WAIT = Duration.ofSeconds(20);
+
   private final MemberSettings member;
   private final Zones zones;
   private final RealEnvironment environment;
@@ -73,8 +76,15 @@ final class PeerDiscovery {
     runner.start(rosterWriter);
     zones.onChange(this::onRosterChanged);
     onRosterChanged();
-    if (!member.joins().isEmpty()) {
-      join();
+    try {
+      if (!member.joins().isEmpty()) {
+        join();
+      } else if (zones.published().nodes().size() == 1 && !peers.isEmpty()) {
+        awaitAnyPeer();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("stopped before joining the cluster", e);
     }
     environment.tasks().after(POLL_INTERVAL, () -> logStartupProgress(""));
   }
@@ -140,17 +150,21 @@ final class PeerDiscovery {
 
   /// Contacts the join addresses in turn until a node returns the region's node list. Returns
   /// immediately if the list is known from a previous run. Blocks.
-  private void join() throws IOException {
-    try {
-      for (int attempt = 0; peers.isEmpty(); attempt++) {
-        if (messenger.connected().isEmpty()) {
-          messenger.connectToSeed(NodeIdentity.NODES_MAX + attempt % member.joins().size());
-        }
-        environment.tasks().pause(JOIN_RETRY_DELAY);
+  private void join() throws InterruptedException {
+    for (int attempt = 0; peers.isEmpty(); attempt++) {
+      if (messenger.connected().isEmpty()) {
+        messenger.connectToSeed(NodeIdentity.NODES_MAX + attempt % member.joins().size());
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("stopped before joining the cluster", e);
+      environment.tasks().pause(JOIN_RETRY_DELAY);
+    }
+  }
+
+  /// The data of a one-node cluster has a quorum without peers. If `--nodes` lists other nodes,
+  /// gives them time to reject this node before it serves another cluster's data. Blocks.
+  private void awaitAnyPeer() throws InterruptedException {
+    long deadline = environment.clock().monotonicNanos() + REJECTION_WAIT.toNanos();
+    while (messenger.connected().isEmpty() && environment.clock().monotonicNanos() - deadline < 0) {
+      environment.tasks().pause(JOIN_RETRY_DELAY);
     }
   }
 
