@@ -60,8 +60,8 @@ final class Checkpoint {
     this.position = isOwn && stored.upTo().compareTo(trimmed) >= 0 ? stored : null;
   }
 
-  static byte[] key(long base, long index) {
-    return StoredKeys.indexPosition(base, index);
+  static byte[] key(long tableGroup, long indexId) {
+    return StoredKeys.indexPosition(/* index= */ tableGroup, /* base= */ indexId);
   }
 
   @Nullable IndexPosition position() {

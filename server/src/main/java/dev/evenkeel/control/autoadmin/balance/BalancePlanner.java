@@ -216,9 +216,14 @@ final class BalancePlanner {
     Mean mean = Mean.of(loads);
     Move best = null;
     double gain = GAIN_MIN;
+    // There is an order for each table, but most of them select the same few pairs of nodes.
+    Set<List<Integer>> tried = new HashSet<>();
     for (Comparator<Load> order : orders(mean)) {
       Load from = loads.stream().max(order).orElseThrow();
       Load to = loads.stream().min(order).orElseThrow();
+      if (from.node == to.node || !tried.add(List.of(from.node, to.node))) {
+        continue;
+      }
       for (long group : candidates(from, to, busy)) {
         double gained = mean.gain(from, to, table(group), size(group, mean), usage(group));
         if (gained > gain) {

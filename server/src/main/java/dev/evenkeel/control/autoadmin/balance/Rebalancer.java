@@ -47,7 +47,8 @@ public final class Rebalancer {
   /// Forces a full check after this many idle polls, because sizes change even when routes do not.
   private static final int IDLE_POLLS_MAX = 30;
 
-  /// Without jobs, the groups are checked at no more than this rate, however often routes change.
+  /// Unless there are jobs or leadership transfers, the groups are checked at no more than this
+  /// rate, however often routes change.
   private static final int GROUPS_PER_POLL = 1_000;
 
   private static final String REBALANCE_REASON = "rebalancing the zone";
@@ -212,6 +213,7 @@ public final class Rebalancer {
         .filter(job -> job.state().isOpen())
         .forEach(job -> moving.add(job.subject().partition()));
     for (BalancePlanner.Handover handover : planner.handovers(eligible, moving, TRANSFERS_MAX)) {
+      pollsToSkip = 0;
       Route route = routes.get(handover.group());
       if (route != null) {
         long to = RegionView.member(route.configuration(), handover.to());
