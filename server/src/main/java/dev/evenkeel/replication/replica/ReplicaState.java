@@ -408,14 +408,16 @@ public final class ReplicaState {
 
   /// Returns the Paxos state to start from when the log has no other records of the group.
   public Recovered recovered(Recovered.Stage stage) {
+    // A copy of a split parent has applied the whole log, although it has none of it.
+    long start = stage == Recovered.Stage.ENDED ? appliedSlot() : membership.base();
     return new Recovered(
         promised,
-        membership.base(),
+        start,
         membership.slot(),
         membership.configuration(),
-        membership.base(),
+        start,
         List.of(),
-        membership.base(),
+        start,
         !isServing(),
         stage);
   }

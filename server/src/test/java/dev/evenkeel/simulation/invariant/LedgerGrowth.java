@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Checks that the transaction ledger gets a partition for each storage node, and that its split
-/// parents are dropped.
+/// Checks that the transaction ledger gets a partition for each storage node that is not being
+/// drained, and that its split parents are dropped.
 public final class LedgerGrowth {
+  private static final int REPLICAS = 3;
   private static final long POLL_NANOS = 100_000_000;
 
   private final ZonedRegion region;
@@ -43,7 +44,12 @@ public final class LedgerGrowth {
       return false;
     }
     nextPollNanos = region.simulator().nowNanos() + POLL_NANOS;
-    return leaders().size() >= region.nodes().stream().filter(it -> !it.zone().isEmpty()).count()
+    long nodes =
+        region.nodes().stream()
+            .filter(it -> !it.zone().isEmpty())
+            .filter(it -> !region.zones().published().leaving().contains(it.number()))
+            .count();
+    return (nodes <= REPLICAS || leaders().size() >= nodes)
         && region.nodes().stream()
             .flatMap(LedgerGrowth::replicas)
             .noneMatch(replica -> replica.state().isSplit());

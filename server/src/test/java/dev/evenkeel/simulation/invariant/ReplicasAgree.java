@@ -112,8 +112,21 @@ public final class ReplicasAgree {
                 leader.state().appliedSlot(),
                 replica.state().phase());
       }
+      if (lag == 0 && storedSlot(replica) != replica.state().appliedSlot()) {
+        return member + " is writing to its store";
+      }
     }
     return "";
+  }
+
+  /// The store has an entry before the replica reports it as applied.
+  private static long storedSlot(StorageReplica replica) {
+    try {
+      byte[] state = replica.store().get(StoredKeys.replicaState(replica.group()));
+      return state == null ? -1 : ReplicaState.decode(replica.group(), state).appliedSlot();
+    } catch (IOException _) {
+      return -1;
+    }
   }
 
   private List<StorageReplica> replicas(long group) {
