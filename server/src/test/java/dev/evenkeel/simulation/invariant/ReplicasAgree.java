@@ -104,7 +104,7 @@ public final class ReplicasAgree {
         return member + " is no storage replica that is there: " + replica;
       }
       if (!replica.state().isServing()
-          || leader.state().appliedSlot() - replica.state().appliedSlot() > lag) {
+          || Math.abs(leader.state().appliedSlot() - replica.state().appliedSlot()) > lag) {
         return "%s has applied %d of %d, %s"
             .formatted(
                 member,
