@@ -62,6 +62,11 @@ final class LegacyInventories {
   private Map<Long, Inventory.Replica> replicas(long node) {
     Set<Long> parents = new TreeSet<>();
     tables.forEach(table -> table.retained().forEach(parent -> parents.add(parent.group())));
+    // The record of a deleted table never learns that a planned split was carried out.
+    tables.stream()
+        .flatMap(table -> table.planned().stream())
+        .filter(split -> routes.containsKey(split.first()))
+        .forEach(split -> parents.add(split.parent()));
     Map<Long, Inventory.Replica> replicas = new LinkedHashMap<>();
     tables.stream()
         .flatMap(table -> table.allGroups().stream())

@@ -87,6 +87,29 @@ class EndedPartitionTest {
     assertThat(records.split("\"eventName\":\"INSERT\"", -1)).hasSize(ITEMS + 1);
   }
 
+  /// A leader that has missed the split may try to add the node that holds a copy.
+  @Test
+  void aCopyIgnoresTheEntriesThatPrecedeTheSplit() {
+    split();
+    List<ZonedNode> members = parentHosts();
+    members.getFirst().stop();
+    group.await(() -> !members.containsAll(parentHosts()));
+    StorageReplica copy =
+        ended(
+            parentHosts().stream()
+                .filter(each -> !members.contains(each))
+                .findFirst()
+                .orElseThrow());
+    long applied = copy.state().appliedSlot();
+
+    Ballot ballot = new Ballot(99, copy.configuration().members().getFirst().node());
+    copy.receive(
+        ballot.node(), new Message.Accept(ballot, 1, List.of(new Value.Noop()), 1, 0, 0, false));
+    group.advance(OneGroup.SECOND);
+
+    assertThat(copy.state().appliedSlot()).isEqualTo(applied);
+  }
+
   /// A split parent's group still elects leaders, and each new leader appends an entry.
   @Test
   void rebuildingReplicaMissesNothingWhileItsStoreIsFull() {
