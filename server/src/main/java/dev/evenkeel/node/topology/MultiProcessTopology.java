@@ -1,5 +1,6 @@
 package dev.evenkeel.node.topology;
 
+import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeMessageCodec;
 import dev.evenkeel.cluster.message.Roster;
@@ -29,6 +30,7 @@ import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.LogThrottle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.Peers;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -222,8 +224,11 @@ public final class MultiProcessTopology implements Topology {
     if (!member.joins().isEmpty()) {
       node.disableBootstrap();
     }
+    @Nullable StorageReplica system = node.replica(SystemPartition.ID);
     Objects.requireNonNull(discovery)
-        .start(lifecycle.add(new TaskRunner(environment, setup.telemetry)));
+        .start(
+            lifecycle.add(new TaskRunner(environment, setup.telemetry)),
+            system != null && system.configuration().members().size() == 1);
     return new Opened(environment, List.of(node), affiliation);
   }
 

@@ -72,14 +72,16 @@ final class PeerDiscovery {
 
   /// Starts connecting to peers. If this node is joining a cluster, blocks until it has found the
   /// cluster.
-  void start(TaskRunner runner) throws IOException {
+  ///
+  /// @param hasOwnQuorum whether this node is the only member of the system partition
+  void start(TaskRunner runner, boolean hasOwnQuorum) throws IOException {
     runner.start(rosterWriter);
     zones.onChange(this::onRosterChanged);
     onRosterChanged();
     try {
       if (!member.joins().isEmpty()) {
         join();
-      } else if (zones.published().nodes().size() == 1 && !peers.isEmpty()) {
+      } else if (hasOwnQuorum && !peers.isEmpty()) {
         awaitAnyPeer();
       }
     } catch (InterruptedException e) {
