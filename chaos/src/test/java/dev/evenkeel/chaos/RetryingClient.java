@@ -61,7 +61,7 @@ final class RetryingClient implements AutoCloseable {
         target++;
       } else if (attempt > 1 && Stream.of(ifRepeated).anyMatch(response::isError)) {
         return new Response(200, "{}");
-      } else if (!response.isRetryable() && !response.isError("TransactionInProgressException")) {
+      } else if (!response.isRetryable() && !awaitsEarlierAttempt(response, attempt)) {
         return response;
       } else if (!isReady(first + target)) {
         target++;
@@ -70,6 +70,13 @@ final class RetryingClient implements AutoCloseable {
     }
     throw new AssertionError(
         "%s failed after %d attempts: %s for %s".formatted(operation, ATTEMPTS, response, body));
+  }
+
+  /// Whether an earlier attempt of a transaction is in the way. Release 08f59b2 reports the locks
+  /// of a canceled attempt as a conflict, which applications must retry themselves.
+  private static boolean awaitsEarlierAttempt(Response response, int attempt) {
+    return response.isError("TransactionInProgressException")
+        || (attempt > 1 && response.body().contains("TransactionConflict"));
   }
 
   /// Uses `/health`, because release 08f59b2 has no `/health/ready`.

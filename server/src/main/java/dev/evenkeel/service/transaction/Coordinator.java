@@ -156,6 +156,14 @@ public final class Coordinator {
               work.digest,
               new LedgerEntry.Scope(work.groups(), isSingleEntry, epoch));
       WriteOutcome begun = ledger.begin(entry);
+      if (begun instanceof WriteOutcome.ConditionFailed(var item) && item != null) {
+        LedgerEntry other = LedgerEntry.of(item);
+        WriteResult earlier = resolveDuplicate(other, digest);
+        if (earlier != null) {
+          return earlier;
+        }
+        begun = ledger.replace(other, entry);
+      }
       switch (begun) {
         case WriteOutcome.Applied _ -> {
           if (!isSingleEntry) {
@@ -178,13 +186,8 @@ public final class Coordinator {
           }
           ledger.cancel(entry);
         }
-        case WriteOutcome.ConditionFailed(var item) -> {
-          WriteResult earlier =
-              item == null ? null : resolveDuplicate(LedgerEntry.of(item), work.digest);
-          if (earlier != null) {
-            return earlier;
-          }
-        }
+        // Another request with the same token came first. The next attempt finds its entry.
+        case WriteOutcome.ConditionFailed _ -> {}
         // Even if the ledger entry was written, no coordinator will execute it.
         case WriteOutcome.Unknown(var reason) -> {
           return new WriteResult.Unavailable(reason);
@@ -199,16 +202,20 @@ public final class Coordinator {
   }
 
   /// Handles a token that is already in the ledger. Returns the earlier transaction's result, or
-  /// null if it was canceled.
+  /// null if it was canceled and holds no more locks. A leftover lock would cancel the retry, with
+  /// an error that clients do not retry.
   private @Nullable WriteResult resolveDuplicate(LedgerEntry other, Bytes digest) {
-    if (!other.digest().equals(digest)) {
+    if (other.state() != State.CANCELED && !other.digest().equals(digest)) {
       return new WriteResult.Mismatch();
     }
     long age = environment.clock().wallMillis() - other.transaction().id().startedMillis();
     State state = resolver.resolve(other, age > TransactionRecovery.AGE_MAX.toMillis());
     return switch (state) {
       case DONE -> new WriteResult.Repeated();
-      case CANCELED -> null;
+      case CANCELED ->
+          resolver.releaseLocks(other)
+              ? null
+              : new WriteResult.Unavailable("an earlier attempt with this token still holds locks");
       case BEGUN, COMMITTED -> new WriteResult.InProgress();
     };
   }

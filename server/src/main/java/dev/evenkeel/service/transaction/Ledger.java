@@ -43,7 +43,8 @@ final class Ledger {
   /// How long an entry is retained after its transaction has ended.
   static final Duration RETENTION = Duration.ofMinutes(10);
 
-  private static final String FREE = "attribute_not_exists(k) OR s = :canceled";
+  private static final String FREE = "attribute_not_exists(k)";
+  private static final String REPLACEABLE = FREE + " OR (i = :i AND s = :canceled)";
   private static final String IS_BEGUN = "i = :i AND s = :begun";
   private static final String IS_NOT_CANCELED = "i = :i AND s <> :canceled";
   private static final String HAS_ENDED = "i = :i AND (s = :done OR s = :canceled)";
@@ -83,9 +84,15 @@ final class Ledger {
   ///
   /// @return `Applied`, `ConditionFailed` with the conflicting entry, or another failure
   WriteOutcome begin(LedgerEntry entry) {
+    return write(entry, condition(FREE, null), new ItemWrite.Change.Put(entry.item()));
+  }
+
+  /// Like [#begin], but also replaces the entry of a canceled transaction with the same key.
+  WriteOutcome replace(LedgerEntry canceled, LedgerEntry entry) {
     Map<String, AttributeValue> values = new LinkedHashMap<>();
+    values.put(":i", new S(canceled.transaction().id().text()));
     values.put(":canceled", State.CANCELED.value());
-    return write(entry, condition(FREE, values), new ItemWrite.Change.Put(entry.item()));
+    return write(entry, condition(REPLACEABLE, values), new ItemWrite.Change.Put(entry.item()));
   }
 
   /// Commits the transaction unless it has been canceled.
@@ -222,7 +229,7 @@ final class Ledger {
         key == null ? null : StoredKeys.successor(StoredKeys.item(partition.table(), key, null)));
   }
 
-  private Condition condition(String text, Map<String, AttributeValue> values) {
+  private Condition condition(String text, @Nullable Map<String, AttributeValue> values) {
     return expressions.condition(text, ExpressionScope.of(null, values));
   }
 

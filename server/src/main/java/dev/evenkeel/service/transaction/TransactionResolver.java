@@ -2,6 +2,7 @@ package dev.evenkeel.service.transaction;
 
 import dev.evenkeel.cluster.message.NotLeader;
 import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.TransactionId;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
@@ -87,31 +88,31 @@ final class TransactionResolver {
   }
 
   /// Releases the transaction's locks. [TransactionRecovery] handles any group that is unreachable.
-  void releaseLocks(LedgerEntry entry) {
-    if (!entry.isSingleEntry()) {
-      partitions.changes(
-          entry.groups(), group -> new Request.Finish(group, entry.transaction().id(), false, 0));
-    }
+  ///
+  /// @return whether all locks are released
+  boolean releaseLocks(LedgerEntry entry) {
+    return entry.isSingleEntry() || finishEverywhere(entry, false);
   }
 
   /// Applies a committed transaction in every group.
   State finish(LedgerEntry entry) {
-    boolean all = true;
-    for (var response :
-        partitions
-            .changes(
-                entry.groups(),
-                group ->
-                    new Request.Finish(group, entry.transaction().id(), true, entry.commitMicros()))
-            .entrySet()) {
-      all &=
-          response.getValue() instanceof WriteOutcome.Applied
-              || isGone(response.getKey(), response.getValue());
-    }
-    if (!all) {
+    if (!finishEverywhere(entry, true)) {
       return State.COMMITTED;
     }
     cleanup.finished(entry);
     return State.DONE;
+  }
+
+  /// Sends Finish to every group, and returns whether all of them have applied it.
+  private boolean finishEverywhere(LedgerEntry entry, boolean commits) {
+    TransactionId id = entry.transaction().id();
+    long micros = commits ? entry.commitMicros() : 0;
+    return partitions
+        .changes(entry.groups(), group -> new Request.Finish(group, id, commits, micros))
+        .entrySet()
+        .stream()
+        .allMatch(each ->
+            each.getValue() instanceof WriteOutcome.Applied
+                || isGone(each.getKey(), each.getValue()));
   }
 }

@@ -270,6 +270,29 @@ class CoordinatorTest {
     assertThat(groups.values()).isEqualTo("newnew");
   }
 
+  @Test
+  void retryDoesNotConflictWithLocksOfItsCanceledAttempt() {
+    groups.fail(
+        request -> request instanceof Request.Prepare && request.group() == B,
+        TransactionFixture.Fault.RESPONSE_LOST);
+    groups.fail(Request.Finish.class::isInstance, TransactionFixture.Fault.REQUEST_LOST);
+    requireUnavailable(coordinator.write(TOKEN, TransactionFixture.both("new")));
+    assertThat(groups.pending()).hasSize(2);
+    requireUnavailable(coordinator.write(TOKEN, TransactionFixture.both("new")));
+
+    groups.clearFaults();
+    requireCommitted(coordinator.write(TOKEN, TransactionFixture.both("new")));
+    assertThat(groups.values()).isEqualTo("newnew");
+  }
+
+  @Test
+  void tokenOfCanceledTransactionAcceptsOtherActions() {
+    coordinator.write(
+        TOKEN,
+        List.of(TransactionFixture.check(TransactionFixture.A, "a", "attribute_exists(pk)")));
+    requireCommitted(coordinator.write(TOKEN, TransactionFixture.both("new")));
+  }
+
   /// Simulates a coordinator that crashed after the prepare phase.
   private void beginElsewhere() {
     groups.fail(

@@ -18,8 +18,8 @@ class TransactionBugsTest {
         new InjectedBug(
             "applies a transaction in only one of its groups",
             "service/transaction/TransactionResolver.java",
-            "entry.transaction().id(), true, entry.commitMicros())",
-            "entry.transaction().id(), entry.groups().getFirst() == group, entry.commitMicros())"),
+            "(group, id, commits, micros)",
+            "(group, id, commits && entry.groups().getFirst() == group, micros)"),
         new InjectedBug(
             "misses changes between two reads",
             "replication/partition/RecentChanges.java",
@@ -28,8 +28,8 @@ class TransactionBugsTest {
         new InjectedBug(
             "re-executes a transaction with a used idempotency token",
             "service/transaction/Ledger.java",
-            "attribute_not_exists(k) OR s = :canceled",
-            "attribute_not_exists(k) OR attribute_exists(k) OR s = :canceled"),
+            "FREE = \"attribute_not_exists(k)\"",
+            "FREE = \"attribute_not_exists(k) OR attribute_exists(k)\""),
         new InjectedBug(
             "loses locks on a leader change",
             "replication/partition/WriteEvaluator.java",
