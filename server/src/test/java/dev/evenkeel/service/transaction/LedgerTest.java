@@ -48,8 +48,10 @@ class LedgerTest {
         .isInstanceOfSatisfying(
             WriteOutcome.ConditionFailed.class,
             conflict -> assertThat(conflict.item()).isEqualTo(entry.item()));
+    assertThat(ledger.replace(entry, second)).isInstanceOf(WriteOutcome.ConditionFailed.class);
     ledger.cancel(entry);
-    assertThat(ledger.begin(second)).isInstanceOf(WriteOutcome.Applied.class);
+    assertThat(ledger.replace(second, second)).isInstanceOf(WriteOutcome.ConditionFailed.class);
+    assertThat(ledger.replace(entry, second)).isInstanceOf(WriteOutcome.Applied.class);
     assertThat(groups.entry(one.ledgerKey())).isEqualTo(second);
   }
 

@@ -388,7 +388,18 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
 
   // Background loops.
 
+  /// Starts recovery, but keeps ended ledger entries. The loops advance the clock without limit, so
+  /// an entry could otherwise expire before a test has checked it.
   void startRecovery() {
+    fail(
+        request ->
+            request instanceof Request.BatchWrite(_, var writes, _)
+                && writes.getFirst().change() instanceof ItemWrite.Change.Delete,
+        Fault.UNAVAILABLE);
+    startRecoveryAndExpiry();
+  }
+
+  void startRecoveryAndExpiry() {
     TransactionRecovery recovery =
         new TransactionRecovery(
             environment,

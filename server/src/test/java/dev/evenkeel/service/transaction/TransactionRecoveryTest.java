@@ -177,7 +177,7 @@ class TransactionRecoveryTest {
     groups.ledger.cancel(begun);
     long ended = groups.environment.clock().wallMillis();
     CompletableFuture<Request> deleted = groups.completed(Request.BatchWrite.class::isInstance);
-    groups.startRecovery();
+    groups.startRecoveryAndExpiry();
     deleted.join();
     assertThat(groups.entry(dead.ledgerKey())).isNull();
     assertThat(Duration.ofMillis(groups.environment.clock().wallMillis() - ended))

@@ -107,6 +107,11 @@ class PartialCutTest {
   }
 
   private void assertWritesSucceed() {
+    assertWritesSucceed(99);
+  }
+
+  /// @param firstNodePercent the share of writes through node 1 that must succeed
+  private void assertWritesSucceed(int firstNodePercent) {
     measuredFrom = calls.simulator().nowNanos() + SETTLES;
     calls.sleep(SETTLES + MEASURED);
     writes = false;
@@ -114,7 +119,7 @@ class PartialCutTest {
     for (int node = 1; node <= ROUTER; node++) {
       assertThat(100.0 * succeeded[node] / measured[node])
           .as("percentage of writes that succeeded through node %d", node)
-          .isGreaterThanOrEqualTo(99);
+          .isGreaterThanOrEqualTo(node == 1 ? firstNodePercent : 99);
     }
     Matcher counter = Pattern.compile("\"N\":\"(\\d+)\"").matcher(calls.scan("counters"));
     int applied = counter.results().mapToInt(each -> Integer.parseInt(each.group(1))).sum();
@@ -208,7 +213,8 @@ class PartialCutTest {
         .simulator()
         .afterEachStep(() ->
             maxLed[0] = calls.simulator().nowNanos() < from ? 0 : Math.max(maxLed[0], led(1)));
-    assertWritesSucceed();
+    // If one packet is lost several times in a row, TCP stalls the node's own requests for seconds.
+    assertWritesSucceed(75);
     assertThat(maxLed[0]).as("groups that the node led during the cut").isZero();
     region.network().heal();
     calls.await(() -> led(1) > 0);
