@@ -2,7 +2,7 @@ package dev.evenkeel.replication.replica;
 
 /// Tracks whether a replica is idle. A replica needs ticks while it has pending timeouts, and
 /// background maintenance while it has a schema, pending transactions or a split. Accessed only on
-/// the serial executor, except for [#isBusy].
+/// the serial executor, except for [#activity].
 final class Quiescence {
   private final StorageReplica replica;
   private final ReplicaContext node;
@@ -13,7 +13,7 @@ final class Quiescence {
   /// The value last reported to [ReplicaContext.ReplicaHost#setNeedsMaintenance].
   private boolean neededMaintenance;
 
-  private volatile boolean busy;
+  private volatile Activity activity = Activity.IDLE;
 
   Quiescence(StorageReplica replica, ReplicaContext node) {
     this.replica = replica;
@@ -29,22 +29,29 @@ final class Quiescence {
       neededMaintenance = needsMaintenance;
       node.requestTicks().setNeedsMaintenance(replica, needsMaintenance);
     }
-    if (needsTicks(now)) {
+    boolean isPaxosBusy = replica.participant().isBusy(now);
+    if (isPaxosBusy && !replica.participant().leads() && mayLead()) {
+      activity = Activity.ELECTING;
+      node.requestTicks(replica);
+    } else if (isPaxosBusy || needsTicks()) {
       wake();
     } else {
-      busy = false;
+      activity = Activity.IDLE;
     }
   }
 
   /// Requests ticks until a later step finds the replica idle.
   void wake() {
-    busy = true;
+    activity = Activity.BUSY;
     node.requestTicks(replica);
   }
 
-  private boolean needsTicks(long now) {
-    return replica.participant().isBusy(now)
-        || replica.snapshotInstaller().isInProgress()
+  private boolean mayLead() {
+    return writable && replica.state().isServing();
+  }
+
+  private boolean needsTicks() {
+    return replica.snapshotInstaller().isInProgress()
         || !writable
         || !acceptsWrites()
         || replica.applier().hasAwaitedOrphans();
@@ -63,8 +70,7 @@ final class Quiescence {
     return writable;
   }
 
-  /// Whether the replica needed ticks after its last step. Thread-safe.
-  boolean isBusy() {
-    return busy;
+  Activity activity() {
+    return activity;
   }
 }

@@ -477,9 +477,9 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return quiescence;
   }
 
-  /// Whether the replica needed ticks after its last step. Thread-safe.
-  public boolean isBusy() {
-    return quiescence.isBusy();
+  /// Returns the replica's activity after its last step. Thread-safe.
+  public Activity activity() {
+    return quiescence.activity();
   }
 
   /// Advances the replica's timers.

@@ -7,6 +7,7 @@ import dev.evenkeel.engine.paxos.PeerDisks;
 import dev.evenkeel.engine.rpc.PeerListener;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.StorageReplica;
+import java.util.List;
 import java.util.Map;
 
 /// Tracks which peers are alive from their connections, heartbeats and support.
@@ -46,7 +47,9 @@ final class LivenessHandler implements MessageHandler<LivenessMessage>, PeerList
       }
       case LivenessMessage.Supports(var supported) -> {
         if (context.support().received(from, supported, now())) {
-          supportChanged(from);
+          supportChanged(
+              from,
+              node.replicas().stream().filter(each -> each.leader() == context.self()).toList());
         }
         if (!zones.of(from).isEmpty()) {
           node.peers().packetLoss().record(from, context.messenger().packets(from), now());
@@ -70,11 +73,17 @@ final class LivenessHandler implements MessageHandler<LivenessMessage>, PeerList
     node.routeService().routePublisher().onDisconnected(identity);
   }
 
-  private void supportChanged(long from) {
-    for (StorageReplica replica : node.replicas()) {
-      if (replica.leader() == context.self()) {
-        replica.step(now -> replica.participant().supportChanged(from, now));
-      }
+  /// Notifies the leaders in batches, so that heartbeats are not delayed.
+  private void supportChanged(long from, List<StorageReplica> leaders) {
+    int batch = Math.min(leaders.size(), TickSchedule.REPLICAS_MAX);
+    for (StorageReplica replica : leaders.subList(0, batch)) {
+      replica.step(now -> replica.participant().supportChanged(from, now));
+    }
+    if (batch < leaders.size()) {
+      context
+          .environment()
+          .tasks()
+          .after(Ticker.TICK, () -> supportChanged(from, leaders.subList(batch, leaders.size())));
     }
   }
 

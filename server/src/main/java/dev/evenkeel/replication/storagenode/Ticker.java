@@ -5,14 +5,16 @@ import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.Support;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.replication.replica.Activity;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ final class Ticker implements AutoCloseable {
   private final NodeReporter reporter;
   private final RoutePublisher routePublisher;
   private final SuspendDetector suspendDetector;
+  private final TickSchedule schedule;
 
   /// The replicas to tick. Busy replicas add themselves at every step, so insertion must be cheap.
   private final Map<Long, StorageReplica> watched = new ConcurrentHashMap<>();
@@ -71,6 +74,7 @@ final class Ticker implements AutoCloseable {
     this.replicas = replicas;
     this.healer = healer;
     this.suspendDetector = new SuspendDetector(environment.clock(), context.protocol().lossMax());
+    this.schedule = new TickSchedule(context.protocol().lease().multipliedBy(2));
   }
 
   void start() {
@@ -152,27 +156,45 @@ final class Ticker implements AutoCloseable {
       if (!reporter.isLossy()) {
         lapsed.forEach(context.messenger()::abandonCalls);
       }
-      for (StorageReplica replica : replicas.values()) {
-        if (lapsed.contains(replica.leader())) {
-          watch(replica);
-        }
-      }
     }
-    List<StorageReplica> known = List.copyOf(watched.values());
-    // Remove them first. Replicas that are still busy add themselves again.
-    known.forEach(replica -> watched.remove(replica.group(), replica));
-    known.stream()
-        // Most have already finished the work that made them busy.
-        .filter(replica -> replica.isBusy() || lapsed.contains(replica.leader()))
-        .sorted(Comparator.comparingLong(StorageReplica::group))
-        .forEach(StorageReplica::tick);
+    tickReplicas(lapsed, now);
     long next = Math.min(healer.poll(now), nextHeartbeatAt - now);
-    if (watched.isEmpty()) {
+    if (!hasBusyReplicas()) {
       sleep(now + Math.min(next, context.support().untilLapse(now)));
     }
     // Check again, because callers do not wake the ticker until it is marked as idle.
-    if (!watched.isEmpty() || context.support().untilLapse(now) == 0) {
+    if (hasBusyReplicas() || context.support().untilLapse(now) == 0) {
       sleep(now + TICK.toNanos());
+    }
+  }
+
+  private boolean hasBusyReplicas() {
+    return !watched.isEmpty() || !schedule.isEmpty();
+  }
+
+  /// @param lapsed the nodes that this node has stopped supporting
+  private void tickReplicas(Set<Long> lapsed, long now) {
+    SortedSet<Long> leaderless = new TreeSet<>();
+    SortedSet<Long> busy = new TreeSet<>();
+    if (!lapsed.isEmpty()) {
+      replicas.values().stream()
+          .filter(replica -> lapsed.contains(replica.leader()))
+          .forEach(replica -> leaderless.add(replica.group()));
+    }
+    for (StorageReplica replica : List.copyOf(watched.values())) {
+      // Remove it first. A replica that is still busy adds itself again.
+      watched.remove(replica.group(), replica);
+      if (replica.activity() == Activity.ELECTING) {
+        leaderless.add(replica.group());
+      } else if (replica.activity() == Activity.BUSY) {
+        busy.add(replica.group());
+      }
+    }
+    for (long group : schedule.next(leaderless, busy, now)) {
+      @Nullable StorageReplica replica = replicas.get(group);
+      if (replica != null) {
+        replica.tick();
+      }
     }
   }
 
@@ -205,8 +227,9 @@ final class Ticker implements AutoCloseable {
       hadSpaceAt = now;
     } else if (now - hadSpaceAt >= context.protocol().lease().toNanos()) {
       replicas.values().stream()
-          .filter(replica -> !replica.isBusy() && replica.serves() && hasSuccessor(replica, now))
-          .sorted(Comparator.comparingLong(StorageReplica::group))
+          .filter(replica -> replica.activity() == Activity.IDLE && replica.serves())
+          .filter(replica -> hasSuccessor(replica, now))
+          .limit(TickSchedule.REPLICAS_MAX)
           .forEach(StorageReplica::tick);
     }
   }
