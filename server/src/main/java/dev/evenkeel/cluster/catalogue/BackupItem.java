@@ -28,7 +28,7 @@ final class BackupItem implements PagedCodec<Backup> {
   static final BackupItem CODEC = new BackupItem();
 
   /// An upper bound of the encoded size of a part, without its bounds.
-  private static final int PART_BYTES = 100;
+  static final int PART_BYTES = 100;
 
   private static final String PARTS = "parts";
   private static final String LEDGER_SPLITS = "ledgerSplits";
@@ -39,9 +39,7 @@ final class BackupItem implements PagedCodec<Backup> {
   /// has no pages.
   static long unpagedBytes(Table table) {
     return PartitioningItem.bytes(table, false)
-        + table.schema().partitioning().all().stream()
-            .mapToLong(each -> PART_BYTES + each.from().length() + each.to().length())
-            .sum();
+        + table.schema().partitioning().all().stream().mapToLong(BackupStore::partBytes).sum();
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
 import java.util.Comparator;
 import java.util.List;
@@ -51,6 +52,11 @@ public final class BackupStore implements JobSource {
     if (BackupItem.unpagedBytes(table) > Catalogue.LIST_BYTES_MAX) {
       new ClusterVersion(items).require(Feature.UNBOUNDED_RECORDS);
     }
+  }
+
+  /// Returns an upper bound of the bytes that a partition's part takes in a backup's record.
+  public static long partBytes(Partition partition) {
+    return BackupItem.PART_BYTES + partition.from().length() + partition.to().length();
   }
 
   /// @throws ApiException if the backup needs a later cluster version

@@ -137,9 +137,7 @@ public final class PartitionKeys {
 
   /// Whether the two partitions have any key in common.
   public static boolean overlap(Partition one, Partition other) {
-    return one.table() == other.table()
-        && isBelow(one.from(), other.to())
-        && isBelow(other.from(), one.to());
+    return one.table() == other.table() && one.overlaps(other);
   }
 
   /// @param end a partition's upper bound; empty means unbounded

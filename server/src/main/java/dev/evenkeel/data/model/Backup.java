@@ -3,9 +3,15 @@ package dev.evenkeel.data.model;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A backup of a table.
@@ -133,39 +139,54 @@ public record Backup(
     return parts.stream().mapToInt(Part::chunks).sum();
   }
 
-  /// Whether the partition's items have been saved, either directly or as part of an ancestor.
-  public boolean covers(Partition partition) {
-    return parts.stream()
-        .map(Part::partition)
-        .anyMatch(saved ->
-            saved.from().compareTo(partition.from()) <= 0
-                && (saved.to().length() == 0
-                    || (partition.to().length() > 0 && saved.to().compareTo(partition.to()) >= 0)));
+  /// Returns a test of whether a partition's items have been saved, either directly or as part of
+  /// an ancestor.
+  public Predicate<Partition> covered() {
+    NavigableMap<Bytes, Partition> saved = savedByStart();
+    return partition -> {
+      Map.@Nullable Entry<Bytes, Partition> floor = saved.floorEntry(partition.from());
+      @Nullable Bytes to = floor == null ? null : floor.getValue().to();
+      return to != null
+          && (to.length() == 0
+              || (partition.to().length() > 0 && to.compareTo(partition.to()) >= 0));
+    };
   }
 
-  /// Adds a part, unless any of its range has already been saved. The backup becomes available once
+  private NavigableMap<Bytes, Partition> savedByStart() {
+    NavigableMap<Bytes, Partition> saved = new TreeMap<>();
+    parts.forEach(part -> saved.put(part.partition.from(), part.partition));
+    return saved;
+  }
+
+  /// Adds the parts of whose range nothing has been saved yet. The backup becomes available once
   /// the last part is added.
-  public Backup plus(Part part) {
-    if (state != State.CREATING
-        || parts.stream().anyMatch(each -> each.partition.overlaps(part.partition))) {
+  public Backup plus(List<Part> added) {
+    NavigableMap<Bytes, Partition> saved = savedByStart();
+    List<Part> next = new ArrayList<>(parts);
+    for (Part part : added) {
+      Bytes from = part.partition.from();
+      if (Stream.of(saved.floorEntry(from), saved.ceilingEntry(from))
+          .noneMatch(near -> near != null && near.getValue().overlaps(part.partition))) {
+        saved.put(from, part.partition);
+        next.add(part);
+      }
+    }
+    if (state != State.CREATING || next.size() == parts.size()) {
       return this;
     }
-    List<Part> next = new ArrayList<>(parts);
-    next.add(part);
-    Backup saved = with(State.CREATING, next);
-    return saved.isComplete() ? saved.with(State.AVAILABLE) : saved;
+    return with(isComplete(saved.values()) ? State.AVAILABLE : State.CREATING, next);
   }
 
   /// Partitions are split but never merged, so no partition is ever partially saved.
-  private boolean isComplete() {
+  private static boolean isComplete(Collection<Partition> inKeyOrder) {
     Bytes reached = new Bytes(new byte[0]);
-    for (Part part : partsInKeyOrder()) {
-      if (!part.partition().from().equals(reached)) {
+    for (Partition partition : inKeyOrder) {
+      if (!partition.from().equals(reached)) {
         return false;
       }
-      reached = part.partition().to();
+      reached = partition.to();
     }
-    return !parts.isEmpty() && reached.length() == 0;
+    return reached.length() == 0;
   }
 
   public Backup with(State next) {

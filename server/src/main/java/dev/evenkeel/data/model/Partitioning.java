@@ -33,17 +33,19 @@ public final class Partitioning {
   private final int initialCount;
   private final List<Split> splits;
 
-  /// The active partitions in key order.
-  private final List<Partition> partitions;
+  /// This and `lookup` are derived on first use, so a process holds them only for the tables that
+  /// it uses. The field is not volatile because a `Ranges` is immutable.
+  private @Nullable Ranges ranges;
 
-  /// The first eight bytes of each partition's lower bound, which settle most comparisons.
-  private final long[] starts;
-
-  /// Split parents that are still retained.
-  private final List<Partition> retained;
-
-  /// Created on first use, because most versions of a partitioning are never searched.
   private volatile @Nullable Lookup lookup;
+
+  /// The key ranges.
+  ///
+  /// @param active the active partitions in key order
+  /// @param starts the first eight bytes of each one's lower bound, which settle most comparisons
+  /// @param retained the split parents that are still retained
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Ranges(List<Partition> active, long[] starts, List<Partition> retained) {}
 
   /// Indexes by group ID.
   ///
@@ -66,11 +68,19 @@ public final class Partitioning {
     this.table = table;
     this.initialCount = initialCount;
     this.splits = List.copyOf(splits);
-    List<Partition> even = even(table, initialCount);
-    List<Partition> ended = new ArrayList<>(0);
-    this.partitions = splits.isEmpty() ? even : applySplits(even, splits, ended);
-    this.starts = partitions.stream().mapToLong(each -> start(each.from().array(), 0)).toArray();
-    this.retained = List.copyOf(ended);
+  }
+
+  private Ranges ranges() {
+    @Nullable Ranges known = ranges;
+    if (known == null) {
+      List<Partition> even = even(table, initialCount);
+      List<Partition> retained = new ArrayList<>(0);
+      List<Partition> active = splits.isEmpty() ? even : applySplits(even, splits, retained);
+      long[] starts = active.stream().mapToLong(each -> start(each.from().array(), 0)).toArray();
+      known = new Ranges(active, starts, List.copyOf(retained));
+      ranges = known;
+    }
+    return known;
   }
 
   /// Packs the eight bytes at `at` into a long whose signed order matches their unsigned byte
@@ -143,29 +153,30 @@ public final class Partitioning {
   }
 
   public int count() {
-    return partitions.size();
+    return splits.isEmpty() ? initialCount : all().size();
   }
 
   /// Returns the active partitions in key order.
   public List<Partition> all() {
-    return partitions;
+    return ranges().active;
   }
 
   /// @param index the zero-based index in key order
   public Partition partition(int index) {
-    return partitions.get(index);
+    return all().get(index);
   }
 
   /// Returns the group ID of the partition at the given index.
   public long group(int index) {
-    return partitions.get(index).group();
+    return all().get(index).group();
   }
 
   /// Returns the index of the partition that contains a key.
   ///
   /// @param at the offset in `key` just after the table ID and kind
   public int indexOf(byte[] key, int at) {
-    if (partitions.size() == 1) {
+    long[] starts = ranges().starts;
+    if (starts.length == 1) {
       return 0;
     }
     long start = start(key, at);
@@ -184,18 +195,26 @@ public final class Partitioning {
 
   /// Whether a key is at or after the start of the given partition.
   private boolean reaches(int index, byte[] key, int at) {
-    byte[] from = partitions.get(index).from().array();
+    byte[] from = all().get(index).from().array();
     return Arrays.compareUnsigned(key, at, key.length, from, 0, from.length) >= 0;
   }
 
   /// Returns the group IDs of the active partitions in key order.
   public List<Long> groups() {
-    return partitions.stream().map(Partition::group).toList();
+    return splits.isEmpty()
+        ? LongStream.range(firstGroup(), firstGroup() + initialCount).boxed().toList()
+        : all().stream().map(Partition::group).toList();
+  }
+
+  private long firstGroup() {
+    return initialCount == 1 ? table : table + 1;
   }
 
   /// Whether the group belongs to an active partition.
   public boolean has(long group) {
-    return find(group) != null;
+    return splits.isEmpty()
+        ? group >= firstGroup() && group < firstGroup() + initialCount
+        : find(group) != null;
   }
 
   /// Whether the group belongs to an active partition, or to the child of a planned split that may
@@ -215,15 +234,14 @@ public final class Partitioning {
     if (!splits.isEmpty()) {
       return lookup().active.get(group);
     }
-    long index = group - partitions.getFirst().group();
-    return index >= 0 && index < partitions.size() ? partitions.get((int) index) : null;
+    return has(group) ? partition((int) (group - firstGroup())) : null;
   }
 
   private Lookup lookup() {
     @Nullable Lookup known = lookup;
     if (known == null) {
       known = new Lookup(new HashMap<>(), new HashMap<>(), new HashMap<>());
-      for (Partition partition : partitions) {
+      for (Partition partition : all()) {
         known.active.put(partition.group(), partition);
       }
       for (Split split : splits) {
@@ -238,7 +256,7 @@ public final class Partitioning {
 
   /// Returns the split parents that are retained because their change records may still be needed.
   public List<Partition> retained() {
-    return retained;
+    return splits.isEmpty() ? List.of() : ranges().retained;
   }
 
   /// Returns the split that created the group, or null if it is an initial partition.
@@ -255,7 +273,7 @@ public final class Partitioning {
   /// planned splits.
   public List<Long> allGroups() {
     List<Long> all = new ArrayList<>(groups());
-    retained.forEach(each -> all.add(each.group()));
+    retained().forEach(each -> all.add(each.group()));
     planned().forEach(split -> all.addAll(split.children()));
     return all;
   }
@@ -311,6 +329,6 @@ public final class Partitioning {
 
   @Override
   public String toString() {
-    return "table " + table + " in " + partitions;
+    return "table " + table + " in " + all();
   }
 }

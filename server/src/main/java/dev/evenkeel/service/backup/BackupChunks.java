@@ -9,7 +9,6 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.environment.ObjectStore;
-import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.ChunkedObject;
 import dev.evenkeel.service.archive.ObjectSink;
 import java.io.IOException;
@@ -27,30 +26,7 @@ final class BackupChunks {
     return "backups/" + backup.id() + "/";
   }
 
-  /// Writes a partition's items and adds them to a backup. Discards them if the backup was deleted
-  /// or another node added the partition first.
-  ///
-  /// @param items a cursor over the partition's stored items
-  /// @param nonce a random number that distinguishes this attempt from those of crashed nodes
-  /// @param isClosed whether the write should be aborted
-  static void save(
-      ArchiveContext context,
-      Backup backup,
-      Partition partition,
-      Cursor items,
-      int nonce,
-      BooleanSupplier isClosed)
-      throws IOException {
-    String directory = directory(backup) + partition.group() + "-" + Integer.toHexString(nonce);
-    Backup.Part part = write(context.sink(), directory, partition, items, isClosed);
-    @Nullable Backup after = context.backups().change(backup.id(), now -> now.plus(part));
-    if (after == null
-        || after.parts().stream().noneMatch(each -> each.prefix().equals(directory))) {
-      context.archive().objects().deleteAll(directory + "/");
-    }
-  }
-
-  private static Backup.Part write(
+  static Backup.Part write(
       ObjectSink archive,
       String directory,
       Partition partition,

@@ -12,6 +12,7 @@ import dev.evenkeel.replication.partition.PreloadBuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /// Reads the items of a backup that belong to one partition of a new table, regardless of how the
@@ -37,7 +38,10 @@ final class BackupRange {
     this.range = PartitionKeys.items(partition);
     this.items = new PreloadBuilder(partition.group());
     List<Backup.Part> parts =
-        backup.stream().filter(part -> part.partition().overlaps(partition)).toList();
+        backup.stream()
+            .filter(part -> part.partition().overlaps(partition))
+            .sorted(Comparator.comparing(part -> part.partition().from()))
+            .toList();
     this.chunks = BackupChunks.of(parts);
     this.next =
         chunks.isEmpty() || parts.getFirst().partition().from().equals(partition.from()) ? 0 : -1;

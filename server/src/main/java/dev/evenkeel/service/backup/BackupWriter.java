@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// Writes locally led partitions to the backups that are being created.
@@ -110,22 +111,24 @@ public final class BackupWriter {
   /// possible.
   private void save(Backup backup) throws IOException {
     Deque<Snapshot> snapshots = new ArrayDeque<>();
+    Predicate<Partition> covered = backup.covered();
     try {
       for (StorageNode node : context.localNodes()) {
         for (StorageReplica replica : node.replicas()) {
           if (replica.partition().table() == backup.table().id()
               && replica.state().hasItems()
-              && !backup.covers(replica.partition())) {
+              && !covered.test(replica.partition())) {
             takeSnapshot(node, replica, snapshots);
           }
         }
       }
+      BackupParts parts = new BackupParts(context, backup, random.nextInt(), task::isStopped);
       while (!snapshots.isEmpty()) {
         try (Cursor cursor = snapshots.getFirst().cursor) {
-          Partition partition = snapshots.removeFirst().replica.partition();
-          BackupChunks.save(context, backup, partition, cursor, random.nextInt(), task::isStopped);
+          parts.write(snapshots.removeFirst().replica.partition(), cursor);
         }
       }
+      parts.flush();
     } finally {
       snapshots.forEach(snapshot -> snapshot.cursor.close());
     }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /// Builds a backup of a table as of a point in time from the archived log. Blocks.
 final class PointInTimeBackupBuilder implements AutoCloseable {
@@ -25,10 +26,10 @@ final class PointInTimeBackupBuilder implements AutoCloseable {
   private final long micros;
   private final Coverage coverage;
   private final ArchivedLedger ledger;
-  private final int nonce;
-  private final BooleanSupplier isClosed;
+  private final Predicate<Partition> covered;
+  private final BackupParts parts;
 
-  /// See [BackupChunks#save] for `nonce` and `isClosed`.
+  /// See [BackupParts] for `nonce` and `isClosed`.
   PointInTimeBackupBuilder(
       ArchiveContext context, Backup backup, int nonce, BooleanSupplier isClosed)
       throws IOException {
@@ -38,8 +39,8 @@ final class PointInTimeBackupBuilder implements AutoCloseable {
     this.micros = moment.micros();
     this.coverage = new Coverage(new RegionArchive(context.archive().objects(), moment.region()));
     this.ledger = new ArchivedLedger(coverage, moment, context.stores());
-    this.nonce = nonce;
-    this.isClosed = isClosed;
+    this.covered = backup.covered();
+    this.parts = new BackupParts(context, backup, nonce, isClosed);
   }
 
   /// Rebuilds and saves the partitions that the backup does not contain yet.
@@ -49,17 +50,18 @@ final class PointInTimeBackupBuilder implements AutoCloseable {
     new PartitionRebuilder(
             coverage, backup.table().schema().partitioning(), micros, context.stores())
         .rebuildAll(this::save);
+    parts.flush();
   }
 
   private void save(ItemStore store, Partition partition) throws IOException {
-    if (backup.covers(partition)) {
+    if (covered.test(partition)) {
       return;
     }
     Map<Transaction, Boolean> outcomes = outcomes(store, partition);
     OrphanedLocks.resolve(store, partition, outcomes::get);
     StoredKeys.Range items = PartitionKeys.items(partition);
     try (Cursor cursor = store.scanOnce(items.from(), items.to())) {
-      BackupChunks.save(context, backup, partition, cursor, nonce, isClosed);
+      parts.write(partition, cursor);
     }
   }
 

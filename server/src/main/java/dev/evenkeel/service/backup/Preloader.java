@@ -96,8 +96,7 @@ public final class Preloader implements AutoCloseable {
     if (backup == null || backup.state() != Backup.State.AVAILABLE) {
       return null;
     }
-    return new BackupRange(
-        context.archive().objects(), backup.partsInKeyOrder(), table.schema(), partition);
+    return new BackupRange(context.archive().objects(), backup.parts(), table.schema(), partition);
   }
 
   /// Loads one replica.

@@ -62,8 +62,8 @@ class LargeRecordsTest {
     if (backups.find("id") == null) {
       backups.add(Backup.started("id", "name", table, 1, Backup.Type.USER));
     }
-    partitions.forEach(
-        each -> backups.change("id", now -> now.plus(new Backup.Part(each, "at", 1, 1, 1))));
+    partitions.forEach(each ->
+        backups.change("id", now -> now.plus(List.of(new Backup.Part(each, "at", 1, 1, 1)))));
     return requireNonNull(backups.find("id"));
   }
 
