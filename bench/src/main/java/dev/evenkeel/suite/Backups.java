@@ -45,20 +45,13 @@ final class Backups {
   private List<Figure> measure(int rounds) throws IOException, BenchFailure {
     load(Workload.LOAD, SOURCE).prepare();
     long from = System.nanoTime();
-    Matcher arn =
-        ARN.matcher(
-            server.call(
-                "CreateBackup", "{\"TableName\":\"" + SOURCE + "\",\"BackupName\":\"backup\"}"));
+    String backup = create(server, SOURCE);
     double responseSeconds = seconds(from);
-    if (!arn.find()) {
-      throw new BenchFailure("%s", "the CreateBackup response has no BackupArn");
-    }
-    String backup = "{\"BackupArn\":\"" + arn.group(1) + "\"";
-    await("DescribeBackup", backup + "}", "\"BackupStatus\":\"AVAILABLE\"");
+    awaitAvailable(server, backup);
     double available = seconds(from);
     // Round -1 warms up both paths, so that compiled code is measured.
     for (int round = -1; round < rounds; round++) {
-      double one = restore(backup);
+      double one = restoreRate(backup);
       double other = write();
       if (round >= 0) {
         restored.add(one);
@@ -73,6 +66,35 @@ final class Backups {
             responseSeconds <= RESPONSE_SECONDS_MAX,
             Text.of("%,d items of 1 KB; available after %.1f s", ITEMS, available)),
         rate());
+  }
+
+  /// Starts a backup and returns its ARN.
+  static String create(Server server, String table) throws IOException, BenchFailure {
+    Matcher arn =
+        ARN.matcher(
+            server.call(
+                "CreateBackup", "{\"TableName\":\"" + table + "\",\"BackupName\":\"backup\"}"));
+    if (!arn.find()) {
+      throw new BenchFailure("%s", "the CreateBackup response has no BackupArn");
+    }
+    return arn.group(1);
+  }
+
+  static void awaitAvailable(Server server, String arn) throws IOException, BenchFailure {
+    await(
+        server,
+        "DescribeBackup",
+        "{\"BackupArn\":\"" + arn + "\"}",
+        "\"BackupStatus\":\"AVAILABLE\"");
+  }
+
+  /// Restores a backup and waits until the table is active.
+  static void restore(Server server, String arn, String table) throws IOException, BenchFailure {
+    server.call(
+        "RestoreTableFromBackup",
+        "{\"BackupArn\":\"" + arn + "\",\"TargetTableName\":\"" + table + "\"}");
+    await(
+        server, "DescribeTable", "{\"TableName\":\"" + table + "\"}", "\"TableStatus\":\"ACTIVE\"");
   }
 
   private Figure rate() {
@@ -93,14 +115,10 @@ final class Backups {
             Text.range(below)));
   }
 
-  /// Restores the backup and waits until the table is active.
-  ///
-  /// @param backup the start of a JSON request that names the backup
-  /// @return the rate in thousands of items per second
-  private double restore(String backup) throws IOException, BenchFailure {
+  /// Returns the rate of a restore in thousands of items per second.
+  private double restoreRate(String backup) throws IOException, BenchFailure {
     long from = System.nanoTime();
-    server.call("RestoreTableFromBackup", backup + ",\"TargetTableName\":\"restored\"}");
-    await("DescribeTable", "{\"TableName\":\"restored\"}", "\"TableStatus\":\"ACTIVE\"");
+    restore(server, backup, "restored");
     double rate = ITEMS / 1e3 / seconds(from);
     delete("restored");
     return rate;
@@ -114,7 +132,7 @@ final class Backups {
         "{\"TableName\":\"written\",\"BillingMode\":\"PAY_PER_REQUEST\",\"AttributeDefinitions\":"
             + "[{\"AttributeName\":\"pk\",\"AttributeType\":\"S\"}],"
             + "\"KeySchema\":[{\"AttributeName\":\"pk\",\"KeyType\":\"HASH\"}]}");
-    await("DescribeTable", "{\"TableName\":\"written\"}", "\"TableStatus\":\"ACTIVE\"");
+    await(server, "DescribeTable", "{\"TableName\":\"written\"}", "\"TableStatus\":\"ACTIVE\"");
     double rate =
         load(Workload.BATCH, "written").run(ITEMS / Operation.BATCHED).throughput()
             * Operation.BATCHED
@@ -143,7 +161,8 @@ final class Backups {
     }
   }
 
-  private void await(String operation, String body, String text) throws IOException, BenchFailure {
+  private static void await(Server server, String operation, String body, String text)
+      throws IOException, BenchFailure {
     long from = System.nanoTime();
     while (!server.call(operation, body).contains(text)) {
       pause(from, operation + " response does not contain " + text);

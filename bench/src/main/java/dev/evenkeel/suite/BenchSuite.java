@@ -23,8 +23,8 @@ public final class BenchSuite {
   private static final String ONLY = "--only=";
   private static final String COMMIT = "--commit=";
 
-  /// Parts that run only on request, because they build another commit.
-  private static final Set<String> EXTRA = Set.of("emptied", "against", "tables");
+  /// Parts that run only on request, because they take long or build another commit.
+  private static final Set<String> EXTRA = Set.of("emptied", "against", "tables", "partitions");
 
   private final Plan plan;
   private final Set<String> chosen;
@@ -55,6 +55,7 @@ public final class BenchSuite {
     parts.put("backups", _ -> Backups.measure(plan));
     parts.put("archiving", _ -> Archiving.measure(plan));
     parts.put("tables", _ -> ManyTables.measure(plan));
+    parts.put("partitions", _ -> ManyPartitions.measure(plan));
     parts.put("against", _ -> CommitComparison.measure(plan, commit));
   }
 

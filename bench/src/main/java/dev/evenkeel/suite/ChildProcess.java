@@ -41,6 +41,16 @@ final class ChildProcess implements AutoCloseable {
     return process.isAlive();
   }
 
+  /// Waits for the process to end and returns its exit status.
+  int awaitExit() {
+    return process.onExit().join().exitValue();
+  }
+
+  /// @param name a signal name without the prefix `SIG`
+  void signal(String name) throws IOException {
+    new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().onExit().join();
+  }
+
   /// Returns the output so far.
   String output() throws IOException {
     return Files.readString(log, UTF_8);

@@ -23,15 +23,17 @@ final class ManyTables {
   /// Covers one period of the slowest background task, the republishing of routes.
   private static final Duration IDLE_TIME = Duration.ofMinutes(1);
 
+  private static final Duration PAUSE = Duration.ofSeconds(5);
   private static final long POLL_NANOS = 10_000_000;
 
+  private final Plan plan;
   private final Region region;
-  private int tables;
 
   /// The CPU time of all processes per change, in milliseconds, for each round.
   private record Costs(List<Double> creations, List<Double> splits) {}
 
-  private ManyTables(Region region) {
+  private ManyTables(Plan plan, Region region) {
+    this.plan = plan;
     this.region = region;
   }
 
@@ -39,27 +41,23 @@ final class ManyTables {
     List<String> flags = new ArrayList<>(Region.COUNTING);
     flags.addAll(List.of("--tables-max", Integer.toString(2 * MANY)));
     try (Region region = new Region(plan, "tables", 3, flags)) {
-      return new ManyTables(region).measure();
+      return new ManyTables(plan, region).measure();
     }
   }
 
   private List<Figure> measure() throws IOException, BenchFailure {
-    growTo(FEW);
+    Concurrently.run(0, FEW, i -> create("table-" + i));
     costs(WARM_UP_ROUNDS);
     Costs few = costs(Plan.PAIRS);
-    growTo(MANY);
+    Concurrently.run(FEW, MANY, i -> create("table-" + i));
+    LockSupport.parkNanos(IDLE_TIME.toNanos());
     Costs many = costs(Plan.PAIRS);
     return List.of(
         growth("CreateTable", few.creations, many.creations),
         growth("a split", few.splits, many.splits),
         idle(),
-        routerStart());
-  }
-
-  private void growTo(int count) throws IOException, BenchFailure {
-    while (tables < count) {
-      create("table-" + tables++);
-    }
+        routerStart(),
+        recovery());
   }
 
   private Costs costs(int rounds) throws IOException, BenchFailure {
@@ -144,6 +142,34 @@ final class ManyTables {
         "≤ 5 %",
         busiest <= IDLE_PERCENT_MAX,
         "all nodes: " + Text.range(percent));
+  }
+
+  /// Pauses all nodes until every lease has lapsed, so that all groups need a leader at once.
+  private Figure recovery() throws IOException {
+    for (Server node : region.nodes()) {
+      node.process().signal("STOP");
+    }
+    LockSupport.parkNanos(PAUSE.toNanos());
+    for (Server node : region.nodes()) {
+      node.process().signal("CONT");
+    }
+    long start = System.nanoTime();
+    int status =
+        ChildProcess.start(
+                List.of(
+                    plan.root().resolve("evenkeel").toString(),
+                    "status",
+                    "--wait",
+                    "--timeout",
+                    "300",
+                    "--endpoint",
+                    "http://127.0.0.1:" + node().port()),
+                plan.work().resolve("status.log"))
+            .awaitExit();
+    return Figure.note(
+        "time until healthy after all nodes were paused for 5 s",
+        status == 0 ? Text.of("%.0f s", (System.nanoTime() - start) / 1e9) : "not within 300 s",
+        "10,000 tables");
   }
 
   private Figure routerStart() throws IOException {

@@ -23,6 +23,7 @@ public final class Simulator {
           Comparator.comparingLong((Event event) -> event.at).thenComparingLong(e -> e.sequence));
   private final List<Runnable> afterEachStep = new ArrayList<>();
   private final Deque<Traced> tail = new ArrayDeque<>(TAIL_EVENTS);
+  private String actor = "world";
   private long nowNanos;
   private long sequence;
   private long steps;
@@ -106,6 +107,11 @@ public final class Simulator {
     afterEachStep.add(check);
   }
 
+  /// Returns the incarnation that the current event belongs to, such as `node-1/7`, or `world`.
+  public String actor() {
+    return actor;
+  }
+
   /// Adds an entry to the trace.
   public void trace(String actor, String what, long detail) {
     hash = mix(mix(mix(mix(hash, nowNanos), text(actor)), text(what)), detail);
@@ -158,8 +164,8 @@ public final class Simulator {
       return true;
     }
     steps++;
-    trace(
-        event.incarnation == null ? "world" : event.incarnation.name(), event.kind, event.sequence);
+    actor = event.incarnation == null ? "world" : event.incarnation.name();
+    trace(actor, event.kind, event.sequence);
     run(task);
     if (event.incarnation != null) {
       event.incarnation.afterEvent();

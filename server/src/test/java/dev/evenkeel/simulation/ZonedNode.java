@@ -229,7 +229,7 @@ public final class ZonedNode {
 
   /// Whether this node hosts the partition map. A router queries the other nodes instead.
   private boolean hostsPartitionMap() {
-    return !zone().isEmpty();
+    return !zone().isEmpty() && number <= region.mapServers();
   }
 
   void call(String operation, String body, Consumer<ClientResponse> reply) {

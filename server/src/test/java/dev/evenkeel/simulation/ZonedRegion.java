@@ -106,6 +106,7 @@ public final class ZonedRegion implements FaultTarget {
   private StorageOptions storage = STORAGE;
   private int partitions = 1;
   private int joined;
+  private int mapServers = Integer.MAX_VALUE;
   private long partitionBytesMax;
   private CapacityMode capacity = CapacityMode.COUNT;
   private UnaryOperator<NodeMessage> received = UnaryOperator.identity();
@@ -221,6 +222,15 @@ public final class ZonedRegion implements FaultTarget {
     storage = options;
   }
 
+  int mapServers() {
+    return mapServers;
+  }
+
+  /// Gives the MemDS and admission roles only to the first nodes. Call before the cluster starts.
+  public void mapServers(int count) {
+    mapServers = count;
+  }
+
   int partitions() {
     return partitions;
   }
@@ -250,6 +260,11 @@ public final class ZonedRegion implements FaultTarget {
 
   ArchiveOptions archived() {
     return archived;
+  }
+
+  /// Takes effect when a node next starts.
+  public void archiveOptions(ArchiveOptions options) {
+    archived = options;
   }
 
   /// Archives all tables to the given store. Takes effect when a node next starts.

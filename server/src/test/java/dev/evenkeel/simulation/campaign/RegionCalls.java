@@ -74,7 +74,7 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
   }
 
   /// Sends a request to the given node, without retries.
-  ClientResponse once(ZonedNode node, String operation, String body) {
+  public ClientResponse once(ZonedNode node, String operation, String body) {
     return awaitResponse(reply -> region.call(node, operation, body, reply));
   }
 

@@ -1,0 +1,141 @@
+package dev.evenkeel.simulation.scale;
+
+import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.campaign.RegionCalls;
+import dev.evenkeel.simulation.scale.WorkMeter.Work;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// A simulated cluster with production timeouts and 10,000 replicas per node. Every component is
+/// real, including the replicas.
+final class ClusterAtScale {
+  private static final int PARTITIONS_PER_TABLE = 1_000;
+  private static final int REPLICAS_PER_NODE = 10_000;
+  private static final int ZONES = 3;
+
+  /// Covers one period of the slowest background task.
+  private static final int IDLE_SECONDS = 60;
+
+  private static final int SPLITS = 100;
+  private static final int SPLIT_SECONDS = 10;
+  private static final int HEALING_SECONDS_MAX = 3_600;
+
+  private final RegionCalls calls;
+  private final ZonedRegion region;
+  private final WorkMeter meter;
+  private final int tables;
+
+  /// The measurements of one cluster size.
+  ///
+  /// @param idle per second
+  /// @param split per split, beyond the idle work
+  /// @param zoneLoss until every group has three storage replicas again
+  record Result(
+      int nodes,
+      int partitions,
+      Work idle,
+      Work split,
+      Work zoneLoss,
+      double electedSeconds,
+      double healedSeconds) {}
+
+  ClusterAtScale(int nodes) {
+    calls =
+        RegionCalls.start(
+            1,
+            nodes,
+            PARTITIONS_PER_TABLE,
+            each -> {
+              each.storage(StorageOptions.DEFAULT);
+              each.mapServers(ZONES);
+              each.archiveOptions(ArchiveOptions.DEFAULT.recoverableTablesOnly());
+            });
+    region = calls.region();
+    meter = new WorkMeter(calls.simulator());
+    tables = nodes * REPLICAS_PER_NODE / ZONES / PARTITIONS_PER_TABLE;
+  }
+
+  Result measure() {
+    for (int table = 0; table < tables; table++) {
+      calls.createTable("table-" + table);
+    }
+    calls.sleep(IDLE_SECONDS * SECOND / 2);
+    Work idle = meter.during(() -> calls.sleep(IDLE_SECONDS * SECOND)).dividedBy(IDLE_SECONDS);
+    Work splitting = meter.during(this::split);
+    Work split =
+        new Work(
+                splitting.busiest() - SPLIT_SECONDS * idle.busiest(),
+                splitting.median() - SPLIT_SECONDS * idle.median())
+            .dividedBy(SPLITS);
+    double[] seconds = new double[2];
+    Work zoneLoss =
+        meter.during(() -> {
+          long groups = count(StorageReplica::serves);
+          region.nodes().stream().filter(node -> node.zone().equals("c")).forEach(ZonedNode::stop);
+          seconds[0] = await(groups, StorageReplica::serves);
+          seconds[1] = seconds[0] + await(groups, this::leadsHealedGroup);
+        });
+    return new Result(
+        region.nodes().size(),
+        tables * PARTITIONS_PER_TABLE,
+        idle,
+        split,
+        zoneLoss,
+        seconds[0],
+        seconds[1]);
+  }
+
+  private void split() {
+    long end = calls.simulator().nowNanos() + SPLIT_SECONDS * SECOND;
+    for (int i = 0; i < SPLITS; i++) {
+      String split = "{\"TableName\":\"table-%d\",\"At\":\"%02x01\"}".formatted(i % tables, i);
+      ClientResponse response =
+          calls.once(
+              Objects.requireNonNull(region.leader(SystemPartition.ID)), "SplitPartition", split);
+      if (!response.isOk()) {
+        throw new AssertionError(response);
+      }
+    }
+    if (calls.simulator().nowNanos() > end) {
+      throw new AssertionError("the splits took more than " + SPLIT_SECONDS + " s");
+    }
+    calls.sleep(end - calls.simulator().nowNanos());
+  }
+
+  private boolean leadsHealedGroup(StorageReplica replica) {
+    return replica.serves()
+        && replica.configuration().members().stream()
+            .allMatch(member ->
+                member.kind() == Member.Kind.STORAGE
+                    && !region.zones().of(member.node()).equals("c"));
+  }
+
+  /// Waits until enough replicas match, and returns the seconds that this took.
+  private int await(long groups, Predicate<StorageReplica> filter) {
+    for (int seconds = 0; seconds < HEALING_SECONDS_MAX; seconds++) {
+      if (count(filter) >= groups) {
+        return seconds;
+      }
+      calls.sleep(SECOND);
+    }
+    throw new AssertionError("only " + count(filter) + " of " + groups + " groups have recovered");
+  }
+
+  private long count(Predicate<StorageReplica> filter) {
+    return region.nodes().stream()
+        .flatMap(node -> Stream.ofNullable(node.storage()))
+        .flatMap(node -> node.replicas().stream())
+        .filter(filter)
+        .count();
+  }
+}

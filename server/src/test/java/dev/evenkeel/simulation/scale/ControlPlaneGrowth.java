@@ -1,0 +1,36 @@
+package dev.evenkeel.simulation.scale;
+
+import java.util.Locale;
+import java.util.logging.LogManager;
+
+/// `ControlPlaneGrowth NODES...` measures a [ClusterAtScale] of each size and prints a Markdown
+/// table.
+final class ControlPlaneGrowth {
+  private ControlPlaneGrowth() {}
+
+  static void main(String[] arguments) {
+    LogManager.getLogManager().reset();
+    System.out.println(
+        "| Nodes | Partitions | Idle, per second | Per split | Loss of a zone | All groups have a leader | All groups are healed | Run time |");
+    System.out.println("|---|---|---|---|---|---|---|---|");
+    for (String nodes : arguments) {
+      long start = System.nanoTime();
+      ClusterAtScale.Result result = new ClusterAtScale(Integer.parseInt(nodes)).measure();
+      System.out.println(
+          String.format(
+              Locale.ROOT,
+              "| %d | %,d | %.1f ms (%.1f) | %.2f ms (%.2f) | %.1f s (%.1f) | %.0f s | %.0f s | %.1f min |",
+              result.nodes(),
+              result.partitions(),
+              result.idle().busiest(),
+              result.idle().median(),
+              result.split().busiest(),
+              result.split().median(),
+              result.zoneLoss().busiest() / 1e3,
+              result.zoneLoss().median() / 1e3,
+              result.electedSeconds(),
+              result.healedSeconds(),
+              (System.nanoTime() - start) / 60e9));
+    }
+  }
+}
