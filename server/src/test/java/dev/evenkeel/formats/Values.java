@@ -24,10 +24,8 @@ final class Values {
   /// Fields that are computed from other fields.
   private static final Set<String> DERIVED =
       Set.of(
-          "Partitioning.partitions",
-          "Partitioning.starts",
           "Partitioning.lookup",
-          "Partitioning.retained",
+          "Partitioning.ranges",
           "Update.tree",
           "ApiException.complete");
 
