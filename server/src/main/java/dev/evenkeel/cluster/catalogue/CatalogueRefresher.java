@@ -5,6 +5,7 @@ import dev.evenkeel.platform.environment.Environment;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /// Refreshes the catalogue's view on behalf of callers that would otherwise fail, such as requests
 /// for an unknown table. Concurrent callers share one refresh, and refreshes are rate-limited, so a
@@ -14,12 +15,18 @@ public final class CatalogueRefresher {
 
   private final Environment environment;
   private final Catalogue catalogue;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock(true);
   private final AtomicLong calls = new AtomicLong();
 
-  /// All calls up to this number are covered by a completed refresh. This field and the next are
+  /// All calls up to this number are covered by a completed refresh. This field and those below are
   /// guarded by `lock`.
   private long covered;
+
+  /// All calls up to this number share the failure of a refresh, so that they do not each wait for
+  /// a timeout in turn.
+  private long failed;
+
+  private @Nullable ApiException failure;
 
   /// When the last refresh started.
   private long refreshedAt;
@@ -37,11 +44,21 @@ public final class CatalogueRefresher {
     long call = calls.incrementAndGet();
     lock.lock();
     try {
-      if (covered < call) {
-        throttle();
-        long callsAtStart = calls.get();
+      if (covered >= call) {
+        return;
+      }
+      if (failure != null && failed >= call) {
+        throw failure;
+      }
+      throttle();
+      long callsAtStart = calls.get();
+      try {
         catalogue.refresh();
         covered = callsAtStart;
+      } catch (ApiException e) {
+        failed = callsAtStart;
+        failure = e;
+        throw e;
       }
     } finally {
       lock.unlock();

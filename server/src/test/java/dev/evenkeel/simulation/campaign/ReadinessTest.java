@@ -63,6 +63,21 @@ class ReadinessTest {
   }
 
   @Test
+  void requestsForUnknownTablesDoNotQueueBehindEachOtherWithoutAQuorum() {
+    region.network().isolate(1);
+    region.network().isolate(2);
+    calls.sleep(SECOND);
+    int[] responses = new int[1];
+    for (int i = 0; i < 20; i++) {
+      region.call(nodes.get(2), "Scan", "{\"TableName\":\"unknown\"}", _ -> responses[0]++);
+    }
+
+    calls.sleep(25 * SECOND);
+
+    assertThat(responses[0]).isEqualTo(20);
+  }
+
+  @Test
   void aRouterThatReachesOneNodeIsReady() {
     for (int node = 1; node <= 2; node++) {
       region.network().wire(4, node).cut(true);
