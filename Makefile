@@ -115,12 +115,16 @@ clients: ## run sample applications with third-party clients; ENDPOINT=http://ho
 bench: ## run the benchmarks; see bench/README.md
 	./bench/run $(ARGS)
 
-scale: ## simulate a million partitions on a thousand nodes and measure the partition map; writes charts to docs/images
+SIMULATOR_JAVA = $$(./scripts/find-java)/bin/java -Xmx14g -XX:+UseParallelGC -XX:+UseCompactObjectHeaders \
+  -Djdk.trackAllThreads=false --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED \
+  -cp "server/target/classes:server/target/test-classes:server/target/app/lib/*"
+
+scale: ## measure the control plane of simulated clusters with NODES nodes, and the partition map at a million partitions; writes charts to docs/images
 	@./evenkeel --version
 	@$(MAVEN) --quiet test-compile -pl server
-	@for program in control.autoadmin.balance.RegionAtScale cluster.memds.MapSize; do \
-	  $$(./scripts/find-java)/bin/java -Xmx8g -XX:+UseCompactObjectHeaders -cp "server/target/classes:server/target/test-classes:server/target/app/lib/*" \
-	    dev.evenkeel.$$program docs/images || exit; \
+	@for program in 'simulation.scale.ControlPlaneGrowth $(or $(NODES),6 30 90)' \
+	    'control.autoadmin.balance.RegionAtScale docs/images' 'cluster.memds.MapSize docs/images'; do \
+	  $(SIMULATOR_JAVA) dev.evenkeel.$$program || exit; \
 	done
 
 growth: ## simulate an on-demand table that grows to 8,000 writes per second; writes docs/images/growing-table.svg

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.scale;
 
+import java.time.Duration;
 import java.util.Locale;
 import java.util.logging.LogManager;
 
@@ -8,13 +9,17 @@ import java.util.logging.LogManager;
 final class ControlPlaneGrowth {
   private ControlPlaneGrowth() {}
 
+  private static Duration cpuTime() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
+  }
+
   static void main(String[] arguments) {
     LogManager.getLogManager().reset();
     System.out.println(
-        "| Nodes | Partitions | Idle, per second | Per split | Loss of a zone | All groups have a leader | All groups are healed | Run time |");
+        "| Nodes | Partitions | Idle, per second | Per split | Loss of a zone | All groups have a leader | All groups are healed | CPU time of the run |");
     System.out.println("|---|---|---|---|---|---|---|---|");
     for (String nodes : arguments) {
-      long start = System.nanoTime();
+      Duration before = cpuTime();
       ClusterAtScale.Result result = new ClusterAtScale(Integer.parseInt(nodes)).measure();
       System.out.println(
           String.format(
@@ -30,7 +35,7 @@ final class ControlPlaneGrowth {
               result.zoneLoss().median() / 1e3,
               result.electedSeconds(),
               result.healedSeconds(),
-              (System.nanoTime() - start) / 60e9));
+              cpuTime().minus(before).toSeconds() / 60.0));
     }
   }
 }

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Plans replica moves and leadership transfers that balance load across nodes. Replicas move
@@ -302,44 +303,46 @@ final class BalancePlanner {
         led.add(group);
       }
     });
+
+    Mean mean = Mean.of(leads.values());
+    List<Candidate> candidates =
+        routes.keySet().stream()
+            .filter(group -> !moving.contains(group))
+            .flatMap(group -> Stream.ofNullable(bestLeader(group, leads, mean)))
+            .sorted(Comparator.comparingDouble(each -> -each.gain))
+            .toList();
     List<Handover> handovers = new ArrayList<>();
-    Handover next = nextLeader(leads, moving);
-    while (next != null && handovers.size() < limit) {
-      handovers.add(next);
-      next = nextLeader(leads, moving);
+    for (int i = 0; i < candidates.size() && handovers.size() < limit; i++) {
+      // The earlier transfers have changed the gains.
+      @Nullable Candidate next = bestLeader(candidates.get(i).group, leads, mean);
+      if (next != null) {
+        next.from.remove(next.group);
+        next.to.add(next.group);
+        handovers.add(new Handover(next.group, next.to.node));
+      }
     }
     return handovers;
   }
 
-  private @Nullable Handover nextLeader(SortedMap<Integer, Load> leads, Set<Long> moving) {
-    Mean mean = Mean.of(leads.values());
-    @Nullable Load source = null;
-    @Nullable Load target = null;
-    long best = 0;
-    double gain = GAIN_MIN;
-    for (Load from : leads.values()) {
-      for (long group : from.groups) {
-        for (Member member : moving.contains(group) ? List.<Member>of() : members(group)) {
-          boolean mayLead = member.kind() == Member.Kind.STORAGE;
-          Load to = mayLead ? leads.get(NodeIdentity.node(member.node())) : null;
-          double gained =
-              to == null || to.node == from.node
-                  ? 0
-                  : mean.gain(from, to, table(group), 0, usage(group));
-          if (gained > gain) {
-            source = from;
-            target = to;
-            best = group;
-            gain = gained;
-          }
-        }
+  /// A transfer that would improve the balance.
+  private record Candidate(long group, Load from, Load to, double gain) {}
+
+  private @Nullable Candidate bestLeader(long group, SortedMap<Integer, Load> leads, Mean mean) {
+    @Nullable Load from = leads.get(leader(group));
+    @Nullable Candidate best = null;
+    for (Member member : members(group)) {
+      @Nullable Load to = leads.get(NodeIdentity.node(member.node()));
+      if (from != null
+          && to != null
+          && to.node != from.node
+          && member.kind() == Member.Kind.STORAGE) {
+        double gain = mean.gain(from, to, table(group), 0, usage(group));
+        best =
+            gain > (best == null ? GAIN_MIN : best.gain)
+                ? new Candidate(group, from, to, gain)
+                : best;
       }
     }
-    if (source == null || target == null) {
-      return null;
-    }
-    source.remove(best);
-    target.add(best);
-    return new Handover(best, target.node);
+    return best;
   }
 }

@@ -39,7 +39,11 @@ public final class Rebalancer {
   /// Maximum number of concurrent rebalancing moves.
   private static final int MOVES_MAX = 16;
 
+  /// Maximum number of leadership transfers per poll, plus one for every [#GROUPS_PER_TRANSFER]
+  /// groups. Each poll visits all groups, so a fixed number would make the total work quadratic.
   private static final int TRANSFERS_MAX = 16;
+
+  private static final int GROUPS_PER_TRANSFER = 100;
 
   /// A node unreachable for longer than this is being replaced, which is tracked as a repair job.
   private static final long LOST_NANOS = Duration.ofSeconds(10).toNanos();
@@ -212,7 +216,8 @@ public final class Rebalancer {
     jobs.latest().stream()
         .filter(job -> job.state().isOpen())
         .forEach(job -> moving.add(job.subject().partition()));
-    for (BalancePlanner.Handover handover : planner.handovers(eligible, moving, TRANSFERS_MAX)) {
+    int transfers = TRANSFERS_MAX + routes.size() / GROUPS_PER_TRANSFER;
+    for (BalancePlanner.Handover handover : planner.handovers(eligible, moving, transfers)) {
       pollsToSkip = 0;
       Route route = routes.get(handover.group());
       if (route != null) {
