@@ -8,7 +8,12 @@ import java.time.Duration;
 /// @param backlogBytesMax the maximum amount of unarchived log that a node retains
 /// @param rejectsWrites whether to reject client writes beyond that limit instead of leaving a gap
 ///   in the archive
+/// @param archiveInterval the interval between uploads of the log
 /// @param verifyInterval the interval between comparisons of the archive with the stored data; zero
 ///   disables them
 public record ArchiveLimits(
-    long bytesMax, long backlogBytesMax, boolean rejectsWrites, Duration verifyInterval) {}
+    long bytesMax,
+    long backlogBytesMax,
+    boolean rejectsWrites,
+    Duration archiveInterval,
+    Duration verifyInterval) {}

@@ -183,6 +183,18 @@ public final class SettingKeys {
                   .endsWith("-writes"),
           "What to do when --archive-backlog-max is exceeded. leave-gap: skip part of the log, so some points in time cannot be restored. reject-writes: reject writes until the archive catches up (default: {default}).");
 
+  public static final SettingKey<Duration> ARCHIVE_INTERVAL =
+      define(
+          Kind.OPTIONAL,
+          "archive-interval",
+          "SECONDS",
+          "5",
+          value ->
+              Duration.ofSeconds(
+                  Integer.parseInt(
+                      value.matching("[1-9][0-9]?|[12][0-9][0-9]|300", "a number from 1 to 300"))),
+          "Seconds between a node's uploads of new log records (default: {default}).");
+
   public static final SettingKey<Duration> ARCHIVE_COMPARED =
       define(
           Kind.OPTIONAL,

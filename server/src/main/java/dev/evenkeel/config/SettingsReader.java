@@ -6,6 +6,7 @@ import static dev.evenkeel.config.SettingKeys.ARCHIVE_BACKLOG_MAX;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_COMPARED;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_ENDPOINT;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_FULL;
+import static dev.evenkeel.config.SettingKeys.ARCHIVE_INTERVAL;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_MAX;
 import static dev.evenkeel.config.SettingKeys.BIND;
 import static dev.evenkeel.config.SettingKeys.CAPACITY;
@@ -162,7 +163,11 @@ public final class SettingsReader {
       throw error(ARCHIVE_MAX, " applies only to an archive in a directory");
     }
     return new ArchiveLimits(
-        getOr(ARCHIVE_MAX, 0L), get(ARCHIVE_BACKLOG_MAX), get(ARCHIVE_FULL), get(ARCHIVE_COMPARED));
+        getOr(ARCHIVE_MAX, 0L),
+        get(ARCHIVE_BACKLOG_MAX),
+        get(ARCHIVE_FULL),
+        get(ARCHIVE_INTERVAL),
+        get(ARCHIVE_COMPARED));
   }
 
   private @Nullable ServerTls serverTls() throws CommandException {

@@ -1,5 +1,7 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
@@ -10,6 +12,7 @@ import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.autoadmin.table.RegionPartitionAdmin;
 import dev.evenkeel.control.fleet.RegionRestorer;
 import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -28,20 +31,25 @@ import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
 import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.service.archive.ArchiveAuditor;
 import dev.evenkeel.service.archive.ArchiveCleaner;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.service.archive.ArchiveReaders;
+import dev.evenkeel.service.archive.ArchiveRecords;
+import dev.evenkeel.service.archive.ArchiveWatch;
 import dev.evenkeel.service.archive.ArchivedRegions;
 import dev.evenkeel.service.archive.LogArchiver;
 import dev.evenkeel.service.archive.RecoveryWindowCache;
-import dev.evenkeel.service.archive.RegionArchive;
 import dev.evenkeel.service.archive.RestoreVerifier;
 import dev.evenkeel.service.archive.ScratchStore;
+import dev.evenkeel.service.archive.SpaceMonitor;
 import dev.evenkeel.service.backup.BackupWriter;
 import dev.evenkeel.service.backup.Preloader;
 import dev.evenkeel.service.backup.RestoreCoordinator;
 import java.io.IOException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Configures the archive and starts its background tasks in this process.
@@ -52,20 +60,52 @@ final class ArchiveWiring {
   private final Environment environment;
   private final RegionView region;
   private final Options options;
-  private final RegionArchive archive;
+  private final ClusterVersion version;
+  private final SpaceMonitor objects;
+  private final ArchiveRecords records;
+  private final ArchiveReaders readers;
   private final RecoveryWindowCache windows;
+
+  /// Includes this process's own report once its tasks have started.
+  private volatile ArchiveStatus status;
 
   /// Creates the wiring for one region.
   ///
-  /// @param id the region's ID
-  ArchiveWiring(Environment environment, RegionView region, Options options, String id) {
+  /// @param records the archive's state in the system table
+  ArchiveWiring(
+      Environment environment,
+      RegionView region,
+      Options options,
+      ClusterVersion version,
+      ArchiveRecords records) {
     this.environment = environment;
     this.region = region;
     this.options = options;
-    this.archive = new RegionArchive(options.objects, id);
+    this.version = version;
+    this.records = records;
+    this.objects = new SpaceMonitor(options.objects, environment.clock());
+    this.readers =
+        new ArchiveReaders(environment, objects, options.stores, records::cachedTimelineId);
     this.windows =
         new RecoveryWindowCache(
-            environment.tasks(), archive, options.log, region.catalogue()::ledger);
+            environment.tasks(), objects, records, options.log, region.catalogue()::ledger);
+    this.status = new ArchiveStatus(region.localNodes(), null);
+  }
+
+  ArchiveRecords records() {
+    return records;
+  }
+
+  ArchiveReaders readers() {
+    return readers;
+  }
+
+  private String timeline() {
+    return records.timeline().id();
+  }
+
+  private boolean isFull() {
+    return status.isFull();
   }
 
   /// Returns the storage options that the given settings imply.
@@ -95,6 +135,21 @@ final class ArchiveWiring {
     };
   }
 
+  /// Tries a bucket's operations and logs what does not work. The node can serve without its
+  /// archive, but the operator should find out now and not at the first backup.
+  static void probe(S3ObjectStore bucket, Environment environment) {
+    System.Logger logger = System.getLogger(Node.class.getName());
+    try {
+      bucket
+          .probe(RegionId.random(environment.entropy().stream("archive-probe")))
+          .forEach(warning -> logger.log(System.Logger.Level.WARNING, "archive: " + warning));
+    } catch (IOException e) {
+      logger.log(
+          System.Logger.Level.WARNING,
+          "the archive is unavailable, so backups will be delayed: " + e.getMessage());
+    }
+  }
+
   /// Returns the size limit of a directory-based archive, or 0 for no limit.
   private static long bytesMax(Settings settings) {
     long configured = settings.archiveLimits().bytesMax();
@@ -113,7 +168,8 @@ final class ArchiveWiring {
             : ArchiveOptions.DEFAULT.recoverableTablesOnly();
     return new Options(
         objects,
-        log.withVerifyInterval(settings.archiveLimits().verifyInterval()),
+        log.withIntervals(
+            settings.archiveLimits().archiveInterval(), settings.archiveLimits().verifyInterval()),
         settings.usesDisk()
             ? new ScratchDirectory(settings.dataDirectory().toAbsolutePath())
             : ScratchStore::inMemory);
@@ -133,7 +189,8 @@ final class ArchiveWiring {
   BackupOperations.Archive forBackups(Autoadmin autoadmin) {
     return new BackupOperations.Archive(
         autoadmin.backups(),
-        archive.region(),
+        this::timeline,
+        this::isFull,
         region.catalogue()::ledger,
         region.peers().time(),
         windows::of);
@@ -144,9 +201,9 @@ final class ArchiveWiring {
         environment,
         region.catalogue(),
         autoadmin,
-        new ArchivedRegions(options.objects, options.stores),
+        new ArchivedRegions(objects, readers, options.stores),
         arns,
-        archive.region());
+        this::timeline);
   }
 
   /// Starts the archive tasks. Called only in processes that store replicas.
@@ -166,10 +223,14 @@ final class ArchiveWiring {
             region.localNodes(),
             region.catalogue(),
             autoadmin.backups(),
-            archive,
+            version,
+            objects,
+            records,
+            readers,
             options.log,
             options.stores,
             region::isSystemLeader,
+            this::isFull,
             region.catalogue().select(options.log::covers),
             region.catalogue().select(Table::isLoading));
     LogArchiver archiver = new LogArchiver(context);
@@ -183,12 +244,32 @@ final class ArchiveWiring {
     if (!options.log.timing().verifyInterval().isZero()) {
       runner.start(verifier.task());
     }
-    return () -> status(archiver, verifier.lastResult());
+    ArchiveWatch watch = new ArchiveWatch(context);
+    runner.start(watch.task());
+    ArchiveAuditor auditor = new ArchiveAuditor(context, archiver);
+    runner.start(auditor.task());
+    Supplier<ArchiveReport> report =
+        () -> report(archiver, verifier.lastResult(), watch.problem(), auditor.problem());
+    status = new ArchiveStatus(region.localNodes(), report);
+    return report;
   }
 
-  private static ArchiveReport status(LogArchiver archiver, RestoreVerifier.Result last) {
+  private ArchiveReport report(
+      LogArchiver archiver, RestoreVerifier.Result last, String alarm, String audit) {
+    String full = objects.fullReason();
+    String problem =
+        Stream.of(
+                full.isEmpty() ? "" : "the archive is full: " + full, audit, alarm, last.problem())
+            .filter(each -> !each.isEmpty())
+            .findFirst()
+            .orElse("");
     return new ArchiveReport(
-        Math.round(archiver.lagSeconds()), last.millis(), last.partitions(), last.problem());
+        Math.round(archiver.lagSeconds()),
+        last.millis(),
+        last.partitions(),
+        problem,
+        !full.isEmpty(),
+        archiver.snapshotsUpTo());
   }
 
   private record GroupFactory(RegionPartitionAdmin partitions)

@@ -1,6 +1,5 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.ServerTls;
@@ -31,6 +30,7 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.EndpointTls;
 import dev.evenkeel.platform.runtime.MallocTrimmer;
 import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.runtime.S3ObjectStore;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -249,8 +249,8 @@ final class Node implements Launcher.Running {
           BackgroundTask.every(
               "certificate-reloader", EndpointTls.POLL_INTERVAL, certificates::poll));
     }
-    if (archive != null && settings.archive() instanceof ArchiveLocation.Bucket) {
-      environment.tasks().fork("archive-check", () -> check(archive));
+    if (archive instanceof S3ObjectStore bucket) {
+      environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));
     }
     // Added last so that it runs first on shutdown, while the node still serves requests.
     AutoCloseable drainLeadership = database::drainLeadership;
@@ -356,18 +356,6 @@ final class Node implements Launcher.Running {
         archive == null ? null : ArchiveWiring.options(settings, archive),
         affiliation,
         settings.tablesMax());
-  }
-
-  /// Checks that the archive is reachable. The node can serve without it, but the operator should
-  /// find out now and not at the first backup.
-  private static void check(ObjectStore archive) {
-    try {
-      archive.list("backups/", "");
-    } catch (IOException e) {
-      LOGGER.log(
-          System.Logger.Level.WARNING,
-          "the archive is unavailable, so backups will be delayed: " + e.getMessage());
-    }
   }
 
   private HttpOptions httpOptions(InetSocketAddress bind) {

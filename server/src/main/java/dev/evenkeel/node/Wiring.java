@@ -23,6 +23,7 @@ import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.control.status.ArchiveAdmin;
 import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
@@ -39,6 +40,7 @@ import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Operations;
 import dev.evenkeel.frontend.api.StaleCatalogueRetry;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
+import dev.evenkeel.frontend.api.admin.Archives;
 import dev.evenkeel.frontend.api.admin.ListHotKeys;
 import dev.evenkeel.frontend.api.admin.Upgrades;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
@@ -52,6 +54,7 @@ import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.node.Database.Options;
+import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Lifecycle;
@@ -63,6 +66,7 @@ import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StreamRetention;
+import dev.evenkeel.service.archive.ArchiveRecords;
 import dev.evenkeel.service.backup.RestoreJobs;
 import dev.evenkeel.service.expiry.ExpiryBackfiller;
 import dev.evenkeel.service.expiry.ExpiryOptions;
@@ -135,7 +139,15 @@ final class Wiring {
     this.archiving =
         options.archive() == null
             ? null
-            : new ArchiveWiring(environment, region, options.archive(), startupState.region);
+            : new ArchiveWiring(
+                environment,
+                region,
+                options.archive(),
+                startupState.version,
+                startupState.archiveRecords);
+    if (archiving != null) {
+      lifecycle.add(archiving.readers());
+    }
     this.autoadmin =
         new Autoadmin(
             new Autoadmin.Setup(
@@ -195,8 +207,11 @@ final class Wiring {
             router,
             admission,
             (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()));
-    Dispatcher dispatcher = operations(items, transactions, fleet, upgrades, admission);
     ArchiveStatus archive = startArchive();
+    Archives archives =
+        new ArchiveAdmin(
+            archiving == null ? null : archiving.records(), startupState.version, archive);
+    Dispatcher dispatcher = operations(items, transactions, fleet, upgrades, archives, admission);
     return new Database(
         lifecycle,
         nodes,
@@ -279,6 +294,7 @@ final class Wiring {
       TransactionService transactions,
       RegionFleet fleet,
       Upgrades upgrades,
+      Archives archives,
       TableAdmission admission) {
     Tasks tasks = environment.tasks();
     TableService tables =
@@ -307,7 +323,8 @@ final class Wiring {
             group -> replicas.place(group, zones),
             autoadmin.splits()::plan,
             fleet,
-            upgrades));
+            upgrades,
+            archives));
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
     if (isMultiProcess) {
       all.replaceAll(each -> new StaleCatalogueRetry(each, tasks, refresher));
@@ -370,19 +387,23 @@ final class Wiring {
   /// The state that must be read from the system partition before any request is served.
   ///
   /// @param enforces whether table throughput limits are enforced
-  /// @param region the region's ID
+
   private record StartupState(
       ClusterVersion version,
       Catalogue catalogue,
       Tombstones tombstones,
       boolean enforces,
-      String region) {
+      ArchiveRecords archiveRecords) {
     /// Reads the state, initializing it in a new region. Blocks.
     ///
     /// @throws ApiException if the system partition does not respond
     /// @throws IOException if the system partition belongs to another cluster
     static StartupState of(
-        SystemPartition system, Options options, boolean isMultiProcess, RandomGenerator random)
+        SystemPartition system,
+        Options options,
+        boolean isMultiProcess,
+        RandomGenerator random,
+        Clock time)
         throws IOException {
       ClusterIdentity cluster = options.affiliation().identity();
       ClusterVersion version = new ClusterVersion(system);
@@ -397,7 +418,10 @@ final class Wiring {
       tombstones.initialize();
       boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
       LedgerBootstrap.decide(system, options.partitions());
-      return new StartupState(version, Catalogue.open(system), tombstones, enforces, region);
+      ArchiveRecords archiveRecords = new ArchiveRecords(system, region, time);
+      archiveRecords.refresh();
+      return new StartupState(
+          version, Catalogue.open(system), tombstones, enforces, archiveRecords);
     }
   }
 
@@ -410,7 +434,7 @@ final class Wiring {
       RandomGenerator random = environment.entropy().stream("region-id");
       while (true) {
         try {
-          return StartupState.of(system, options, isMultiProcess, random);
+          return StartupState.of(system, options, isMultiProcess, random, nodes.peers().time());
         } catch (ApiException e) {
           requireLog(nodes);
           String reason = "waiting for a quorum: " + e.getMessage();

@@ -39,7 +39,7 @@ class SettingsReaderTest {
                 (4L << 20) * Runtime.getRuntime().availableProcessors(),
                 CapacityMode.AS_FOUNDED,
                 new ArchiveLocation.Directory(Path.of("evenkeel-data", "archive").toAbsolutePath()),
-                new ArchiveLimits(0, 10L << 30, false, Duration.ofDays(7)),
+                new ArchiveLimits(0, 10L << 30, false, Duration.ofSeconds(5), Duration.ofDays(7)),
                 null,
                 null,
                 Set.of(),
@@ -194,7 +194,8 @@ class SettingsReaderTest {
             "archive-full", "reject-writes",
             "archive-compared", "0");
     assertThat(read(flags, Map.of()).archiveLimits())
-        .isEqualTo(new ArchiveLimits(50L << 30, 2L << 30, true, Duration.ZERO));
+        .isEqualTo(
+            new ArchiveLimits(50L << 30, 2L << 30, true, Duration.ofSeconds(5), Duration.ZERO));
     assertRejected(Map.of("archive-backlog-max", "10MB"), Map.of(), "must be at least 1 GB");
     assertRejected(Map.of("archive-full", "wait"), Map.of(), "leave-gap or reject-writes");
     assertThat(

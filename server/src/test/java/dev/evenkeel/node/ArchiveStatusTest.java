@@ -70,7 +70,7 @@ class ArchiveStatusTest {
     assertThat(statuses())
         .allSatisfy(status ->
             assertThat(status)
-                .containsPattern("\"problem\":\"the archive is unusable: .* \\(node \\d\\)"));
+                .containsPattern("\"problems\":\\[\".* cannot be restored .* \\(node \\d\\)"));
   }
 
   @Test

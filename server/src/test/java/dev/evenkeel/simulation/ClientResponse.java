@@ -64,4 +64,9 @@ public record ClientResponse(Kind kind, String error, String body) {
     }
     return values;
   }
+
+  /// Returns the value of the body's last integer member with the given name.
+  public long integer(String name) {
+    return Long.parseLong(body.replaceAll(".*\"" + name + "\":(\\d+).*", "$1"));
+  }
 }

@@ -79,6 +79,7 @@ public final class ZonedRegion implements FaultTarget {
           false,
           new ArchiveOptions.Timing(
               Duration.ofMillis(200),
+              Duration.ofSeconds(2),
               Duration.ofSeconds(1),
               Duration.ofSeconds(20),
               Duration.ofSeconds(5),

@@ -74,7 +74,7 @@ final class BackupItem implements PagedCodec<Backup> {
             it -> N.of(it.ledgerSplits()))
         .put("state", backup.state().name())
         .put("table", table.toValue())
-        .put("problem", backup.isStalled() ? backup.problem() : null)
+        .put("problem", backup.problem().isEmpty() ? null : backup.problem())
         .putList(PARTS, parts.subList(pagedParts, parts.size()), BackupItem::part);
   }
 

@@ -13,4 +13,5 @@ public sealed interface NodeMessage
         RoutingMessage,
         AdmissionMessage,
         MonitoringMessage,
-        UpgradeMessage {}
+        UpgradeMessage,
+        ArchiveMessage {}

@@ -19,6 +19,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       case AdmissionMessage admission -> AdmissionMessageCodec.encode(admission, out);
       case MonitoringMessage monitoring -> MonitoringMessageCodec.encode(monitoring, out);
       case UpgradeMessage upgrade -> UpgradeMessageCodec.encode(upgrade, out);
+      case ArchiveMessage archive -> ArchiveMessageCodec.encode(archive, out);
     }
   }
 
@@ -74,6 +75,10 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           MonitoringMessageCodec.decode(kind, in);
       case UpgradeMessageCodec.GET_VERSIONS, UpgradeMessageCodec.VERSIONS ->
           UpgradeMessageCodec.decode(kind, in);
+      case ArchiveMessageCodec.GET_POSITIONS,
+          ArchiveMessageCodec.POSITIONS,
+          ArchiveMessageCodec.REPAIR ->
+          ArchiveMessageCodec.decode(kind, in);
       default -> throw MessageFields.unknownKind(kind);
     };
   }

@@ -38,7 +38,8 @@
 /// 27 busy (bytes: (group (8) ‖ half units per second (8))*)
 /// 28 admits (varint)      29 version (varint)
 /// 30 shed (bytes: (table (8) ‖ thousandths (8))*)
-/// 31 archive (bytes: lag (8) ‖ verified at (8) ‖ compared (varint) ‖ problem (text))
+/// 31 archive (bytes: lag (8) ‖ verified at (8) ‖ compared (varint) ‖ problem (text)
+///             ‖ (full (bool) ‖ snapshots up to (8))?)
 /// 40 lossy (varint)       41 peer (message)
 /// ```
 ///
@@ -90,6 +91,9 @@
 /// 46 VerdictReport    body: verdict
 /// 47 GetVersions
 /// 48 Versions         number: required version, peers
+/// 49 GetPositions     body: timeline (text) ‖ count ‖ group (8)*
+/// 50 Positions        body: count ‖ (group (8) ‖ position)*
+/// 51 Repair           body: timeline (text) ‖ group (8) ‖ slot (8) ‖ time (8)
 ///
 /// route   group, configuration, node: leader, number: generation, table, from, to
 ///         (the last three are omitted if the group holds the whole table with the same ID)
@@ -116,6 +120,8 @@
 /// members   = count ‖ (node (8) ‖ is storage (bool))*
 /// verdict   = state (1) ‖ tolerates (1) ‖ count ‖ (subject ‖ kind ‖ message ‖ resolved message)*
 ///             ‖ count ‖ (node (varint) ‖ reason)*
+/// position  = slot (8) ‖ time (8) ‖ has chain (bool) ‖ (origin (8) ‖ hash (8))?
+///             ‖ snapshot slot (8) ‖ snapshot ID (8) ‖ bytes (8)
 /// ```
 ///
 /// Requests are routed by the request router and evaluated by the partition state machine; neither

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Restores the tables of another region into this one, from an archive that both share.
@@ -42,8 +43,8 @@ public final class RegionRestorer {
   private final ArchivedRegions archive;
   private final Arns arns;
 
-  /// This region's ID.
-  private final String ownId;
+  /// Returns the ID of this region's timeline.
+  private final Supplier<String> ownId;
 
   public RegionRestorer(
       Environment environment,
@@ -51,7 +52,7 @@ public final class RegionRestorer {
       Autoadmin autoadmin,
       ArchivedRegions archive,
       Arns arns,
-      String ownId) {
+      Supplier<String> ownId) {
     this.environment = environment;
     this.catalogue = catalogue;
     this.autoadmin = autoadmin;
@@ -85,8 +86,13 @@ public final class RegionRestorer {
     requireLog(source, system, ledger, micros);
     Backup.Moment moment = Backup.Moment.of(source.id(), ledger, micros);
     List<String> names = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
     for (Table table : system.tables()) {
-      if (table.servesItems() && catalogue.find(table.name()) == null) {
+      if (!table.servesItems()) {
+        skipped.add(table.name() + " (was " + table.status() + ")");
+      } else if (catalogue.find(table.name()) != null) {
+        skipped.add(table.name() + " (exists)");
+      } else {
         names.add(table.name());
         if (!isDryRun) {
           begin(table, moment, new ScalingStore(system));
@@ -102,7 +108,11 @@ public final class RegionRestorer {
         + source.id()
         + " as of "
         + time(micros)
-        + (names.isEmpty() ? "" : ": " + String.join(", ", names));
+        + (names.isEmpty() ? "" : ": " + String.join(", ", names))
+        + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
+        + (source.coverage().isEstimated()
+            ? "; a progress object is damaged, so the writes of the last seconds may be incomplete"
+            : "");
   }
 
   /// Adopts the source region's last known backups, whose objects are in the same archive.
@@ -156,9 +166,10 @@ public final class RegionRestorer {
   }
 
   private ArchivedRegions.Found source(String region) throws IOException {
+    String own = ownId.get();
     List<ArchivedRegions.Found> others =
         archive.all().stream()
-            .filter(each -> !each.id().equals(ownId))
+            .filter(each -> !each.id().equals(own))
             .sorted(Comparator.comparingLong(ArchivedRegions.Found::latestMicros).reversed())
             .toList();
     List<ArchivedRegions.Found> candidates =

@@ -1,12 +1,14 @@
 package dev.evenkeel.control.status;
 
 import dev.evenkeel.cluster.message.ArchiveReport;
+import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Map;
+import java.util.Comparator;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +18,35 @@ import org.jspecify.annotations.Nullable;
 /// @param nodes the storage nodes in this process
 /// @param own this process's report; null if it does not archive
 public record ArchiveStatus(LocalNodes nodes, @Nullable Supplier<ArchiveReport> own) {
-  /// Writes the status into the current object. Writes nothing if no node archives.
-  void write(JsonOut out) {
+  /// Returns the report of each node that archives, by ID.
+  SortedMap<Long, ArchiveReport> all() {
     SortedMap<Long, ArchiveReport> all = nodes.peers().archiveReports();
     if (own != null) {
       all.put(nodes.self(), own.get());
     }
+    return all;
+  }
+
+  /// Whether any node has found the archive full.
+  public boolean isFull() {
+    return all().values().stream().anyMatch(ArchiveReport::isFull);
+  }
+
+  List<Problem> problems() {
+    String problem = problem();
+    return problem.isEmpty()
+        ? List.of()
+        : List.of(
+            new Problem(
+                "archive",
+                isFull() ? "full" : "impaired",
+                JsonOut.singleLine(problem),
+                "the archive has no known problem"));
+  }
+
+  /// Writes the status into the current object. Writes nothing if no node archives.
+  void write(JsonOut out) {
+    SortedMap<Long, ArchiveReport> all = all();
     if (all.isEmpty()) {
       return;
     }
@@ -30,7 +55,8 @@ public record ArchiveStatus(LocalNodes nodes, @Nullable Supplier<ArchiveReport> 
             all.values().stream().mapToLong(ArchiveReport::lagSeconds).max().orElseThrow())
         .string("rehearsed", lastVerified(all.values()))
         .number("compared", all.values().stream().mapToInt(ArchiveReport::compared).sum())
-        .string("problem", JsonOut.singleLine(problem(all)));
+        .string("problem", JsonOut.singleLine(problem()))
+        .bool("full", isFull());
   }
 
   /// Returns the time of the latest archive verification on any node, or an empty string.
@@ -43,14 +69,13 @@ public record ArchiveStatus(LocalNodes nodes, @Nullable Supplier<ArchiveReport> 
         .orElse("");
   }
 
-  /// Returns the first problem reported by any node, or an empty string.
-  private static String problem(SortedMap<Long, ArchiveReport> all) {
-    for (Map.Entry<Long, ArchiveReport> each : all.entrySet()) {
-      String problem = each.getValue().problem();
-      if (!problem.isEmpty()) {
-        return problem + " (node " + NodeIdentity.node(each.getKey()) + ")";
-      }
-    }
-    return "";
+  /// Returns the first problem reported by any node, or an empty string. A full archive comes
+  /// first.
+  String problem() {
+    return all().entrySet().stream()
+        .filter(each -> !each.getValue().problem().isEmpty())
+        .min(Comparator.comparing(each -> !each.getValue().isFull()))
+        .map(each -> each.getValue().problem() + " (node " + NodeIdentity.node(each.getKey()) + ")")
+        .orElse("");
   }
 }

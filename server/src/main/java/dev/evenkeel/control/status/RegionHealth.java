@@ -34,6 +34,7 @@ public final class RegionHealth {
   private final LocalNodes nodes;
   private final RegionFleet fleet;
   private final LimitWarnings limits;
+  private final ArchiveStatus archive;
 
   /// The region's health at one point in time.
   ///
@@ -56,7 +57,13 @@ public final class RegionHealth {
     }
   }
 
-  RegionHealth(Zones zones, LocalNodes nodes, RegionFleet fleet, LimitWarnings limits) {
+  RegionHealth(
+      Zones zones,
+      LocalNodes nodes,
+      RegionFleet fleet,
+      LimitWarnings limits,
+      ArchiveStatus archive) {
+    this.archive = archive;
     this.limits = limits;
     this.fleet = fleet;
     this.zones = zones;
@@ -76,6 +83,7 @@ public final class RegionHealth {
         problems.add(HealthProblems.unavailable(stopped));
       }
     }
+    problems.addAll(archive.problems());
     problems.addAll(limits.problems());
     boolean serves = !fleet.isRouterOnly() || reachesMostLeaders(problems);
     return new Report(verdict.state(), problems, serves);

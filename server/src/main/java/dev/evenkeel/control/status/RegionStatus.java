@@ -39,7 +39,8 @@ import java.util.stream.Stream;
 ///  "jobs":[{"job":5,"kind":"drain","table":"","partition":0,"from":1,"to":0,"state":"running",
 ///    "done":2,"total":9,"since":"2026-05-01T12:00:00Z","reason":"requested by operator"}],
 ///  "indexes":[{"group":12,"table":7,"filled":0.43,"backlog":12}],
-///  "archive":{"behindSeconds":3,"rehearsed":"2026-05-01T12:00:00Z","compared":9,"problem":""},
+///  "archive":{"behindSeconds":3,"rehearsed":"2026-05-01T12:00:00Z","compared":9,"problem":"",
+///   "full":false},
 ///  "tolerates":"zone","state":"failing","problems":["node 4 (zone a) has been unreachable …"]}
 /// ```
 ///
@@ -84,7 +85,7 @@ public final class RegionStatus {
     this.indexes = indexes;
     this.fleet = fleet;
     this.archive = archive;
-    this.health = new RegionHealth(zones, nodes, fleet, limits);
+    this.health = new RegionHealth(zones, nodes, fleet, limits, archive);
   }
 
   public RegionHealth health() {

@@ -108,6 +108,10 @@ public final class WireReader {
     return value;
   }
 
+  public boolean hasMore() {
+    return at < bytes.length;
+  }
+
   /// Checks that the whole message has been read.
   public void end() throws IOException {
     if (at < bytes.length) {

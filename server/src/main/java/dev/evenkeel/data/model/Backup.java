@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// @param createdMillis the creation time in epoch milliseconds
 /// @param moment the point in time to back up, or null to back up the current items
 /// @param parts the parts saved so far, in the order in which they were added
-/// @param problem why the backup is stalled; empty if it is not
+/// @param problem why the backup is stalled or, once it is available, how it is damaged; otherwise
+///   empty
 public record Backup(
     String id,
     String name,
@@ -199,7 +200,21 @@ public record Backup(
 
   /// Whether the backup is in progress but stalled.
   public boolean isStalled() {
-    return !problem.isEmpty();
+    return state == State.CREATING && !problem.isEmpty();
+  }
+
+  /// Whether an audit has found one of the backup's objects missing or corrupt.
+  public boolean isDamaged() {
+    return state == State.AVAILABLE && !problem.isEmpty();
+  }
+
+  /// Records an audit's result, provided the backup is still available.
+  ///
+  /// @param damage empty if the backup is intact
+  public Backup withDamage(String damage) {
+    return state == State.AVAILABLE
+        ? new Backup(id, name, table, createdMillis, type, moment, state, parts, damage)
+        : this;
   }
 
   /// Records why the backup is stalled, provided it is still in progress.

@@ -14,7 +14,8 @@ public enum Feature {
   CLUSTER_IDENTITY(3, "cluster IDs and cluster versions"),
   INDEX_CHECKPOINTS(3, "global index checkpoints"),
   UNBOUNDED_RECORDS(3, "tables and backups with this many partitions"),
-  LEDGER_SPLITS(3, "a transaction ledger that has been split");
+  LEDGER_SPLITS(3, "a transaction ledger that has been split"),
+  ARCHIVE_JOURNAL(3, "archive journals, timelines and audits");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

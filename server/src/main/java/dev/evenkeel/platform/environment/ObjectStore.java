@@ -14,12 +14,14 @@ public interface ObjectStore {
   int LISTED_MAX = 1_000;
 
   /// Stores an object atomically, replacing any object with the same name. It is durable on return.
+  ///
+  /// @throws StoreFullException if there is no space
   void put(String name, byte[] content) throws IOException;
 
   /// Returns an object's content, or null if it does not exist.
   byte @Nullable [] get(String name) throws IOException;
 
-  /// Lists up to [#LISTED_MAX] object names in lexicographic order.
+  /// Lists up to [#LISTED_MAX] object names in lexicographic order. A shorter list is the last one.
   ///
   /// @param prefix the prefix to list recursively; must end with a slash
   /// @param after only names greater than this string are returned; empty to start at the beginning

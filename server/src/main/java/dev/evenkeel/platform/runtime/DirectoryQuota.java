@@ -1,5 +1,6 @@
 package dev.evenkeel.platform.runtime;
 
+import dev.evenkeel.platform.environment.StoreFullException;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ final class DirectoryQuota {
         scannedAt = System.nanoTime();
       }
       if (bytes > bytesMax - additional) {
-        throw new IOException(
+        throw new StoreFullException(
             "the directory is full: its limit is " + bytesMax / MEGABYTE + " MB (--archive-max)");
       }
       bytes += additional;

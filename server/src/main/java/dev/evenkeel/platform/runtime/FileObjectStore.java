@@ -1,6 +1,7 @@
 package dev.evenkeel.platform.runtime;
 
 import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.environment.StoreFullException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -48,6 +49,16 @@ public final class FileObjectStore implements ObjectStore {
     Path path = path(name);
     Path directory = Objects.requireNonNull(path.getParent(), "object path has no parent");
     quota.reserve(content.length);
+    try {
+      write(directory, path, content);
+    } catch (IOException e) {
+      String reason = String.valueOf(e.getMessage());
+      boolean isFull = reason.contains("No space left") || reason.contains("quota exceeded");
+      throw isFull ? new StoreFullException("the disk of " + root + " is full", e) : e;
+    }
+  }
+
+  private static void write(Path directory, Path path, byte[] content) throws IOException {
     if (!Files.isDirectory(directory)) {
       DurableDirectories.create(directory);
     }

@@ -22,6 +22,7 @@ import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
+import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
@@ -58,6 +59,8 @@ final class S3Connection {
             .credentialsProvider(credentials)
             .region(region(bucket))
             .httpClientBuilder(http(bucket))
+            // Older servers reject deletions without Content-MD5.
+            .addPlugin(LegacyMd5Plugin.create())
             .overrideConfiguration(all ->
                 all.apiCallTimeout(CALL_MAX)
                     .retryStrategy(retries -> retries.maxAttempts(ATTEMPTS_MAX)))

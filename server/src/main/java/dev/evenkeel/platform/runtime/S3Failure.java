@@ -1,5 +1,7 @@
 package dev.evenkeel.platform.runtime;
 
+import dev.evenkeel.platform.environment.DamagedObjectException;
+import dev.evenkeel.platform.environment.StoreFullException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -12,6 +14,7 @@ import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /// Converts S3 errors into messages with advice for the operator. Messages contain only our own
@@ -29,7 +32,21 @@ final class S3Failure {
           case AbortedException _ -> "interrupted";
           default -> connectionError(failure);
         };
+    if (failure instanceof AwsServiceException response && isFull(response)) {
+      return new StoreFullException(bucket + ": the bucket is full", failure);
+    }
+    if (failure instanceof SdkClientException
+        && String.valueOf(failure.getMessage()).contains("different checksum")) {
+      return new DamagedObjectException(
+          bucket + ": an object does not match its checksum", failure);
+    }
     return new IOException(bucket + ": " + reason, failure);
+  }
+
+  private static boolean isFull(AwsServiceException response) {
+    @Nullable AwsErrorDetails details = response.awsErrorDetails();
+    String code = details == null ? "" : String.valueOf(details.errorCode());
+    return response.statusCode() == 507 || code.endsWith("QuotaExceeded");
   }
 
   /// @param code an S3 error code, such as `NoSuchBucket`

@@ -4,6 +4,7 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Error;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -29,6 +31,8 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 public final class S3ObjectStore implements ObjectStore, AutoCloseable {
   /// The maximum number of objects that S3 deletes in one request.
   private static final int DELETED_MAX = 1_000;
+
+  private static final byte[] PROBED = {1};
 
   private final S3Bucket bucket;
   private final ReentrantLock lock = new ReentrantLock();
@@ -47,11 +51,15 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
   /// verifies it on download.
   @Override
   public void put(String name, byte[] content) throws IOException {
+    store(name, content);
+  }
+
+  private PutObjectResponse store(String name, byte[] content) throws IOException {
     CRC32C crc = new CRC32C();
     crc.update(content);
     byte[] sum = ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array();
     String checksum = Base64.getEncoder().encodeToString(sum);
-    call(s3 ->
+    return call(s3 ->
         s3.putObject(
             put -> put.bucket(bucket.name()).key(key(name)).checksumCRC32C(checksum),
             RequestBody.fromBytes(content)));
@@ -77,12 +85,14 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
     List<String> found = new ArrayList<>();
     ListObjectsV2Request.Builder next = page(prefix, after);
     while (found.size() < LISTED_MAX) {
-      ListObjectsV2Request request = next.maxKeys(LISTED_MAX - found.size()).build();
+      ListObjectsV2Request request = next.maxKeys(LISTED_MAX).build();
       ListObjectsV2Response page = call(s3 -> s3.listObjectsV2(request));
       for (S3Object object : page.contents()) {
-        // Skip the empty marker objects that some tools create for directories.
-        if (!object.key().endsWith("/")) {
-          found.add(object.key().substring(bucket.root().length()));
+        // Skip the empty marker objects that some tools create for directories. Some servers ignore
+        // `start-after`.
+        String name = object.key().substring(bucket.root().length());
+        if (!name.endsWith("/") && name.compareTo(after) > 0 && found.size() < LISTED_MAX) {
+          found.add(name);
         }
       }
       if (!Boolean.TRUE.equals(page.isTruncated())) {
@@ -121,6 +131,40 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
     while (!names.isEmpty()) {
       delete(names);
       names = list(prefix, names.getLast());
+    }
+  }
+
+  /// Tries each operation on two temporary objects, and describes the server's shortcomings.
+  ///
+  /// @param nonce distinguishes the objects from those of other processes
+  /// @throws IOException if an operation fails; the message names it
+  public List<String> probe(String nonce) throws IOException {
+    String directory = "probe/" + nonce + "/";
+    List<String> names = List.of(directory + "1", directory + "2");
+    List<String> warnings = new ArrayList<>();
+    String step = "list objects";
+    try {
+      list(directory, "");
+      step = "write objects";
+      put(names.getFirst(), PROBED);
+      @Nullable String version = store(names.getLast(), PROBED).versionId();
+      if (version != null && !version.equals("null")) {
+        warnings.add(
+            "the bucket keeps versions, so deleted objects still use space: add a lifecycle rule that expires noncurrent versions");
+      }
+      step = "read back new objects";
+      if (!Arrays.equals(get(names.getFirst()), PROBED) || !list(directory, "").equals(names)) {
+        throw new IOException(bucket + ": they are missing or different");
+      }
+      ListObjectsV2Request rest = page(directory, names.getFirst()).build();
+      if (call(s3 -> s3.listObjectsV2(rest)).contents().size() > 1) {
+        warnings.add("the server ignores start-after, so listing a large archive is slow");
+      }
+      step = "delete objects";
+      delete(names);
+      return warnings;
+    } catch (IOException e) {
+      throw new IOException("cannot " + step + ": " + e.getMessage(), e);
     }
   }
 

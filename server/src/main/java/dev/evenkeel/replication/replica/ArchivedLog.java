@@ -72,6 +72,11 @@ public final class ArchivedLog {
     return parentRecord == null ? 0 : parentRecord.slot();
   }
 
+  /// Returns the last slot that the replica knows to be chosen.
+  public long chosen() {
+    return onSerial(() -> replica.participant().chosen());
+  }
+
   /// Returns the slot after which the readable log begins.
   public long begin() {
     return onSerial(() -> replica.participant().truncated());

@@ -13,9 +13,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes log batches and snapshots that no restorable time depends on, and expires system-created
@@ -25,8 +28,12 @@ public final class ArchiveCleaner {
   /// Grace period for a point-in-time backup, whose target table is created right after it.
   private static final Duration TARGET_TABLE_GRACE = Duration.ofMinutes(1);
 
+  /// The cleaner lists every group, so it skips one interval for each this many of them.
+  private static final int GROUPS_PER_INTERVAL = 100;
+
+  private static final int INTERVALS_MAX = 48;
+
   private final ArchiveContext context;
-  private final RegionArchive archive;
   private final BackgroundTask task;
 
   /// A table and the earliest time to which it must remain restorable.
@@ -36,7 +43,7 @@ public final class ArchiveCleaner {
 
   public ArchiveCleaner(ArchiveContext context) {
     this.context = context;
-    this.archive = context.archive();
+
     this.task =
         BackgroundTask.every(
                 "archive-cleaner", context.options().timing().cleanupInterval(), this::runOnce)
@@ -54,9 +61,43 @@ public final class ArchiveCleaner {
           .filter(this::isObsolete)
           .forEach(backup ->
               context.backups().change(backup.id(), now -> now.with(Backup.State.DELETED)));
-      clean();
+      RegionArchive archive =
+          new RegionArchive(context.objects(), context.records().timeline().id());
+      if (isDue() && !WriterClaim.hasForeignClaim(archive, context.records())) {
+        clean(archive);
+        compactAbandonedJournals(archive);
+      }
     } catch (IOException | RuntimeException e) {
       task.failed("cannot clean up the archive", e);
+    }
+  }
+
+  private boolean isDue() {
+    long groups =
+        context.archivedTables().stream()
+            .mapToLong(table -> table.schema().partitioning().count())
+            .sum();
+    long interval =
+        context.time().wallMillis() / context.options().timing().cleanupInterval().toMillis();
+    return interval % Math.clamp(groups / GROUPS_PER_INTERVAL, 1, INTERVALS_MAX) == 0
+        || context.isFull().getAsBoolean();
+  }
+
+  /// Compacts the journals of nodes that have stopped writing.
+  private void compactAbandonedJournals(RegionArchive archive) throws IOException {
+    long cutoff =
+        context.time().wallMicros()
+            - 2 * TimeUnit.MICROSECONDS.convert(context.options().timing().compactionInterval());
+    SortedMap<Integer, List<JournalObject>> journals =
+        JournalObject.list(archive, archive.layout().journals()).stream()
+            .collect(Collectors.groupingBy(JournalObject::node, TreeMap::new, Collectors.toList()));
+    for (List<JournalObject> journal : journals.values()) {
+      List<JournalObject> objects = JournalCompactor.withoutLatest(journal);
+      if (journal.getLast().micros() < cutoff
+          && !objects.isEmpty()
+          && !new JournalCompactor(context, archive).compact(objects)) {
+        context.records().requestAudit();
+      }
     }
   }
 
@@ -73,57 +114,61 @@ public final class ArchiveCleaner {
             .noneMatch(each -> each != null && each.backup().equals(backup.id()));
   }
 
-  private void clean() throws IOException {
+  private void clean(RegionArchive archive) throws IOException {
     long now = context.time().wallMicros();
     long cutoff = now - TimeUnit.MICROSECONDS.convert(context.options().timing().retention());
     List<Gap> gaps = Gap.all(archive);
-    SortedSet<Long> groups = groups();
-    Map<Long, Retention> retentions = retentions(now, cutoff);
-    Set<Long> gone =
-        unneeded(
-            groups.stream().filter(group -> !retentions.containsKey(group)).toList(), now, cutoff);
+    SortedSet<Long> groups = groups(archive);
+    gaps.forEach(gap -> groups.add(gap.group()));
+    Map<Long, Retention> retentions = retentions(archive, now, cutoff);
+    SortedSet<Long> unmarked = new TreeSet<>(groups);
+    unmarked.removeAll(retentions.keySet());
+    Set<Long> gone = unneeded(archive, unmarked, cutoff);
     for (long group : groups) {
       if (task.isStopped()) {
         return;
       }
       @Nullable Retention retention = retentions.get(group);
       if (retention != null) {
-        trim(group, retention);
+        trim(archive, group, retention);
       } else if (gone.contains(group)) {
         archive.group(group).delete();
       }
     }
     for (Gap gap : gaps) {
       @Nullable Retention retention = retentions.get(gap.group());
-      if (retention == null ? !groups.contains(gap.group()) : gap.to() < retention.micros) {
+      if (retention == null ? gone.contains(gap.group()) : gap.to() < retention.micros) {
         archive.objects().delete(List.of(gap.name(archive.layout())));
       }
+    }
+    // Write last, so that a full archive does not prevent the deletions.
+    for (long group : unmarked) {
+      archive
+          .objects()
+          .put(archive.layout().unneeded() + ArchiveLayout.joined(group, now), new byte[0]);
     }
   }
 
   /// Tracks groups whose table was deleted or is no longer archived. Their retention period starts
   /// when this is first detected, because their last change may be long ago.
   ///
+  /// @param unmarked these groups; those that already have a marker are removed
   /// @return the groups whose retention period has ended
-  private Set<Long> unneeded(List<Long> groups, long now, long cutoff) throws IOException {
+  private static Set<Long> unneeded(RegionArchive archive, Set<Long> unmarked, long cutoff)
+      throws IOException {
     String directory = archive.layout().unneeded();
-    Set<Long> unmarked = new TreeSet<>(groups);
     Set<Long> expired = new HashSet<>();
-    for (String name : Listing.names(archive.objects(), directory, "")) {
-      long[] mark = ArchiveLayout.numbers(name, 2);
+    for (long[] mark : Listing.numbers(archive.objects(), directory, 2)) {
       if (!unmarked.remove(mark[0])) {
-        archive.objects().delete(List.of(name));
+        archive.objects().delete(List.of(directory + ArchiveLayout.joined(mark)));
       } else if (mark[1] < cutoff) {
         expired.add(mark[0]);
       }
     }
-    for (long group : unmarked) {
-      archive.objects().put(directory + ArchiveLayout.joined(group, now), new byte[0]);
-    }
     return expired;
   }
 
-  private Map<Long, Retention> retentions(long now, long cutoff) {
+  private Map<Long, Retention> retentions(RegionArchive archive, long now, long cutoff) {
     List<Retention> tables = new ArrayList<>();
     context.archivedTables().forEach(table -> tables.add(retention(table, now, cutoff)));
     for (Backup backup : context.backups().all()) {
@@ -160,19 +205,18 @@ public final class ArchiveCleaner {
   }
 
   /// Returns all groups that have objects in the archive.
-  private SortedSet<Long> groups() throws IOException {
+  private static SortedSet<Long> groups(RegionArchive archive) throws IOException {
     SortedSet<Long> groups = new TreeSet<>();
     for (String root : List.of(archive.layout().logs(), archive.layout().pairs())) {
-      for (String directory : Listing.directories(archive.objects(), root)) {
-        groups.add(ArchiveLayout.numbers(directory, 1)[0]);
-      }
+      groups.addAll(Listing.numberedDirectories(archive.objects(), root));
     }
     return groups;
   }
 
   /// Keeps the latest snapshot before the earliest restorable time and everything after it. Deletes
   /// the rest.
-  private void trim(long group, Retention retention) throws IOException {
+  private static void trim(RegionArchive archive, long group, Retention retention)
+      throws IOException {
     ArchivedGroup archived = archive.group(group);
     @Nullable PartitionSnapshot first = archived.snapshot(retention.micros);
     if (archive.replacedFrom(retention.table, group) <= retention.micros) {

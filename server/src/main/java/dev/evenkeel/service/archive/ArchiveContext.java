@@ -2,6 +2,7 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.data.model.Partitioning;
@@ -9,6 +10,7 @@ import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.util.List;
@@ -20,9 +22,11 @@ import java.util.stream.Stream;
 ///
 /// @param node this process's node number
 /// @param localNodes the storage nodes in this process
+/// @param objects the archive
 /// @param stores opens scratch stores for rebuilding partitions
 /// @param isSystemLeader whether this process is the system leader, which runs the region's
 ///   singleton tasks
+/// @param isFull whether any node has found the archive full
 /// @param covered the tables that the options archive
 /// @param loading the tables that a restore is loading
 public record ArchiveContext(
@@ -32,10 +36,14 @@ public record ArchiveContext(
     LocalNodes localNodes,
     Catalogue catalogue,
     BackupStore backups,
-    RegionArchive archive,
+    ClusterVersion version,
+    ObjectStore objects,
+    ArchiveRecords records,
+    ArchiveReaders readers,
     ArchiveOptions options,
     ScratchStore.Opener stores,
     BooleanSupplier isSystemLeader,
+    BooleanSupplier isFull,
     TableSelection covered,
     TableSelection loading) {
   static final Partitioning SYSTEM = new Partitioning(SystemPartition.ID, 1);
@@ -51,9 +59,9 @@ public record ArchiveContext(
     return catalogue.ledger();
   }
 
-  /// Returns the sink for items and log batches.
-  public ObjectSink sink() {
-    return new ObjectSink(archive.objects(), ObjectCodec.ZSTANDARD);
+  /// Returns the current timeline's part of the archive. It may lag a change by some seconds.
+  public RegionArchive archive() {
+    return new RegionArchive(objects, records.cached().timeline().id());
   }
 
   /// Returns the user tables whose log is archived. The source of a point-in-time restore is

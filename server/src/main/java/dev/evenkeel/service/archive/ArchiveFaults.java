@@ -12,6 +12,7 @@ final class ArchiveFaults {
   private static final System.Logger LOGGER = System.getLogger(ArchiveFaults.class.getName());
 
   private final Probes probes;
+  private final ArchiveRecords records;
   private final Map<Kind, Counter> counters = new EnumMap<>(Kind.class);
 
   enum Kind {
@@ -22,7 +23,11 @@ final class ArchiveFaults {
     /// Archived entries differ from a replica's entries.
     MISMATCH("mismatch"),
     /// A partition rebuilt from the archive differs from the stored data.
-    REHEARSAL("rehearsal");
+    REHEARSAL("rehearsal"),
+    /// The archive held another history, so a new timeline was started.
+    TIMELINE("timeline"),
+    /// An audit found a missing or corrupt object.
+    AUDIT("audit");
 
     private final String label;
 
@@ -31,7 +36,9 @@ final class ArchiveFaults {
     }
   }
 
-  ArchiveFaults(Telemetry telemetry) {
+  ArchiveFaults(ArchiveContext context) {
+    Telemetry telemetry = context.telemetry();
+    this.records = context.records();
     this.probes = telemetry.probes();
     for (Kind kind : Kind.values()) {
       counters.put(
@@ -42,6 +49,12 @@ final class ArchiveFaults {
               "kind",
               kind.label));
     }
+  }
+
+  /// Reports a fault, and shows it in the status of every node. Blocks.
+  void alarm(Kind kind, String message) {
+    report(kind, message);
+    records.raiseAlarm(message);
   }
 
   void report(Kind kind, String message) {

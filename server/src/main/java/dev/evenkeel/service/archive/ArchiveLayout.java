@@ -1,6 +1,5 @@
 package dev.evenkeel.service.archive;
 
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
@@ -8,7 +7,7 @@ import java.util.stream.Collectors;
 
 /// The object names of a region's logs and snapshots in the archive.
 ///
-/// @param region the region's random ID, chosen at bootstrap; no region writes under another's ID
+/// @param region the ID of the [Timeline]
 record ArchiveLayout(String region) {
   /// The parent directory of all regions.
   static final String REGIONS = "regions/";
@@ -26,15 +25,12 @@ record ArchiveLayout(String region) {
     return Arrays.stream(values).mapToObj(ArchiveLayout::number).collect(Collectors.joining("-"));
   }
 
-  /// Parses the numbers after the last slash of an object name.
-  ///
-  /// @throws IOException if the name does not consist of exactly `count` numbers
-  static long[] numbers(String name, int count) throws IOException {
-    String[] parts = name.substring(name.lastIndexOf('/') + 1).split("-", -1);
-    if (parts.length != count || !Arrays.stream(parts).allMatch(NUMBER.asMatchPredicate())) {
-      throw new IOException("unexpected object in the archive: " + name);
-    }
-    return Arrays.stream(parts).mapToLong(HexFormat::fromHexDigitsToLong).toArray();
+  /// Parses the numbers in the name of an object or subdirectory. Returns none for a foreign file.
+  static long[] numbers(String directory, String name) {
+    String[] parts = name.substring(directory.length()).split("-", -1);
+    return Arrays.stream(parts).allMatch(NUMBER.asMatchPredicate())
+        ? Arrays.stream(parts).mapToLong(HexFormat::fromHexDigitsToLong).toArray()
+        : new long[0];
   }
 
   private String directory(String kind) {
@@ -51,9 +47,14 @@ record ArchiveLayout(String region) {
     return logs() + number(group) + "/";
   }
 
+  /// Returns the parent directory of all groups' snapshot manifests.
+  String allSnapshots() {
+    return directory("snapshots");
+  }
+
   /// Returns the directory of a group's snapshot manifests, one per complete snapshot.
   String snapshots(long group) {
-    return directory("snapshots") + number(group) + "/";
+    return allSnapshots() + number(group) + "/";
   }
 
   /// Returns the parent directory of all groups' snapshot data.
@@ -81,7 +82,21 @@ record ArchiveLayout(String region) {
     return directory("rehearsals");
   }
 
-  /// Returns the directory of each node's archive watermarks.
+  /// Returns the parent directory of all nodes' journals.
+  String journals() {
+    return directory("journal");
+  }
+
+  String journal(int node) {
+    return journals() + number(node) + "/";
+  }
+
+  /// Returns the directory of the [WriterClaim]s.
+  String writers() {
+    return directory("writers");
+  }
+
+  /// Returns the directory of each node's archive watermarks in cluster version 2.
   String watermarks() {
     return directory("progress");
   }

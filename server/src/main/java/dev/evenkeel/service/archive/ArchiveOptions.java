@@ -2,6 +2,8 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.data.model.Table;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /// Settings for log archiving.
 ///
@@ -14,6 +16,8 @@ public record ArchiveOptions(boolean archivesAll, Timing timing, long snapshotBy
   /// Archiving intervals and retention.
   ///
   /// @param archiveInterval interval between two batches of a group's log
+  /// @param compactionInterval interval between two compactions of a journal, and between two
+  ///   rounds of the audit
   /// @param takeoverDelay how long archiving must stall before a follower uploads its own entries
   /// @param retention minimum recovery window of every partition, regardless of its table's
   ///   settings
@@ -21,6 +25,7 @@ public record ArchiveOptions(boolean archivesAll, Timing timing, long snapshotBy
   /// @param verifyInterval interval between archive verifications; zero disables them
   public record Timing(
       Duration archiveInterval,
+      Duration compactionInterval,
       Duration takeoverDelay,
       Duration retention,
       Duration cleanupInterval,
@@ -28,10 +33,16 @@ public record ArchiveOptions(boolean archivesAll, Timing timing, long snapshotBy
     static final Timing DEFAULT =
         new Timing(
             Duration.ofSeconds(5),
+            Duration.ofHours(1),
             Duration.ofSeconds(15),
             Duration.ofDays(1),
             Duration.ofMinutes(30),
             Duration.ofDays(7));
+
+    /// Returns the interval at which the archive's system records are read.
+    Duration pollInterval() {
+      return Collections.min(List.of(takeoverDelay, DEFAULT.archiveInterval));
+    }
   }
 
   /// Returns a copy that archives only tables with point-in-time recovery.
@@ -39,15 +50,20 @@ public record ArchiveOptions(boolean archivesAll, Timing timing, long snapshotBy
     return new ArchiveOptions(false, timing, snapshotBytes);
   }
 
-  /// Returns a copy with the given archive verification interval. Zero disables verification.
-  public ArchiveOptions withVerifyInterval(Duration interval) {
+  /// Returns a copy with the given intervals.
+  ///
+  /// @param verifyInterval zero disables verification
+  public ArchiveOptions withIntervals(Duration archiveInterval, Duration verifyInterval) {
+    Duration takeoverDelay =
+        archiveInterval.multipliedBy(timing.takeoverDelay.dividedBy(timing.archiveInterval));
     Timing next =
         new Timing(
-            timing.archiveInterval,
-            timing.takeoverDelay,
+            archiveInterval,
+            timing.compactionInterval,
+            Collections.max(List.of(takeoverDelay, timing.takeoverDelay)),
             timing.retention,
             timing.cleanupInterval,
-            interval);
+            verifyInterval);
     return new ArchiveOptions(archivesAll, next, snapshotBytes);
   }
 

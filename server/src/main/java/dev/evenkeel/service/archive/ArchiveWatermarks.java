@@ -1,14 +1,20 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the time up to which each group's log is archived, which an idle group's entries cannot
-/// show. Each node periodically writes one small object for the groups it leads. Thread-safe.
+/// show. Each node publishes them for the groups it leads, in its [Journal] or, in cluster version
+/// 2, in an object of their own. Thread-safe.
 final class ArchiveWatermarks {
   private static final System.Logger LOGGER = System.getLogger(ArchiveWatermarks.class.getName());
   private static final int RECORD_BYTES = 3 * Long.BYTES;
@@ -34,8 +40,31 @@ final class ArchiveWatermarks {
     return marks.getOrDefault(group, Watermark.NONE);
   }
 
-  void forget(LongPredicate groups) {
-    marks.keySet().removeIf(groups::test);
+  Set<Long> groups() {
+    return Collections.unmodifiableSet(marks.keySet());
+  }
+
+  void forget(Set<Long> groups) {
+    groups.forEach(marks::remove);
+  }
+
+  void addAll(ArchiveWatermarks others) {
+    others.marks.forEach(this::add);
+  }
+
+  byte[] encode() {
+    List<Map.Entry<Long, Watermark>> all = List.copyOf(marks.entrySet());
+    ByteBuffer out = ByteBuffer.allocate(RECORD_BYTES * all.size());
+    all.forEach(each ->
+        out.putLong(each.getKey()).putLong(each.getValue().micros).putLong(each.getValue().slot));
+    return out.array();
+  }
+
+  /// Adds the output of [#encode].
+  void merge(byte[] encoded) {
+    for (ByteBuffer in = ByteBuffer.wrap(encoded); in.hasRemaining(); ) {
+      add(in.getLong(), new Watermark(in.getLong(), in.getLong()));
+    }
   }
 
   /// Writes the watermarks to the object of the given node number.
@@ -45,43 +74,56 @@ final class ArchiveWatermarks {
       resume(archive, name);
     }
     Records records = new Records();
-    for (Map.Entry<Long, Watermark> each : marks.entrySet()) {
-      Watermark mark = each.getValue();
-      records.add(
-          ByteBuffer.allocate(RECORD_BYTES)
-              .putLong(each.getKey())
-              .putLong(mark.micros)
-              .putLong(mark.slot)
-              .array());
+    byte[] encoded = encode();
+    for (int at = 0; at < encoded.length; at += RECORD_BYTES) {
+      records.add(Arrays.copyOfRange(encoded, at, at + RECORD_BYTES));
     }
     records.write(new ObjectSink(archive.objects(), ObjectCodec.GZIP), name);
   }
 
   private void resume(RegionArchive archive, String name) throws IOException {
-    merge(name, archive.objects().get(name));
+    merge(archive, name);
     isResumed = true;
   }
 
-  /// Reads and merges the watermarks of all nodes.
-  void read(RegionArchive archive) throws IOException {
-    for (String name : Listing.names(archive.objects(), archive.layout().watermarks(), "")) {
-      merge(name, archive.objects().get(name));
+  /// Adds the watermarks in all nodes' objects of cluster version 2.
+  ///
+  /// @return whether all those objects were intact
+  boolean read(RegionArchive archive) throws IOException {
+    String directory = archive.layout().watermarks();
+    boolean isIntact = true;
+    for (String name : Listing.names(archive.objects(), directory)) {
+      if (name.substring(directory.length()).matches("[0-9]+")) {
+        isIntact &= merge(archive, name);
+      }
+    }
+    return isIntact;
+  }
+
+  /// Adds the watermarks of each node's latest intact journal object.
+  void read(RegionArchive archive, List<JournalObject> journals) throws IOException {
+    Set<Integer> nodes = new HashSet<>();
+    for (JournalObject object : journals.reversed()) {
+      JournalObject.@Nullable Content content =
+          object.hasWatermarks() && !nodes.contains(object.node()) ? object.read(archive) : null;
+      if (content != null) {
+        merge(content.watermarks());
+        nodes.add(object.node());
+      }
     }
   }
 
-  /// Merges one watermark object. A corrupt object is ignored, which shrinks the recovery window
-  /// until it is rewritten.
-  private void merge(String name, byte @Nullable [] content) {
-    if (content == null) {
-      return;
-    }
+  /// Adds the watermarks of an object, and returns false if it is corrupt.
+  private boolean merge(RegionArchive archive, String name) throws IOException {
     try {
-      for (byte[] record : Records.parse(name, content)) {
-        ByteBuffer in = ByteBuffer.wrap(record);
-        add(in.getLong(), new Watermark(in.getLong(), in.getLong()));
+      byte @Nullable [] content = archive.objects().get(name);
+      if (content != null) {
+        Records.parse(name, content).forEach(this::merge);
       }
-    } catch (IOException e) {
+      return true;
+    } catch (DamagedObjectException e) {
       LOGGER.log(System.Logger.Level.WARNING, e.getMessage());
+      return false;
     }
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 /// Lists the regions in an archive and reads their archived catalogues.
 public final class ArchivedRegions {
   private final ObjectStore objects;
+  private final ArchiveReaders readers;
   private final ScratchStore.Opener stores;
 
   /// A region found in the archive.
@@ -22,7 +23,8 @@ public final class ArchivedRegions {
     }
   }
 
-  public ArchivedRegions(ObjectStore objects, ScratchStore.Opener stores) {
+  public ArchivedRegions(ObjectStore objects, ArchiveReaders readers, ScratchStore.Opener stores) {
+    this.readers = readers;
     this.objects = objects;
     this.stores = stores;
   }
@@ -31,7 +33,7 @@ public final class ArchivedRegions {
   public List<Found> all() throws IOException {
     List<Found> all = new ArrayList<>();
     for (String id : Listing.directories(objects, ArchiveLayout.REGIONS)) {
-      all.add(new Found(id, new Coverage(new RegionArchive(objects, id))));
+      all.add(new Found(id, readers.coverage(id)));
     }
     return all.stream().filter(each -> each.latestMicros() > 0).toList();
   }
@@ -41,15 +43,17 @@ public final class ArchivedRegions {
   /// @param micros µs since the epoch
   public List<BinaryItem> systemItems(Found region, long micros) throws IOException {
     List<BinaryItem> items = new ArrayList<>();
-    new PartitionRebuilder(region.coverage, ArchiveContext.SYSTEM, micros, stores)
-        .rebuildAll((store, partition) -> {
-          StoredKeys.Range range = PartitionKeys.items(partition);
-          try (Cursor cursor = store.scanOnce(range.from(), range.to())) {
-            while (cursor.next()) {
-              items.add(BinaryItem.parse(cursor.value()));
+    try (ArchiveReader reader = readers.open(region.id)) {
+      new PartitionRebuilder(reader, ArchiveContext.SYSTEM, micros, stores)
+          .rebuildAll((store, partition) -> {
+            StoredKeys.Range range = PartitionKeys.items(partition);
+            try (Cursor cursor = store.scanOnce(range.from(), range.to())) {
+              while (cursor.next()) {
+                items.add(BinaryItem.parse(cursor.value()));
+              }
             }
-          }
-        });
+          });
+    }
     return items;
   }
 }

@@ -32,7 +32,9 @@ final class ArchivedTables {
     Map<Long, ArchiveRequirement> all = new HashMap<>();
     context.archivedTables().forEach(table -> all.put(table.id(), of(table)));
     if (context.options().archivesAll()) {
-      all.put(SystemPartition.ID, new ArchiveRequirement(ArchiveContext.SYSTEM, 0, false));
+      all.put(
+          SystemPartition.ID,
+          new ArchiveRequirement(ArchiveContext.SYSTEM, timelineStart(), false));
     }
     all.values().stream()
         .mapToLong(ArchiveRequirement::sinceMicros)
@@ -47,12 +49,16 @@ final class ArchivedTables {
     return all;
   }
 
+  private long timelineStart() {
+    return context.records().cached().timeline().sinceMicros();
+  }
+
   private ArchiveRequirement of(Table table) {
     TableSettings.@Nullable Recovery recovery = table.settings().recovery();
     long since = recovery == null || context.options().archivesAll() ? 0 : recovery.sinceMillis();
     return new ArchiveRequirement(
         table.schema().partitioning(),
-        TimeUnit.MILLISECONDS.toMicros(since),
+        Math.max(TimeUnit.MILLISECONDS.toMicros(since), timelineStart()),
         table.status() == Table.Status.DELETING);
   }
 }

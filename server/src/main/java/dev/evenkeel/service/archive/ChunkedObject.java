@@ -1,10 +1,15 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Writes a record sequence that is too large for one object as numbered objects in a directory.
 /// Closing without finishing deletes them, so that failed attempts do not fill a nearly full object
@@ -12,7 +17,7 @@ import java.util.Locale;
 public final class ChunkedObject implements Closeable {
   /// Target size of an object before compression. The records that exceed it are the last in the
   /// object.
-  private static final int OBJECT_BYTES = 4 << 20;
+  static final int OBJECT_BYTES = 4 << 20;
 
   private final ObjectSink archive;
   private final String directory;
@@ -65,6 +70,28 @@ public final class ChunkedObject implements Closeable {
   public static List<byte[]> read(ObjectStore archive, String directory, int object)
       throws IOException {
     return Records.read(archive, name(directory, object));
+  }
+
+  /// Checks that all numbered objects exist, and that the selected ones are intact.
+  ///
+  /// @throws DamagedObjectException if one is missing or corrupt
+  static void check(
+      ObjectStore archive, String directory, int objects, Predicate<String> isSelected)
+      throws IOException {
+    @Nullable Set<String> listed = null;
+    for (int object = 0; object < objects; object++) {
+      String name = name(directory, object);
+      if (isSelected.test(name)) {
+        Records.read(archive, name);
+        continue;
+      }
+      if (listed == null) {
+        listed = new HashSet<>(Listing.names(archive, directory + "/"));
+      }
+      if (!listed.contains(name)) {
+        throw new DamagedObjectException("the archive is missing " + name);
+      }
+    }
   }
 
   private static String name(String directory, int object) {

@@ -26,13 +26,50 @@ public final class Coverage {
   private final RegionArchive archive;
   private final ArchiveWatermarks watermarks = new ArchiveWatermarks();
   private final Map<Long, List<Gap>> gaps;
+  private final List<JournalObject> journals;
+  private final boolean hasDamagedWatermarks;
 
   /// Blocks. Reads the watermarks first, because a gap is always written before any watermark past
   /// it.
   public Coverage(RegionArchive archive) throws IOException {
     this.archive = archive;
-    watermarks.read(archive);
+    journals = JournalObject.list(archive, archive.layout().journals());
+    watermarks.read(archive, journals);
+    hasDamagedWatermarks = !watermarks.read(archive) && journals.isEmpty();
     gaps = Gap.all(archive).stream().collect(Collectors.groupingBy(Gap::group));
+  }
+
+  /// Reads the coverage of a timeline that nobody writes any more. Cluster version 2 has only one
+  /// copy of a node's watermarks, so they are estimated if it is damaged.
+  static Coverage ofLostRegion(RegionArchive archive) throws IOException {
+    Coverage coverage = new Coverage(archive);
+    if (coverage.hasDamagedWatermarks) {
+      coverage.watermarks.addAll(EstimatedWatermarks.of(archive));
+    }
+    return coverage;
+  }
+
+  /// Whether the ends of the logs are estimated; see [#ofLostRegion].
+  public boolean isEstimated() {
+    return hasDamagedWatermarks;
+  }
+
+  List<JournalObject> journals() {
+    return journals;
+  }
+
+  ArchiveWatermarks watermarks() {
+    return watermarks;
+  }
+
+  /// Returns the highest slot that is known to have been archived.
+  long lastSlot(long group) {
+    return gaps(group).stream().mapToLong(Gap::slot).reduce(watermarks.of(group).slot(), Math::max);
+  }
+
+  /// Whether the group's archive starts with a snapshot instead of with its first entry.
+  boolean startsWithGap(long group) {
+    return gaps(group).stream().anyMatch(gap -> gap.slot() == 0);
   }
 
   RegionArchive archive() {
@@ -95,7 +132,7 @@ public final class Coverage {
         Math.clamp(latest(ledger) - LEDGER_LOOKAHEAD, 0, latest(table)), spans);
   }
 
-  private List<RecoveryWindow.Span> spans(Partitioning table, long earlier) throws IOException {
+  List<RecoveryWindow.Span> spans(Partitioning table, long earlier) throws IOException {
     List<RecoveryWindow.Span> spans = new ArrayList<>();
     for (long group : table.numbers()) {
       for (Gap gap : gaps(group)) {

@@ -19,8 +19,8 @@ record Gap(long group, long slot, long from, long to) {
 
   static List<Gap> all(RegionArchive archive) throws IOException {
     List<Gap> all = new ArrayList<>();
-    for (String name : Listing.names(archive.objects(), archive.layout().gaps(), "")) {
-      long[] numbers = ArchiveLayout.numbers(name, NAME_FIELDS);
+    for (long[] numbers :
+        Listing.numbers(archive.objects(), archive.layout().gaps(), NAME_FIELDS)) {
       all.add(new Gap(numbers[0], numbers[1], numbers[2], numbers[3]));
     }
     return all;

@@ -4,46 +4,68 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// Helpers for paginated object store listings. All methods block.
 final class Listing {
   private Listing() {}
 
-  /// Returns all names in a directory that sort after the given name.
-  static List<String> names(ObjectStore objects, String directory, String after)
-      throws IOException {
-    List<String> all = new ArrayList<>();
-    for (List<String> page = objects.list(directory, after);
-        !page.isEmpty();
-        page = objects.list(directory, page.getLast())) {
+  /// Returns all names under a directory, including foreign files.
+  static List<String> names(ObjectStore objects, String directory) throws IOException {
+    List<String> page = objects.list(directory, "");
+    List<String> all = new ArrayList<>(page);
+    while (page.size() == ObjectStore.LISTED_MAX) {
+      page = objects.list(directory, page.getLast());
       all.addAll(page);
     }
     return all;
   }
 
+  /// Returns the numbers in each of a directory's names that consist of `count` numbers.
+  static List<long[]> numbers(ObjectStore objects, String directory, int count) throws IOException {
+    return names(objects, directory).stream()
+        .map(name -> ArchiveLayout.numbers(directory, name))
+        .filter(numbers -> numbers.length == count)
+        .toList();
+  }
+
   /// Returns the simple names of a directory's immediate subdirectories.
-  static List<String> directories(ObjectStore objects, String root) throws IOException {
-    List<String> directories = new ArrayList<>();
-    List<String> page = objects.list(root, "");
-    while (!page.isEmpty()) {
-      directories.add(page.getFirst().substring(root.length()).split("/", -1)[0]);
-      // Skip the rest of this directory: '0' sorts directly after '/'.
-      page = objects.list(root, root + directories.getLast() + "0");
-    }
+  static SortedSet<String> directories(ObjectStore objects, String root) throws IOException {
+    SortedSet<String> directories = new TreeSet<>();
+    String after = "";
+    List<String> page;
+    do {
+      page = objects.list(root, after);
+      for (String name : page) {
+        int slash = name.indexOf('/', root.length());
+        // Skip the rest of a directory: '0' sorts directly after '/'.
+        after = slash < 0 ? name : name.substring(0, slash) + "0";
+        if (slash >= 0) {
+          directories.add(name.substring(root.length(), slash));
+        }
+      }
+    } while (page.size() == ObjectStore.LISTED_MAX);
     return directories;
+  }
+
+  /// Returns the numbers of the immediate subdirectories that are named after one.
+  static List<Long> numberedDirectories(ObjectStore objects, String root) throws IOException {
+    return directories(objects, root).stream()
+        .map(name -> ArchiveLayout.numbers("", name))
+        .filter(numbers -> numbers.length == 1)
+        .map(numbers -> numbers[0])
+        .toList();
   }
 
   /// Deletes the objects in a directory whose names start with a number below the given one, lowest
   /// first.
   static void deleteBelow(ObjectStore objects, String directory, long number) throws IOException {
     String end = directory + ArchiveLayout.number(number);
-    while (true) {
-      List<String> names =
-          objects.list(directory, "").stream().filter(name -> name.compareTo(end) < 0).toList();
-      if (names.isEmpty()) {
-        return;
-      }
+    List<String> names;
+    do {
+      names = objects.list(directory, "").stream().filter(name -> name.compareTo(end) < 0).toList();
       objects.delete(names);
-    }
+    } while (names.size() == ObjectStore.LISTED_MAX);
   }
 }

@@ -1,5 +1,10 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.cluster.message.ArchiveMessage;
+import dev.evenkeel.cluster.message.ArchivePosition;
+import dev.evenkeel.cluster.message.MessageHandler;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
@@ -13,40 +18,55 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Archives the logs of partitions that have replicas in this process. Also takes snapshots of
-/// locally led partitions, in a separate loop because snapshots are slow.
-public final class LogArchiver {
-
-  /// Maximum number of groups archived concurrently.
-  private static final int CONCURRENCY = 8;
-
-  private static final int SNAPSHOT_CONCURRENCY = 2;
+/// Archives the logs of partitions that have replicas in this process. Snapshots and compactions
+/// are slow, so each has a loop of its own.
+public final class LogArchiver implements MessageHandler<ArchiveMessage> {
+  private static final int SNAPSHOT_CONCURRENCY = 4;
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /// An iteration visits all groups, so with more than this, even urgent ones wait for the next
+  /// poll.
+  private static final int FEW_GROUPS = 1_000;
+
+  /// A restore to a time that is older than this does not wait for the archiver.
+  private static final Duration RECENT = Duration.ofMinutes(10);
 
   private final ArchiveContext context;
   private final Clock clock;
   private final RandomGenerator random;
+  private final long nonce;
   private final ArchiveFaults faults;
   private final ArchivedTables tables;
-  private final Map<Long, GroupArchiver> groups = new ConcurrentHashMap<>();
-  private final BackgroundTask logs;
-  private final BackgroundTask snapshots;
-
-  /// Watermarks of the groups that this process leads or has led.
-  private final ArchiveWatermarks watermarks = new ArchiveWatermarks();
+  private final BackgroundTask logs = BackgroundTask.onDemand("log-archiver", this::runOnce);
+  private final BackgroundTask snapshots =
+      BackgroundTask.onDemand("snapshot-archiver", this::takeSnapshots);
+  private final BackgroundTask compaction =
+      BackgroundTask.onDemand("journal-compactor", this::compact);
 
   /// Whether the next iteration should archive immediately because something may be waiting for it.
   private final AtomicBoolean isUrgent = new AtomicBoolean(true);
 
+  /// Null until there is something to archive.
+  private volatile @Nullable ArchiveSession session;
+
+  /// Null in cluster version 2.
+  private @Nullable WriterClaim claim;
+
   /// The archived tables by table ID, as of the last iteration.
   private volatile Map<Long, ArchiveRequirement> requirements = Map.of();
+
+  /// The number of groups in the last iteration.
+  private volatile int groups;
+
+  private volatile long snapshotsUpTo;
 
   /// When the archive was last fully caught up. This field and the next two use the monotonic
   /// clock.
@@ -58,14 +78,13 @@ public final class LogArchiver {
   public LogArchiver(ArchiveContext context) {
     this.context = context;
     this.clock = context.time();
-    this.faults = new ArchiveFaults(context.telemetry());
+    this.faults = new ArchiveFaults(context);
     this.tables = new ArchivedTables(context);
     this.random = context.environment().entropy().stream("archive");
+    this.nonce = random.nextLong();
     this.caughtUpAt = clock.monotonicNanos();
     this.followedAt = caughtUpAt;
     this.archivedAt = caughtUpAt;
-    this.logs = BackgroundTask.onDemand("log-archiver", this::runOnce);
-    this.snapshots = BackgroundTask.onDemand("snapshot-archiver", this::archiveSnapshots);
     context.covered().onChange(this::archiveNow);
     context.loading().onChange(this::archiveNow);
     context.backups().onChange(context.catalogue(), this::archiveNow);
@@ -78,8 +97,8 @@ public final class LogArchiver {
   }
 
   public void start(TaskRunner runner) {
-    runner.start(logs);
-    runner.start(snapshots);
+    context.localNodes().first().dispatcher().register(ArchiveMessage.class, this);
+    List.of(logs, snapshots, compaction).forEach(runner::start);
   }
 
   /// Returns the seconds since the archive was last caught up with all locally led groups.
@@ -87,9 +106,16 @@ public final class LogArchiver {
     return (clock.monotonicNanos() - caughtUpAt) / 1e9;
   }
 
+  /// Returns the latest request for snapshots that this process has fulfilled.
+  public long snapshotsUpTo() {
+    return snapshotsUpTo;
+  }
+
   private void archiveNow() {
     isUrgent.set(true);
-    logs.wake();
+    if (groups < FEW_GROUPS) {
+      logs.wake();
+    }
   }
 
   private void runOnce() {
@@ -117,12 +143,14 @@ public final class LogArchiver {
   /// Whether a group has gained a local leader since the last iteration. Its table cannot be
   /// restored until the group has a watermark.
   private boolean hasNewLeader() {
-    return !requirements.isEmpty()
+    @Nullable ArchiveSession current = session;
+    return current != null
+        && !requirements.isEmpty()
         && context.localNodes().replicas().stream()
             .anyMatch(each ->
                 requirements.containsKey(each.partition().table())
                     && each.serves()
-                    && watermarks.of(each.group()).equals(ArchiveWatermarks.Watermark.NONE));
+                    && !current.hasWatermark(each.group()));
   }
 
   /// Whether a point-in-time restore is waiting for recent commits to be archived.
@@ -133,46 +161,65 @@ public final class LogArchiver {
             each != null
                 && each.phase() == RestoreState.Phase.LOADING
                 && each.backupArn().isEmpty()
-                && !each.isStalled());
-  }
-
-  private void archiveSnapshots() {
-    try {
-      takeSnapshots();
-    } catch (IOException | RuntimeException e) {
-      snapshots.failed("cannot archive a snapshot", e);
-    }
+                && !each.isStalled()
+                && clock.wallMillis() - each.restoreMillis() < RECENT.toMillis());
   }
 
   private void archive() throws IOException {
     long startedAt = clock.monotonicNanos();
+    long requested = context.records().cached().snapshotsRequested();
     requirements = tables.current();
-    boolean follows = startedAt - followedAt > context.options().timing().takeoverDelay().toNanos();
-    followedAt = follows ? startedAt : followedAt;
-    SortedMap<Long, StorageReplica> archivingReplicas = archivingReplicas();
-    groups.keySet().retainAll(archivingReplicas.keySet());
-    AtomicBoolean isCaughtUp = new AtomicBoolean(true);
-    List<Parallel.Job> jobs = new ArrayList<>();
-    for (StorageReplica replica : archivingReplicas.values()) {
-      if (leads(replica)) {
-        jobs.add(() -> isCaughtUp.compareAndSet(true, archiveAsLeader(replica)));
-      } else {
-        archiver(replica).onLeadershipLost();
-        if (follows) {
-          jobs.add(() -> archiver(replica).archiveAsFollower(replica));
-        }
+    SortedMap<Long, StorageReplica> replicas = archivingReplicas();
+    groups = replicas.size();
+    boolean isCaughtUp = true;
+    if (!replicas.isEmpty()) {
+      ArchiveSession current = session();
+      // A new timeline changes the requirements.
+      requirements = tables.current();
+      replicas.values().removeIf(each -> !requirements.containsKey(each.partition().table()));
+      boolean follows =
+          startedAt - followedAt > context.options().timing().takeoverDelay().toNanos();
+      followedAt = follows ? startedAt : followedAt;
+      try {
+        isCaughtUp = current.archive(replicas, requirements, follows);
+      } finally {
+        release(current);
       }
     }
-    try {
-      Parallel.run(context.environment().tasks(), "archive", CONCURRENCY, jobs);
-    } finally {
-      release();
-      if (!jobs.isEmpty()) {
-        watermarks.forget(this::isGone);
-        watermarks.write(context.archive(), context.node());
-      }
+    if (!dueSnapshots().isEmpty()) {
+      snapshots.wake();
+    } else if (isCaughtUp
+        && replicas.values().stream()
+            .allMatch(each -> each.state().isSplit() || each.leader() != 0)) {
+      snapshotsUpTo = requested;
     }
-    caughtUpAt = isCaughtUp.get() ? startedAt : caughtUpAt;
+    compaction.wake();
+    caughtUpAt = isCaughtUp ? startedAt : caughtUpAt;
+  }
+
+  /// Returns the session, replacing it if the timeline or the cluster version has changed.
+  private ArchiveSession session() throws IOException {
+    @Nullable ArchiveSession current = session;
+    boolean isChained = context.version().allows(Feature.ARCHIVE_JOURNAL);
+    if (current != null && current.isEnded()) {
+      WriterClaim.startTimeline(context, faults, current.archive().region(), random);
+      claim = null;
+    }
+    if (isChained
+        && (claim == null || !claim.archive().equals(context.archive()) || !claim.exists())) {
+      claim = null;
+      WriterClaim acquired = WriterClaim.acquire(context, faults, nonce, random);
+      context.records().refresh();
+      claim = acquired;
+    }
+    RegionArchive archive = claim == null ? context.archive() : claim.archive();
+    if (current == null
+        || current.writer().isChained() != isChained
+        || !current.archive().equals(archive)) {
+      current = new ArchiveSession(context, archive, faults, isChained);
+      session = current;
+    }
+    return current;
   }
 
   /// Picks one replica of each archived group, preferring a local leader. All replicas of these
@@ -183,7 +230,7 @@ public final class LogArchiver {
       if (requirements.containsKey(replica.partition().table()) && replica.state().isServing()) {
         replica.progress().archived().retain();
         archivingReplicas.merge(
-            replica.group(), replica, (one, other) -> leads(other) ? other : one);
+            replica.group(), replica, (one, other) -> ArchiveSession.leads(other) ? other : one);
       } else {
         replica.progress().archived().release(Long.MAX_VALUE);
       }
@@ -191,69 +238,79 @@ public final class LogArchiver {
     return archivingReplicas;
   }
 
-  private void release() {
+  private void release(ArchiveSession current) {
     for (StorageReplica replica : context.localNodes().replicas()) {
-      @Nullable GroupArchiver group = groups.get(replica.group());
+      @Nullable GroupArchiver group = current.group(replica.group());
       if (group != null) {
-        replica.progress().archived().release(group.slot());
+        @Nullable ArchivePosition durable = group.durable();
+        replica.progress().archived().release(durable == null ? 0 : durable.slot());
       }
     }
   }
 
-  /// Whether this replica archives as its group's leader. Once a group has ended, no lease is
-  /// required.
-  private static boolean leads(StorageReplica replica) {
-    return replica.state().isSplit() ? replica.lineage().deliversChanges() : replica.serves();
-  }
-
-  private GroupArchiver archiver(StorageReplica replica) {
-    return groups.computeIfAbsent(
-        replica.group(), group -> new GroupArchiver(context, group, faults));
-  }
-
-  /// Archives a leader's log and returns whether the archive is as current as it can be.
-  private boolean archiveAsLeader(StorageReplica replica) throws IOException {
-    ArchiveRequirement table =
-        Objects.requireNonNull(requirements.get(replica.partition().table()));
-    GroupArchiver group = archiver(replica);
-    if (replica.progress().archived().startSlot() > 0
-        && table.table().origin(replica.group()) == null) {
-      // The cached catalogue is stale.
-      return false;
-    }
-    // A replica that holds the lease at this time knows of every earlier commit, by any node's
-    // clock.
-    long until = clock.wallMicros() - Coverage.CLOCK_SKEW_MAX;
-    boolean serves = replica.serves();
-    boolean isCaughtUp = group.archiveAsLeader(replica, table);
-    if (serves && isCaughtUp) {
-      watermarks.add(replica.group(), new ArchiveWatermarks.Watermark(until, group.slot()));
-    }
-    if (serves && group.needsSnapshot()) {
-      snapshots.wake();
-    }
-    return isCaughtUp || !serves;
-  }
-
-  private void takeSnapshots() throws IOException {
+  private List<Parallel.Job> dueSnapshots() {
+    @Nullable ArchiveSession current = session;
     List<Parallel.Job> jobs = new ArrayList<>();
-    for (StorageReplica replica : context.localNodes().replicas()) {
-      @Nullable GroupArchiver group = groups.get(replica.group());
+    for (StorageReplica replica :
+        current == null || requirements.isEmpty()
+            ? List.<StorageReplica>of()
+            : context.localNodes().replicas()) {
+      @Nullable GroupArchiver group = Objects.requireNonNull(current).group(replica.group());
       @Nullable ArchiveRequirement table = requirements.get(replica.partition().table());
       if (group != null && table != null && group.needsSnapshot() && replica.serves()) {
-        int nonce = random.nextInt();
         jobs.add(() -> {
-          group.snapshot(replica, table, nonce);
+          group.snapshot(replica, table);
           if (!group.needsSnapshot()) {
             archiveNow();
           }
         });
       }
     }
-    Parallel.run(context.environment().tasks(), "snapshot", SNAPSHOT_CONCURRENCY, jobs);
+    return jobs;
   }
 
-  private boolean isGone(long group) {
-    return context.localNodes().stream().allMatch(node -> node.replica(group) == null);
+  private void takeSnapshots() {
+    try {
+      Parallel.run(context.environment().tasks(), "snapshot", SNAPSHOT_CONCURRENCY, dueSnapshots());
+    } catch (IOException e) {
+      snapshots.failed("cannot archive a snapshot", e);
+    }
+  }
+
+  private void compact() throws IOException {
+    @Nullable ArchiveSession current = session;
+    if (current != null && current.writer() instanceof Journal journal) {
+      journal.compactIfDue();
+    }
+  }
+
+  @Override
+  public void onRequest(long from, ArchiveMessage request, Consumer<NodeMessage> respond) {
+    if (!(request instanceof ArchiveMessage.GetPositions(var timeline, var asked))) {
+      throw unexpected(request);
+    }
+    SortedMap<Long, ArchivePosition> positions = new TreeMap<>();
+    for (long group : asked) {
+      archiver(timeline, group)
+          .map(GroupArchiver::durable)
+          .ifPresent(position -> positions.put(group, position));
+    }
+    respond.accept(new ArchiveMessage.Positions(positions));
+  }
+
+  @Override
+  public void onMessage(long from, ArchiveMessage message) {
+    if (!(message instanceof ArchiveMessage.Repair repair)) {
+      throw unexpected(message);
+    }
+    archiver(repair.timeline(), repair.group()).ifPresent(group -> group.requestRepair(repair));
+    snapshots.wake();
+  }
+
+  private Optional<GroupArchiver> archiver(String timeline, long group) {
+    return Optional.ofNullable(session)
+        .filter(
+            current -> current.archive().region().equals(timeline) && current.writer().isChained())
+        .map(current -> current.group(group));
   }
 }

@@ -6,18 +6,23 @@ import dev.evenkeel.data.model.Split;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.replication.partition.SplitRecord;
 import dev.evenkeel.replication.replica.Replay;
+import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Rebuilds a table's partitions as of a point in time, from the latest earlier snapshot and the
 /// log after it. A split child may be rebuilt from its parent's archive.
 public final class PartitionRebuilder {
+  /// A partition with less archived data than this is rebuilt in memory.
+  public static final long SMALL_BYTES = 1 << 20;
 
+  private final ArchiveReader reader;
   private final RegionArchive archive;
   private final Partitioning table;
   private final long micros;
-  private final Coverage coverage;
   private final ScratchStore.Opener stores;
 
   /// Receives a rebuilt partition. The store is deleted after the call returns.
@@ -29,16 +34,17 @@ public final class PartitionRebuilder {
   ///
   /// @param table must include all splits up to the target time; later splits are harmless
   /// @param micros the target time, in µs since the epoch
+  /// @param stores opens a store for each partition that is not small
   public PartitionRebuilder(
-      Coverage coverage, Partitioning table, long micros, ScratchStore.Opener stores) {
-    this.archive = coverage.archive();
+      ArchiveReader reader, Partitioning table, long micros, ScratchStore.Opener stores) {
+    this.reader = reader;
+    this.archive = reader.archive();
     this.table = table;
     this.micros = micros;
-    this.coverage = coverage;
     this.stores = stores;
   }
 
-  /// Rebuilds all partitions that existed at the target time.
+  /// Rebuilds all partitions that existed at the target time, in key order.
   ///
   /// @throws IOException if the archive does not cover that time yet, or no longer does
   public void rebuildAll(Visitor visitor) throws IOException {
@@ -60,53 +66,77 @@ public final class PartitionRebuilder {
     }
     long group = partition.group();
     @Nullable Split split = table.end(group);
-    if (split != null && (archive.replacedFrom(table, group) <= micros || !hasBase(group))) {
-      for (Partition child : partition.split(split.at(), split.first())) {
-        take(child, wanted, visitor);
-      }
+    if ((split == null || archive.replacedFrom(table, group) > micros)
+        && rebuildFromBase(partition, wanted, visitor)) {
       return;
     }
-    try (ScratchStore scratch = stores.open()) {
-      take(replayLog(begin(partition, scratch.store())), scratch.store(), wanted, visitor);
-    }
-  }
-
-  private boolean hasBase(long group) throws IOException {
-    return archive.group(group).snapshot(micros) != null || hasFullLog(group);
-  }
-
-  /// Whether the archive has the group's log starting from its first entry.
-  private boolean hasFullLog(long group) throws IOException {
-    return archive.group(group).batches(0).stream().anyMatch(batch -> batch.first() == 1);
-  }
-
-  private Replay begin(Partition partition, ItemStore store) throws IOException {
-    long group = partition.group();
-    @Nullable PartitionSnapshot snapshot = archive.group(group).snapshot(micros);
-    if (snapshot != null) {
-      return snapshot.load(archive.layout(), group, archive.objects(), store);
-    }
-    if (!hasFullLog(group)) {
+    if (split == null) {
       throw new IOException("the archive has no data at that time for partition " + group);
     }
-    return Replay.ofNew(store, partition);
+    for (Partition child : partition.split(split.at(), split.first())) {
+      take(child, wanted, visitor);
+    }
+  }
+
+  /// Returns false if the archive has neither an earlier snapshot nor the group's first entry.
+  private boolean rebuildFromBase(Partition partition, Predicate<Partition> wanted, Visitor visitor)
+      throws IOException {
+    long group = partition.group();
+    ArchivedHistory history = reader.history(group);
+    @Nullable PartitionSnapshot snapshot = archive.group(group).snapshot(micros);
+    ChainCheck chain =
+        snapshot == null
+            ? new ChainCheck(group, 0, null)
+            : new ChainCheck(group, snapshot.slot(), snapshot.chain());
+    List<LogBatch> plan = plan(history, chain);
+    if (snapshot == null && plan.isEmpty()) {
+      return false;
+    }
+    PartitionSnapshot.@Nullable Manifest manifest =
+        snapshot == null ? null : history.manifest(snapshot);
+    long bytes =
+        plan.stream().mapToLong(LogBatch::bytes).sum()
+            + (manifest == null ? 0 : ReplicaState.decode(group, manifest.state()).items().bytes());
+    // A parent's store also receives the logs of its children.
+    boolean isSmall = bytes < SMALL_BYTES && table.end(group) == null;
+    try (ScratchStore scratch = isSmall ? ScratchStore.inMemory() : stores.open()) {
+      ItemStore store = scratch.store();
+      Replay replay =
+          snapshot == null || manifest == null
+              ? Replay.ofNew(store, partition)
+              : history.load(snapshot, manifest, store);
+      replayLog(replay, chain, plan);
+      take(replay, store, wanted, visitor);
+    }
+    return true;
+  }
+
+  private List<LogBatch> plan(ArchivedHistory history, ChainCheck chain) throws IOException {
+    return history.plan(chain.slot(), batch -> batch.micros() > micros);
   }
 
   /// Replays all commits up to the target time. Reaching the end of the archived log does not prove
   /// completeness, because its tail may be lost.
-  private Replay replayLog(Replay replay) throws IOException {
+  private void replayLog(Replay replay, ChainCheck chain, List<LogBatch> firstPlan)
+      throws IOException {
     long group = replay.partition().group();
-    ArchivedGroup archived = archive.group(group);
-    boolean isPast =
-        archived.read(replay.appliedSlot(), batch -> replay.apply(archived.entries(batch), micros));
-    if (!isPast && !replay.isSplit() && coverage.quietUntil(group, replay.appliedSlot()) < micros) {
-      throw new IOException(
-          "the archive is missing the log of partition "
-              + group
-              + " after slot "
-              + replay.appliedSlot());
+    ArchivedHistory history = reader.history(group);
+    BooleanSupplier isComplete =
+        () ->
+            replay.isSplit() || reader.coverage().quietUntil(group, replay.appliedSlot()) >= micros;
+    for (List<LogBatch> plan = firstPlan; !isComplete.getAsBoolean(); plan = plan(history, chain)) {
+      if (plan.isEmpty()) {
+        throw new IOException(
+            "the archive is missing the log of partition "
+                + group
+                + " after slot "
+                + replay.appliedSlot());
+      }
+      if (history.read(
+          plan, chain, entries -> replay.apply(entries, micros) && !isComplete.getAsBoolean())) {
+        return;
+      }
     }
-    return replay;
   }
 
   private void take(Replay replay, ItemStore store, Predicate<Partition> wanted, Visitor visitor)
@@ -117,10 +147,16 @@ public final class PartitionRebuilder {
       return;
     }
     for (Partition child : splitRecord.children()) {
+      if (!wanted.test(child)) {
+        continue;
+      }
       if (archive.independentFrom(table, child.group()) <= micros) {
         take(child, wanted, visitor);
-      } else if (wanted.test(child)) {
-        take(replayLog(Replay.ofChild(store, child.group())), store, wanted, visitor);
+      } else {
+        Replay next = Replay.ofChild(store, child.group());
+        ChainCheck chain = new ChainCheck(child.group(), next.appliedSlot(), null);
+        replayLog(next, chain, plan(reader.history(child.group()), chain));
+        take(next, store, wanted, visitor);
       }
     }
   }

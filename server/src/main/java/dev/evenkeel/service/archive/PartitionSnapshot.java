@@ -1,32 +1,43 @@
 package dev.evenkeel.service.archive;
 
-import dev.evenkeel.engine.storage.Batch;
+import dev.evenkeel.cluster.message.HashChain;
 import dev.evenkeel.engine.storage.Cursor;
-import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.replication.replica.ArchivedLog;
-import dev.evenkeel.replication.replica.Replay;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// An archived snapshot of a partition's stored data at one slot. Its manifest is written last and
-/// marks the snapshot as complete. The manifest holds the number of key-value objects and the
-/// replica's state.
+/// marks the snapshot as complete.
 ///
 /// @param micros the highest commit time up to the slot, in µs since the epoch
-/// @param nonce a random number that distinguishes snapshots taken at the same time
-record PartitionSnapshot(long micros, long slot, int nonce) {
-  private static final int NAME_FIELDS = 3;
+/// @param id the time at which it was taken, so that it supersedes an earlier snapshot of the same
+///   slot; an arbitrary number in cluster version 2
+/// @param chain the chain at the slot; null in cluster version 2
+record PartitionSnapshot(long micros, long slot, long id, @Nullable HashChain chain) {
+  private static final int FIELDS = 5;
+  private static final int UNCHAINED_FIELDS = 3;
+
+  /// @param objects the number of objects with key-value pairs
+  /// @param state the encoded replica state
+  @SuppressWarnings("ArrayRecordComponent")
+  record Manifest(int objects, byte[] state) {}
 
   /// Writes a replica's data to the archive and returns the resulting snapshot.
   static PartitionSnapshot write(
-      ArchivedLog.Snapshot snapshot, ArchiveLayout layout, ObjectSink archive, int nonce)
+      ArchivedLog.Snapshot snapshot,
+      ArchiveLayout layout,
+      ObjectSink archive,
+      long id,
+      @Nullable HashChain chain)
       throws IOException {
     long group = snapshot.state().partition().group();
     PartitionSnapshot written =
         new PartitionSnapshot(
-            snapshot.state().newestCommit(), snapshot.state().appliedSlot(), nonce);
+            snapshot.state().newestCommit(), snapshot.state().appliedSlot(), id, chain);
     int objects;
     try (ChunkedObject pairs = new ChunkedObject(archive, written.pairs(layout, group))) {
       for (Cursor part : snapshot.parts()) {
@@ -39,12 +50,17 @@ record PartitionSnapshot(long micros, long slot, int nonce) {
     Records manifest = new Records();
     manifest.add(ByteBuffer.allocate(Integer.BYTES).putInt(objects).array());
     manifest.add(snapshot.state().encode());
+    if (chain != null) {
+      manifest.write(archive, written.manifestCopy(layout, group));
+    }
     manifest.write(archive, written.name(layout, group));
     return written;
   }
 
   private String text() {
-    return ArchiveLayout.joined(micros, slot, Integer.toUnsignedLong(nonce));
+    return chain == null
+        ? ArchiveLayout.joined(micros, slot, id)
+        : ArchiveLayout.joined(micros, slot, id, chain.origin(), chain.hash());
   }
 
   String name(ArchiveLayout layout, long group) {
@@ -56,31 +72,32 @@ record PartitionSnapshot(long micros, long slot, int nonce) {
     return layout.pairs(group) + text();
   }
 
-  /// Parses an object name.
-  ///
-  /// @throws IOException if the name is malformed
-  static PartitionSnapshot parse(String name) throws IOException {
-    long[] numbers = ArchiveLayout.numbers(name, NAME_FIELDS);
-    return new PartitionSnapshot(numbers[0], numbers[1], (int) numbers[2]);
+  private String manifestCopy(ArchiveLayout layout, long group) {
+    return pairs(layout, group) + "/manifest";
   }
 
-  /// Loads the snapshot into a store.
-  ///
-  /// @return the partition as of the snapshot's slot
-  /// @throws IOException if any of its objects is missing or corrupt
-  Replay load(ArchiveLayout layout, long group, ObjectStore archive, ItemStore store)
-      throws IOException {
-    List<byte[]> manifest = Records.read(archive, name(layout, group));
-    int objects = ByteBuffer.wrap(manifest.getFirst()).getInt();
-    for (int object = 0; object < objects; object++) {
-      List<byte[]> pairs = ChunkedObject.read(archive, pairs(layout, group), object);
-      try (Batch batch = store.batch()) {
-        for (int i = 0; i < pairs.size(); i += 2) {
-          batch.put(pairs.get(i), pairs.get(i + 1));
-        }
-        store.writeBlocking(batch);
+  /// Returns null if the numbers are not those of a snapshot.
+  static @Nullable PartitionSnapshot of(long[] numbers) {
+    boolean isChained = numbers.length == FIELDS;
+    return isChained || numbers.length == UNCHAINED_FIELDS
+        ? new PartitionSnapshot(
+            numbers[0],
+            numbers[1],
+            numbers[2],
+            isChained ? new HashChain(numbers[3], numbers[4]) : null)
+        : null;
+  }
+
+  Manifest manifest(ObjectStore archive, ArchiveLayout layout, long group) throws IOException {
+    List<byte[]> records;
+    try {
+      records = Records.read(archive, name(layout, group));
+    } catch (DamagedObjectException e) {
+      if (chain == null) {
+        throw e;
       }
+      records = Records.read(archive, manifestCopy(layout, group));
     }
-    return Replay.ofSnapshot(store, group, manifest.getLast());
+    return new Manifest(ByteBuffer.wrap(records.getFirst()).getInt(), records.getLast());
   }
 }

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -43,18 +44,18 @@ public final class Records {
 
   /// Reads the records of an object.
   ///
-  /// @throws IOException if the object is missing or corrupt
+  /// @throws DamagedObjectException if the object is missing or corrupt
   static List<byte[]> read(ObjectStore archive, String name) throws IOException {
     byte[] content = archive.get(name);
     if (content == null) {
-      throw new IOException("the archive is missing " + name);
+      throw new DamagedObjectException("the archive is missing " + name);
     }
     return parse(name, content);
   }
 
   /// Parses the records in an object's content.
   ///
-  /// @throws IOException if the object is corrupt
+  /// @throws DamagedObjectException if the object is corrupt
   static List<byte[]> parse(String name, byte[] content) throws IOException {
     List<byte[]> records = new ArrayList<>();
     try (DataInputStream in = new DataInputStream(ObjectCodec.open(name, content))) {
@@ -67,7 +68,8 @@ public final class Records {
         records.add(record);
       }
     } catch (IOException e) {
-      throw new IOException("archive object " + name + " is damaged: " + e.getMessage(), e);
+      throw new DamagedObjectException(
+          "archive object " + name + " is damaged: " + e.getMessage(), e);
     }
     return records;
   }

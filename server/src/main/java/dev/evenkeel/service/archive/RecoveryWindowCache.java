@@ -1,8 +1,10 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.Tasks;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,7 +27,8 @@ public final class RecoveryWindowCache {
   private static final int CACHED_MAX = 10_000;
 
   private final Tasks tasks;
-  private final RegionArchive archive;
+  private final ObjectStore objects;
+  private final ArchiveRecords records;
   private final ArchiveOptions options;
   private final Supplier<Partitioning> ledger;
   private final Semaphore lookups = new Semaphore(LOOKUPS_MAX);
@@ -37,9 +40,14 @@ public final class RecoveryWindowCache {
   ///
   /// @param ledger returns the partitioning of the transaction ledger
   public RecoveryWindowCache(
-      Tasks tasks, RegionArchive archive, ArchiveOptions options, Supplier<Partitioning> ledger) {
+      Tasks tasks,
+      ObjectStore objects,
+      ArchiveRecords records,
+      ArchiveOptions options,
+      Supplier<Partitioning> ledger) {
     this.tasks = tasks;
-    this.archive = archive;
+    this.objects = objects;
+    this.records = records;
     this.options = options;
     this.ledger = ledger;
   }
@@ -113,8 +121,14 @@ public final class RecoveryWindowCache {
 
   private boolean isMet(Condition condition) {
     try {
+      RegionArchive archive = new RegionArchive(objects, records.timeline().id());
+      if (WriterClaim.hasForeignClaim(archive, records)) {
+        // The archivers are about to start a new timeline.
+        cache.clear();
+        return false;
+      }
       return condition.isMet(new Coverage(archive));
-    } catch (IOException _) {
+    } catch (IOException | ApiException _) {
       // The log archiver reports this failure to the operator.
       return false;
     }

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.platform.environment.ObjectStore;
@@ -7,10 +8,20 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One region's part of the archive.
+/// One timeline's part of the archive.
 ///
-/// @param region the region's random ID, chosen at bootstrap
+/// @param region the ID of the [Timeline]
 public record RegionArchive(ObjectStore objects, String region) {
+  /// Returns the directory of a backup. Backups belong to no timeline.
+  public static String backupDirectory(Backup backup) {
+    return "backups/" + backup.id() + "/";
+  }
+
+  /// Returns the sink for items and log batches.
+  public ObjectSink sink() {
+    return new ObjectSink(objects, ObjectCodec.ZSTANDARD);
+  }
+
   ArchiveLayout layout() {
     return new ArchiveLayout(region);
   }

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// Compares a replica's stored data with the same partition rebuilt from the archive at the same
 /// slot, pair by pair in key order.
 final class ReplicaComparison {
+  private final ArchiveReader reader;
   private final RegionArchive archive;
   private final ScratchStore.Opener stores;
 
-  ReplicaComparison(RegionArchive archive, ScratchStore.Opener stores) {
-    this.archive = archive;
+  ReplicaComparison(ArchiveReader reader, ScratchStore.Opener stores) {
+    this.reader = reader;
+    this.archive = reader.archive();
     this.stores = stores;
   }
 
@@ -32,16 +34,22 @@ final class ReplicaComparison {
     Partition partition = snapshot.state().partition();
     long slot = snapshot.state().appliedSlot();
     try (ScratchStore scratch = stores.open()) {
-      Replay replay = begin(partition, slot, scratch.store());
-      ArchivedGroup group = archive.group(partition.group());
-      group.read(
-          replay.appliedSlot(),
-          batch -> {
-            replay.apply(
-                group.entries(batch).stream().filter(entry -> entry.slot() <= slot).toList(),
-                Long.MAX_VALUE);
-            return replay.appliedSlot() < slot;
-          });
+      ArchivedHistory history = reader.history(partition.group());
+      @Nullable PartitionSnapshot base = base(partition.group(), slot);
+      Replay replay =
+          base == null
+              ? Replay.ofNew(scratch.store(), partition)
+              : history.load(base, history.manifest(base), scratch.store());
+      if (replay.appliedSlot() < slot) {
+        history.read(
+            history.plan(replay.appliedSlot(), batch -> batch.last() >= slot),
+            new ChainCheck(
+                partition.group(), replay.appliedSlot(), base == null ? null : base.chain()),
+            entries ->
+                replay.apply(
+                    entries.stream().filter(entry -> entry.slot() <= slot).toList(),
+                    Long.MAX_VALUE));
+      }
       if (replay.appliedSlot() < slot) {
         throw new IOException(
             "log of group " + partition.group() + " is not yet archived up to slot " + slot);
@@ -58,14 +66,12 @@ final class ReplicaComparison {
         && all.stream().allMatch(each -> each.slot() > snapshot.state().appliedSlot());
   }
 
-  private Replay begin(Partition partition, long slot, ItemStore store) throws IOException {
+  private @Nullable PartitionSnapshot base(long group, long slot) throws IOException {
     @Nullable PartitionSnapshot found = null;
-    for (PartitionSnapshot snapshot : archive.group(partition.group()).snapshots()) {
+    for (PartitionSnapshot snapshot : archive.group(group).snapshots()) {
       found = snapshot.slot() <= slot ? snapshot : found;
     }
-    return found == null
-        ? Replay.ofNew(store, partition)
-        : found.load(archive.layout(), partition.group(), archive.objects(), store);
+    return found;
   }
 
   private static String difference(List<Cursor> parts, Partition partition, ItemStore store)

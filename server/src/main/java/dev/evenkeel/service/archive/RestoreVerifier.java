@@ -29,7 +29,7 @@ public final class RestoreVerifier {
   private final RandomGenerator random;
   private final Duration interval;
   private final ArchiveFaults faults;
-  private final ReplicaComparison comparison;
+
   private final BackgroundTask task;
   private volatile Result last = Result.NEVER;
 
@@ -45,12 +45,13 @@ public final class RestoreVerifier {
       return (millis + "\n" + partitions + "\n" + problem).getBytes(UTF_8);
     }
 
-    private static Result decode(byte[] encoded) throws IOException {
+    /// Returns [#NEVER] if the object is damaged.
+    private static Result decode(byte[] encoded) {
       String[] fields = new String(encoded, UTF_8).split("\n", 3);
       try {
         return new Result(Long.parseLong(fields[0]), Integer.parseInt(fields[1]), fields[2]);
-      } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-        throw new IOException("the stored result of the last archive verification is damaged", e);
+      } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
+        return NEVER;
       }
     }
   }
@@ -59,9 +60,9 @@ public final class RestoreVerifier {
     this.context = context;
     this.interval = context.options().timing().verifyInterval();
     this.environment = context.environment();
-    this.faults = new ArchiveFaults(context.telemetry());
+    this.faults = new ArchiveFaults(context);
     this.random = environment.entropy().stream("rehearsals");
-    this.comparison = new ReplicaComparison(context.archive(), context.stores());
+
     Duration pollInterval =
         interval.compareTo(POLL_INTERVAL_MAX) < 0 ? interval : POLL_INTERVAL_MAX;
     this.task = BackgroundTask.every("restore-verifier", pollInterval, this::runOnce);
@@ -148,7 +149,9 @@ public final class RestoreVerifier {
   private String difference(StorageReplica replica) throws IOException, InterruptedException {
     try (ArchivedLog.Snapshot snapshot = replica.progress().archived().snapshot()) {
       @Nullable String problem = null;
-      for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      long attempts =
+          ATTEMPTS_MAX + context.options().timing().archiveInterval().dividedBy(RETRY_DELAY);
+      for (int attempt = 0; attempt < attempts; attempt++) {
         if (task.isStopped()) {
           throw new IOException("the node is shutting down");
         }
@@ -158,15 +161,19 @@ public final class RestoreVerifier {
           throw new IOException("partition " + replica.group() + " is no longer archived here");
         }
         if (released >= snapshot.state().appliedSlot()) {
-          try {
-            return comparison.compare(snapshot);
-          } catch (IOException | RuntimeException e) {
-            // Blame the archive only if the object store is reachable. Otherwise this call throws.
-            if (comparison.startsAfter(snapshot)) {
-              throw new IOException(
-                  "the first snapshot of partition " + replica.group() + " is too recent", e);
+          try (ArchiveReader reader = context.readers().open(context.archive().region())) {
+            ReplicaComparison comparison = new ReplicaComparison(reader, context.stores());
+            try {
+              return comparison.compare(snapshot);
+            } catch (IOException | RuntimeException e) {
+              // Blame the archive only if the object store is reachable. Otherwise this call
+              // throws.
+              if (comparison.startsAfter(snapshot)) {
+                throw new IOException(
+                    "the first snapshot of partition " + replica.group() + " is too recent", e);
+              }
+              problem = "the archive is unusable: " + e.getMessage();
             }
-            problem = "the archive is unusable: " + e.getMessage();
           }
         }
         environment.tasks().pause(RETRY_DELAY);

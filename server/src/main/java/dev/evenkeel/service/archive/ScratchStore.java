@@ -1,8 +1,10 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import java.io.IOException;
+import java.util.List;
 
 /// A temporary item store. Its contents are deleted when it is closed.
 public interface ScratchStore extends AutoCloseable {
@@ -10,6 +12,16 @@ public interface ScratchStore extends AutoCloseable {
 
   @Override
   void close();
+
+  /// Writes a list of alternating keys and values.
+  static void put(ItemStore store, List<byte[]> pairs) throws IOException {
+    try (Batch batch = store.batch()) {
+      for (int i = 0; i < pairs.size(); i += 2) {
+        batch.put(pairs.get(i), pairs.get(i + 1));
+      }
+      store.writeBlocking(batch);
+    }
+  }
 
   /// Returns a scratch store that keeps all its data in memory.
   static ScratchStore inMemory() {

@@ -2,53 +2,60 @@
 /// disks.
 ///
 /// ```
-/// each group's log ─▶ LogArchiver ─▶ batches and periodic snapshots
-///                                        │ PartitionRebuilder: snapshot + log up to a time
-///                                        ▼
-///                             PointInTimeBackupBuilder
-///                                        ▼
-/// a table's leaders ─▶ BackupWriter ─▶ backup ─▶ Preloader ─▶ replicas of the new table
+/// each group's log ─▶ LogArchiver ─▶ one Journal per node ─▶ JournalCompactor ─▶ a log per group
+///                          └───────▶ periodic snapshots
+/// snapshot + log up to a time ─▶ PartitionRebuilder ─┐
+/// a table's leaders ─▶ BackupWriter ─▶ backup ───────┴▶ Preloader ─▶ replicas of the new table
 /// ```
 ///
 /// ```
-/// backups/<id>/<group>-<nonce>/000000 …                 items of one partition
-/// keys/…                                                see ArchivedKeys
-/// regions/<region>/log/<group>/<last slot>-<first slot>-<time>-<bytes>-<digest>
-/// regions/<region>/snapshots/<group>/<time>-<slot>-<nonce>         manifest, written last, for:
-/// regions/<region>/pairs/<group>/<time>-<slot>-<nonce>/000000 …    key, value, key, value …
-/// regions/<region>/gaps/<group>-<slot>-<from>-<to>      time range missing from the log; empty
-/// regions/<region>/unneeded/<group>-<time>              when archiving of the group ended; empty
-/// regions/<region>/progress/<node>      archive watermarks of the groups the node leads
-/// regions/<region>/rehearsals/<node>    result of the node's last archive verification
+/// backups/<id>/<group>-<nonce>/000000 …                     items of one partition
+/// keys/…                                                    see ArchivedKeys
+/// regions/<timeline>/
+///   writers/<node>-<nonce>                                  see WriterClaim; empty
+///   journal/<node>/<time>-<bytes>-<has watermarks>          recent batches of many groups
+///   log/<group>/<last slot>-<first slot>-<time>-<bytes>-<digest>-<origin>-<hash before>-<hash after>
+///   snapshots/<group>/<time>-<slot>-<id>-<origin>-<hash>    manifest, written last, for:
+///   pairs/<group>/<the same name>/000000 …, manifest        key, value …; a copy of the manifest
+///   gaps/<group>-<slot>-<from>-<to>                         time range missing from the log; empty
+///   unneeded/<group>-<time>                                 when archiving of the group ended; empty
+///   rehearsals/<node>                                       result of the node's last comparison
 ///
-/// records  = (record length (4) ‖ record)*                  about 4 MB
-/// seal     = crc32c of the object's name
-/// object   = skippable frame (seal) ‖ zstd (records)        with zstd's checksum
-///          = gzip (records), seal in the MTIME field        progress; all in earlier versions
-/// entry    = RecordFormat, without the ballot
-/// snapshot = (number of objects with pairs (4)), replica state
-/// progress = (group (8) ‖ time (8) ‖ slot (8))*
+/// records    = (record length (4) ‖ record)*                about 4 MB
+/// seal       = crc32c of the object's name
+/// object     = skippable frame (seal) ‖ zstd (records)      with zstd's checksum
+///            = gzip (records), seal in the MTIME field      progress; all in format 1
+/// entry      = RecordFormat, without the ballot
+/// manifest   = (number of objects with pairs (4)), replica state
+/// watermark  = group (8) ‖ time (8) ‖ slot (8)
+/// journal    = watermark*, then per batch: (group (8) ‖ the numbers of its name (8 each)),
+///              (length (varint) ‖ entry)*
 /// ```
 ///
-/// Numbers in object names are 16-digit hexadecimal, so names sort in numeric order. A region's
-/// directory is named after the random ID chosen at bootstrap
-/// ([dev.evenkeel.cluster.catalogue.RegionId]). No region writes to another region's directory.
+/// Numbers in object names are 16-digit hexadecimal, so names sort in numeric order. Other names
+/// are ignored. Cluster version 2 has no writers, journals or hash chains. Its batches go directly
+/// to `log/`, and each node overwrites `progress/<node>` with one record per watermark.
 ///
-/// **Log archiving.** Every few seconds, each group's leader uploads all newly applied entries. The
-/// node's log retains them until then. If a group already has history when archiving starts, its
-/// archive begins with a snapshot. Another snapshot is taken when the log since the last one
-/// outgrows the partition. Chosen entries never change, so batches may overlap: if a leader fails
-/// to archive, another replica takes over without coordination. Followers compare the digests with
-/// their own log ([GroupArchiver]).
+/// **Log archiving.** At each interval, each group's leader passes its newly applied entries to the
+/// node's [LogWriter]. The replicas retain them until they are archived, which followers learn from
+/// the leader. If a group already has history when archiving starts, its archive begins with a
+/// snapshot. Another snapshot is taken when the log since the last one outgrows the partition.
+/// Chosen entries never change, so batches may overlap: if a leader fails to archive, another
+/// replica takes over without coordination ([GroupArchiver]).
+///
+/// **Timelines.** A copy of a cluster chooses other entries for the same slots. A process therefore
+/// claims its [Timeline] before it writes, and compares the archived log with its own when it
+/// resumes. If either shows another history, the cluster starts a new timeline. As a last defense,
+/// every reader follows the hash chain ([ChainCheck]).
 ///
 /// **Point-in-time recovery.** [PartitionRebuilder] rebuilds partitions in a scratch store, using
 /// the same code that applies the log on replicas ([dev.evenkeel.replication.replica.Replay]).
 /// Remaining locks are resolved against the transaction ledger as of a slightly later time, so a
-/// transaction is applied in all partitions or in none. The result is saved as a backup and
-/// restored like any other.
+/// transaction is applied in all partitions or in none.
 ///
-/// **Verification.** Each node periodically rebuilds partitions that it leads and compares them
-/// with the stored data, pair by pair ([ReplicaComparison]).
+/// **Checks.** [ArchiveAuditor] checks that every promised time and every backup can be restored.
+/// Each node also rebuilds some partitions that it leads and compares them with the stored data
+/// ([ReplicaComparison]).
 ///
 /// Invariants:
 ///

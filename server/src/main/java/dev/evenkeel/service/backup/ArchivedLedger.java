@@ -13,6 +13,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.service.archive.ArchiveReader;
 import dev.evenkeel.service.archive.Coverage;
 import dev.evenkeel.service.archive.PartitionRebuilder;
 import dev.evenkeel.service.archive.ScratchStore;
@@ -20,41 +21,53 @@ import dev.evenkeel.service.transaction.LedgerOutcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// The transaction ledger as of slightly after a restore's target time. Its partitions are rebuilt
-/// from the archive on demand. Blocks. Not thread-safe.
+/// from the archive on demand. Blocks. Thread-safe.
 final class ArchivedLedger implements AutoCloseable {
   private static final int ENTRIES_PER_BATCH = 1_000;
 
   private final long micros;
   private final ScratchStore.Opener stores;
-  private final PartitionRebuilder rebuilder;
+  private final Partitioning ledger;
+
+  /// Guards the fields below.
+  private final ReentrantLock lock = new ReentrantLock();
 
   /// The partitions whose entries have been copied to `entries`.
   private final List<Partition> rebuilt = new ArrayList<>();
 
   private @Nullable ScratchStore entries;
 
-  ArchivedLedger(Coverage coverage, Backup.Moment moment, ScratchStore.Opener stores) {
-    Partitioning ledger = LedgerRecord.after(moment.ledger(), moment.ledgerSplits());
+  ArchivedLedger(Backup.Moment moment, ScratchStore.Opener stores) {
+    this.ledger = LedgerRecord.after(moment.ledger(), moment.ledgerSplits());
     this.micros = moment.micros();
     this.stores = stores;
-    this.rebuilder =
-        new PartitionRebuilder(coverage, ledger, micros + Coverage.LEDGER_LOOKAHEAD, stores);
   }
 
   /// Whether the transaction had committed by the target time.
-  boolean hasCommitted(Transaction transaction) throws IOException {
+  boolean hasCommitted(ArchiveReader reader, Transaction transaction) throws IOException {
+    lock.lock();
+    try {
+      return lookUp(reader, transaction);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private boolean lookUp(ArchiveReader reader, Transaction transaction) throws IOException {
     if (entries == null) {
       entries = stores.open();
     }
     ItemStore all = entries.store();
     byte[] key = StoredKeys.item(ReservedGroups.LEDGER, new S(transaction.ledgerKey()), null);
     if (rebuilt.stream().noneMatch(partition -> PartitionKeys.isIn(partition, key))) {
-      rebuilder.rebuild(
-          partition -> PartitionKeys.isIn(partition, key),
-          (store, partition) -> copy(store, partition, all));
+      new PartitionRebuilder(reader, ledger, micros + Coverage.LEDGER_LOOKAHEAD, stores)
+          .rebuild(
+              partition -> PartitionKeys.isIn(partition, key),
+              (store, partition) -> copy(store, partition, all));
     }
     byte @Nullable [] entry = all.get(key);
     return LedgerOutcome.isCommittedBy(

@@ -22,10 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class BackupChunks {
   private BackupChunks() {}
 
-  static String directory(Backup backup) {
-    return "backups/" + backup.id() + "/";
-  }
-
   static Backup.Part write(
       ObjectSink archive,
       String directory,
@@ -74,7 +70,7 @@ final class BackupChunks {
     return chunks;
   }
 
-  private static ItemWrite put(TableSchema table, BinaryItem item) {
+  static ItemWrite put(TableSchema table, BinaryItem item) {
     KeySchema.@Nullable KeyAttribute sort = table.keys().sort();
     AttributeValue partition = item.get(table.keys().partition().name());
     return new ItemWrite(

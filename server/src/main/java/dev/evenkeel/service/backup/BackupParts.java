@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.archive.RegionArchive;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,8 +44,11 @@ final class BackupParts {
   /// @param items a cursor over the partition's stored items
   void write(Partition partition, Cursor items) throws IOException {
     String directory =
-        BackupChunks.directory(backup) + partition.group() + "-" + Integer.toHexString(nonce);
-    batch.add(BackupChunks.write(context.sink(), directory, partition, items, isClosed));
+        RegionArchive.backupDirectory(backup)
+            + partition.group()
+            + "-"
+            + Integer.toHexString(nonce);
+    batch.add(BackupChunks.write(context.archive().sink(), directory, partition, items, isClosed));
     batchBytes += BackupStore.partBytes(partition);
     if (batchBytes >= BATCH_BYTES_MAX
         || context.environment().clock().monotonicNanos() - flushedAt >= BATCH_TIME.toNanos()) {
@@ -65,7 +69,7 @@ final class BackupParts {
     }
     for (Backup.Part part : batch) {
       if (!kept.contains(part.prefix())) {
-        context.archive().objects().deleteAll(part.prefix() + "/");
+        context.objects().deleteAll(part.prefix() + "/");
       }
     }
     batch.clear();

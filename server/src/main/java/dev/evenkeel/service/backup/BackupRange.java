@@ -9,6 +9,8 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.partition.PreloadBuilder;
+import dev.evenkeel.service.archive.PartitionRebuilder;
+import dev.evenkeel.tools.client.Target;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,17 +18,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /// Reads the items of a backup that belong to one partition of a new table, regardless of how the
-/// source was partitioned. Resumes where it left off after a failure. Not thread-safe. Methods
-/// block.
-final class BackupRange {
-  /// Size limit for one write to the store, because client writes queue behind it.
-  private static final int COMMAND_BYTES = 256 << 10;
+/// source was partitioned.
+final class BackupRange implements PreloadSource {
 
   private final ObjectStore archive;
   private final TableSchema table;
   private final StoredKeys.Range range;
   private final PreloadBuilder items;
   private final List<BackupChunks.Chunk> chunks;
+  private final long bytes;
 
   /// Index of the next chunk, or negative if the first chunk has not been located yet.
   private int next;
@@ -43,22 +43,31 @@ final class BackupRange {
             .sorted(Comparator.comparing(part -> part.partition().from()))
             .toList();
     this.chunks = BackupChunks.of(parts);
+    this.bytes = parts.stream().mapToLong(Backup.Part::bytes).sum();
     this.next =
         chunks.isEmpty() || parts.getFirst().partition().from().equals(partition.from()) ? 0 : -1;
   }
 
-  boolean hasNext() {
-    return next < chunks.size();
+  @Override
+  public void load(Target target) throws IOException {
+    if (bytes >= PartitionRebuilder.SMALL_BYTES) {
+      target.reserveMemory();
+    }
+    while (next < chunks.size()) {
+      // Lets the target wait for disk space before a chunk is read.
+      target.accept(List.of());
+      target.accept(next());
+    }
   }
 
   /// Returns the commands that store this partition's items from the next chunk.
-  List<Command> next() throws IOException {
+  private List<Command> next() throws IOException {
     if (next < 0) {
       next = first();
     }
     List<Command> commands = new ArrayList<>();
     int following = next + 1;
-    long bytes = 0;
+    long added = 0;
     for (ItemWrite put : chunks.get(next).read(archive, table)) {
       byte[] key = put.storedKey();
       if (Arrays.compareUnsigned(key, range.to()) >= 0) {
@@ -67,11 +76,11 @@ final class BackupRange {
       }
       if (!isBefore(key)) {
         items.add(put, key);
-        bytes += put.bytes();
+        added += put.bytes();
       }
-      if (bytes >= COMMAND_BYTES) {
+      if (added >= COMMAND_BYTES) {
         commands.add(items.take());
-        bytes = 0;
+        added = 0;
       }
     }
     commands.add(items.take());

@@ -33,7 +33,7 @@ record LogBasedRestore(ArchiveContext context, RequestRouter router) {
   private void write(TableSchema table, Chunk chunk) throws IOException {
     List<ItemWrite> writes = new ArrayList<>();
     long bytes = 0;
-    for (ItemWrite put : chunk.read(context.archive().objects(), table)) {
+    for (ItemWrite put : chunk.read(context.objects(), table)) {
       writes.add(put);
       bytes += put.bytes();
       if (bytes >= IN_FLIGHT_BYTES || writes.size() == Request.WRITES_MAX) {

@@ -2,8 +2,9 @@ package dev.evenkeel.service.backup;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.replica.Preload;
@@ -13,6 +14,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -21,18 +24,30 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// Loads backups into the local replicas of tables that are being restored.
 public final class Preloader implements AutoCloseable {
-  /// Number of replicas loaded concurrently. Each holds one chunk in memory.
-  private static final int CONCURRENCY = 3;
+  /// Number of replicas loaded concurrently, and of those whose partition is not small.
+  private static final int LOADS_MAX = 16;
+
+  private static final int LARGE_LOADS_MAX = 3;
 
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY_MAX = Duration.ofSeconds(30);
 
   private final ArchiveContext context;
   private final Tasks tasks;
-  private final Semaphore permits = new Semaphore(CONCURRENCY, true);
+  private final Semaphore loads = new Semaphore(LOADS_MAX, true);
+  private final Semaphore largeLoads = new Semaphore(LARGE_LOADS_MAX, true);
+
+  /// The points in time that are being restored. Guarded by `lock`.
+  private final Map<Backup.Moment, Shared> moments = new HashMap<>();
+
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private record Shared(PointInTime archive, AtomicInteger users) {}
 
   /// Threads that write store files. Created lazily and assigned round-robin.
   private final Map<Integer, Executor> fileWriters = new ConcurrentHashMap<>();
@@ -66,10 +81,11 @@ public final class Preloader implements AutoCloseable {
 
   private void load(StorageReplica replica) {
     try {
-      @Nullable BackupRange range = range(replica.partition());
-      @Nullable Preload preload = range == null ? null : Preload.begin(replica, thread());
-      if (range != null && preload != null) {
-        new Load(range, preload).run();
+      @Nullable Table table = context.catalogue().owner(replica.partition().table());
+      @Nullable RestoreState restore = table == null ? null : table.restoreState();
+      @Nullable Backup backup = restore == null ? null : context.backups().find(restore.backup());
+      if (table != null && backup != null) {
+        load(replica, table.schema(), backup);
       }
     } catch (ApiException | CompletionException _) {
       // The catalogue is unavailable or the store write failed. The load is retried later.
@@ -82,74 +98,145 @@ public final class Preloader implements AutoCloseable {
 
   private Executor thread() {
     return fileWriters.computeIfAbsent(
-        Math.floorMod(nextWriter.getAndIncrement(), CONCURRENCY),
+        Math.floorMod(nextWriter.getAndIncrement(), LARGE_LOADS_MAX),
         _ -> tasks.dedicated("preload-files"));
   }
 
-  /// Returns the partition's range of the backup, or null if the cached catalogue is stale.
-  private @Nullable BackupRange range(Partition partition) {
-    @Nullable Table table = context.catalogue().owner(partition.table());
-    if (table == null || table.restoreState() == null) {
-      return null;
+  private void load(StorageReplica replica, TableSchema table, Backup backup)
+      throws InterruptedException {
+    Backup.@Nullable Moment moment = backup.moment();
+    if (backup.state() == Backup.State.AVAILABLE) {
+      load(replica, new BackupRange(context.objects(), backup.parts(), table, replica.partition()));
+    } else if (backup.state() == Backup.State.CREATING && moment != null) {
+      Shared shared = retain(moment);
+      try {
+        load(
+            replica,
+            new ArchivedRange(
+                shared.archive,
+                context.stores(),
+                backup.table().schema().partitioning(),
+                table,
+                replica.partition()));
+      } finally {
+        release(moment, shared);
+      }
     }
-    @Nullable Backup backup = context.backups().find(table.restoreState().backup());
-    if (backup == null || backup.state() != Backup.State.AVAILABLE) {
-      return null;
+  }
+
+  private void load(StorageReplica replica, PreloadSource source) throws InterruptedException {
+    @Nullable Preload preload = Preload.begin(replica, thread());
+    if (preload != null) {
+      new Load(source, preload).run();
     }
-    return new BackupRange(context.archive().objects(), backup.parts(), table.schema(), partition);
+  }
+
+  private Shared retain(Backup.Moment moment) {
+    lock.lock();
+    try {
+      Shared shared =
+          moments.computeIfAbsent(
+              moment, _ -> new Shared(new PointInTime(context, moment), new AtomicInteger()));
+      shared.users.incrementAndGet();
+      return shared;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void release(Backup.Moment moment, Shared shared) {
+    lock.lock();
+    try {
+      if (shared.users.decrementAndGet() == 0) {
+        moments.remove(moment);
+        shared.archive.close();
+      }
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Loads one replica.
-  private final class Load {
-    private final BackupRange range;
+  private final class Load implements PreloadSource.Target {
+    private final PreloadSource source;
     private final Preload preload;
 
     /// Commands that have been read but not yet stored.
     private final Deque<Command> pending = new ArrayDeque<>();
 
-    Load(BackupRange range, Preload preload) {
-      this.range = range;
+    private boolean isLarge;
+
+    Load(PreloadSource source, Preload preload) {
+      this.source = source;
       this.preload = preload;
     }
 
     /// Retries until done. A failed load releases its permit while it waits.
     void run() throws InterruptedException {
       try (preload) {
+        long startedAt = context.time().monotonicNanos();
         while (!attempt()) {
-          tasks.pause(RETRY_DELAY);
+          // A rebuild that keeps failing near its end must not monopolize the archive.
+          long took = context.time().monotonicNanos() - startedAt;
+          tasks.pause(
+              Duration.ofNanos(Math.clamp(took, RETRY_DELAY.toNanos(), RETRY_DELAY_MAX.toNanos())));
+          startedAt = context.time().monotonicNanos();
         }
       }
     }
 
     /// Runs one attempt and returns whether this load is finished.
     private boolean attempt() throws InterruptedException {
-      permits.acquire();
+      if (isOver()) {
+        return true;
+      }
+      loads.acquire();
       try {
-        while (preload.isActive() && !preload.hasLostItems() && !closed) {
-          step();
-        }
+        accept(List.of());
+        source.load(this);
+        preload.finish();
         return true;
       } catch (IOException | RuntimeException e) {
+        if (!preload.isActive() || closed) {
+          return true;
+        }
         preload.reportBlocked(Objects.requireNonNullElse(e.getMessage(), e.toString()));
         return false;
       } finally {
-        permits.release();
+        loads.release();
+        largeLoads.release(isLarge ? 1 : 0);
+        isLarge = false;
       }
     }
 
-    private void step() throws IOException, InterruptedException {
-      if (!pending.isEmpty()) {
-        preload.add(pending.getFirst());
-        pending.removeFirst();
-        return;
-      }
-      // Wait for disk space before reading, because many replicas may be blocked on a full disk.
-      preload.awaitCapacity();
-      if (range.hasNext()) {
-        pending.addAll(range.next());
+    private boolean isOver() {
+      return !preload.isActive() || preload.hasLostItems() || closed;
+    }
 
-      } else {
-        preload.finish();
+    @Override
+    public void reserveMemory() {
+      if (!isLarge) {
+        largeLoads.acquireUninterruptibly();
+        isLarge = true;
+      }
+    }
+
+    @Override
+    public void accept(List<Command> commands) throws IOException {
+      pending.addAll(commands);
+      try {
+        while (!pending.isEmpty() && !isOver()) {
+          preload.add(pending.getFirst());
+          pending.removeFirst();
+        }
+        if (isOver()) {
+          throw new IOException("the preload has ended");
+        }
+        // Wait for disk space before reading, because many replicas may be blocked on a full disk.
+        preload.awaitCapacity();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IOException("the node is shutting down", e);
       }
     }
   }

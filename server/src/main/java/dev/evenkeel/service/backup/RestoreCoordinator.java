@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.DerivedState;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.RestoreState.Phase;
@@ -13,11 +14,13 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.RetryCooldown;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Coverage;
+import dev.evenkeel.service.archive.RegionArchive;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,9 @@ public final class RestoreCoordinator {
   /// The poll interval is the time a restore has taken so far, divided by this number.
   private static final int POLL_DIVISOR = 50;
 
+  /// Maximum number of tables that are loaded at once. Stalled tables do not count.
+  private static final int TABLES_MAX = 64;
+
   /// Progress is recorded after this many chunks.
   private static final int PROGRESS_CHUNKS = 32;
 
@@ -54,6 +60,9 @@ public final class RestoreCoordinator {
 
   /// Tables being preloaded, by table ID. Accessed only by the background task.
   private final Map<Long, Preloading> preloading = new HashMap<>();
+
+  /// What the archive covers, read at most once per run. Accessed only by the background task.
+  private @Nullable Coverage coverage;
 
   /// Creates the replication groups of a table. Methods block.
   public interface Groups {
@@ -99,8 +108,12 @@ public final class RestoreCoordinator {
 
   private void runOnce() throws InterruptedException {
     boolean isDone = true;
+    int active = 0;
+    coverage = null;
     for (Table table : context.loading().tables()) {
-      isDone &= context.isSystemLeader().getAsBoolean() && tryLoad(table);
+      boolean mayLoad = active < TABLES_MAX || preloading.containsKey(table.id());
+      isDone &= mayLoad && context.isSystemLeader().getAsBoolean() && tryLoad(table);
+      active += Objects.requireNonNull(table.restoreState()).isStalled() ? 0 : 1;
     }
     isDone &= purgeDeletedBackups();
     preloading.keySet().removeIf(number -> !isLoading(context.catalogue().owner(number)));
@@ -134,15 +147,22 @@ public final class RestoreCoordinator {
 
   /// Removes the objects and records of deleted backups, and returns whether none remain.
   private boolean purgeDeletedBackups() {
+    boolean isDone = true;
     try {
       for (Backup backup : context.backups().inState(Backup.State.DELETED)) {
         if (!context.isSystemLeader().getAsBoolean()) {
           return false;
         }
-        context.archive().objects().deleteAll(BackupChunks.directory(backup));
-        context.backups().remove(backup.id());
+        context.objects().deleteAll(RegionArchive.backupDirectory(backup));
+        // Until its table is gone, the record keeps the deletion from starting another final
+        // backup.
+        if (backup.isFinal() && context.catalogue().owner(backup.table().id()) != null) {
+          isDone = false;
+        } else {
+          context.backups().remove(backup.id());
+        }
       }
-      return true;
+      return isDone;
     } catch (ApiException | IOException e) {
       task.failed("cannot remove a deleted backup", e);
       return false;
@@ -194,17 +214,49 @@ public final class RestoreCoordinator {
       throw new IOException("its backup is stalled: " + backup.problem());
     }
     if (backup.state() != Backup.State.AVAILABLE) {
-      if (backup.moment() != null) {
-        try (PointInTimeBackupBuilder builder =
-            new PointInTimeBackupBuilder(context, backup, random.nextInt(), task::isStopped)) {
-          builder.run();
-        }
+      Backup.@Nullable Moment moment = backup.moment();
+      if (moment == null || isAwaited(backup, moment)) {
+        return false;
       }
+      @Nullable Preloading direct =
+          context.version().allowsNow(Feature.ARCHIVE_JOURNAL) ? preloading(table) : null;
+      if (direct != null) {
+        return advance(table, backup, direct);
+      }
+      build(backup, moment);
       return false;
     }
-
     @Nullable Preloading preload = preloading(table);
     return preload == null ? writeNext(table, backup) : advance(table, backup, preload);
+  }
+
+  private Coverage coverage() throws IOException {
+    if (coverage == null) {
+      coverage = new Coverage(context.archive());
+    }
+    return coverage;
+  }
+
+  /// Whether the time is so recent that its last commits are still on their way to the archive.
+  private boolean isAwaited(Backup backup, Backup.Moment moment) throws IOException {
+    return Math.abs(context.time().wallMicros() - moment.micros())
+            < TimeUnit.MICROSECONDS.convert(RECENT)
+        && moment.region().equals(context.archive().region())
+        && coverage().latest(backup.table().schema().partitioning()) < moment.micros();
+  }
+
+  /// Saves a table's earlier items as a backup, because the replicas of cluster version 2 can load
+  /// nothing else.
+  private void build(Backup backup, Backup.Moment moment) throws IOException {
+    BackupParts parts = new BackupParts(context, backup, random.nextInt(), task::isStopped);
+    try (PointInTime archive = new PointInTime(context, moment)) {
+      archive.read(
+          backup.table().schema().partitioning(),
+          backup.covered().negate(),
+          context.stores(),
+          parts::write);
+    }
+    parts.flush();
   }
 
   private @Nullable Preloading preloading(Table table) throws IOException {
@@ -240,10 +292,12 @@ public final class RestoreCoordinator {
   }
 
   /// Whether the table's first snapshots are archived. Preloaded items are in no log, so using the
-  /// table before then would make the region unrestorable to any later time.
+  /// table before then would make the region unrestorable to any later time. A full archive has
+  /// that effect anyway.
   private boolean isArchived(Table table) throws IOException {
     return !context.options().archivesAll()
-        || new Coverage(context.archive()).latest(table.schema().partitioning()) > 0;
+        || context.isFull().getAsBoolean()
+        || coverage().latest(table.schema().partitioning()) > 0;
   }
 
   /// Writes the next chunks through the log. See [LogBasedRestore].

@@ -5,6 +5,7 @@ import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.config.Suggestions;
 import dev.evenkeel.tools.bench.BenchCommand;
+import dev.evenkeel.tools.cli.admin.ArchiveCommand;
 import dev.evenkeel.tools.cli.admin.DecommissionCommand;
 import dev.evenkeel.tools.cli.admin.DrainCommand;
 import dev.evenkeel.tools.cli.admin.ForgetRoutesCommand;
@@ -122,6 +123,7 @@ public final class RootCommand implements Runnable {
     commands.put("restore", () -> RestoreCommand.line(launcher, context));
     commands.put("safe-to-stop", () -> new SafeToStopCommand(context));
     commands.put("upgrade", () -> UpgradeCommand.line(context));
+    commands.put("archive", () -> ArchiveCommand.line(context));
     commands.put("drain", () -> new DrainCommand(context));
     commands.put("decommission", () -> new DecommissionCommand(context));
     commands.put("keys", () -> KeysCommand.line(launcher, context));

@@ -3,6 +3,7 @@ package dev.evenkeel.platform.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
@@ -110,6 +111,20 @@ class S3ObjectStoreTest extends ObjectStoreContract {
     objects.put(names.getLast(), new byte[0]);
     objects.delete(names);
     assertThat(objects.list("many/", "")).isEmpty();
+  }
+
+  @Test
+  void probeFindsNothingAndLeavesNothing() throws IOException {
+    S3ObjectStore objects = objects(newBucket(), "one", server.endpoint());
+
+    assertThat(objects.probe("abc")).isEmpty();
+    assertThat(objects.list("probe/", "")).isEmpty();
+  }
+
+  @Test
+  void probeNamesTheOperationThatFails() {
+    assertThatThrownBy(() -> objects("missing", "", server.endpoint()).probe("abc"))
+        .hasMessageContainingAll("cannot list objects", "the bucket does not exist");
   }
 
   @Test

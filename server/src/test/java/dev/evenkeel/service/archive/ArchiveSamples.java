@@ -15,6 +15,7 @@ import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -51,16 +52,23 @@ public final class ArchiveSamples {
     return switch (pattern) {
       case "backups/#-#/#-#/#" -> chunk(records().stream().map(BinaryItem::wrap).toList());
       case "keys/#" -> KeySamples.archived(name, content);
-      case "regions/#/log/#/#-#-#-#-#" -> logBatch();
-      case "regions/#/snapshots/#/#-#-#" -> manifest();
-      case "regions/#/pairs/#/#-#-#/#" -> pairs();
+      case "regions/#/log/#/#-#-#-#-#", "regions/#/log/#/#-#-#-#-#-#-#-#" -> logBatch();
+      case "regions/#/snapshots/#/#-#-#",
+          "regions/#/snapshots/#/#-#-#-#-#",
+          "regions/#/pairs/#/#-#-#-#-#/manifest" ->
+          manifest();
+      case "regions/#/pairs/#/#-#-#/#", "regions/#/pairs/#/#-#-#-#-#/#" -> pairs();
+      case "regions/#/journal/#/#-#-#" -> journal();
+      case "regions/#/writers/#-#" ->
+          new Decoded(new WriterClaim(archive(), path[3]).node())
+              .writesText(name, () -> layout.writers() + path[3]);
       case "regions/#/progress/#" -> watermarks();
       case "regions/#/gaps/#-#-#-#" -> {
         Gap gap = Gap.all(archive()).getFirst();
         yield new Decoded(gap).writesText(name, () -> gap.name(layout));
       }
       case "regions/#/unneeded/#-#" -> {
-        long[] numbers = ArchiveLayout.numbers(name, 2);
+        long[] numbers = ArchiveLayout.numbers(layout.unneeded(), name);
         yield new Decoded(numbers)
             .writesText(name, () -> layout.unneeded() + ArchiveLayout.joined(numbers));
       }
@@ -75,16 +83,40 @@ public final class ArchiveSamples {
   }
 
   private Decoded logBatch() throws IOException {
-    LogBatch batch = LogBatch.parse(name);
     String directory = layout.log(group());
-    List<Entry> entries = batch.read(archive().objects(), directory);
+    LogBatch batch = Objects.requireNonNull(LogBatch.of(ArchiveLayout.numbers(directory, name)));
+    List<Entry> entries = EncodedBatch.read(archive().objects(), directory, batch).entries();
     return compressed(
-        List.of(batch, entries), () -> LogBatch.write(sink, directory, entries, batch.micros()));
+        List.of(batch, entries),
+        () -> EncodedBatch.of(entries, batch.micros(), batch.before()).write(sink, directory));
+  }
+
+  private Decoded journal() throws IOException {
+    JournalObject object = JournalObject.list(archive(), layout.journals()).getFirst();
+    JournalObject.Content stored = Objects.requireNonNull(object.read(archive()));
+    List<JournalObject.Part> parts = new ArrayList<>();
+    List<Object> values = new ArrayList<>(List.of(object, stored.watermarks()));
+    for (int i = 0; i < stored.pairs().size(); i += 2) {
+      parts.add(JournalObject.Part.of(stored.pairs().get(i), stored.pairs().get(i + 1)));
+      values.addAll(
+          List.of(
+              parts.getLast().group(),
+              parts.getLast().batch().header(),
+              parts.getLast().batch().entries()));
+    }
+    return compressed(
+        values,
+        () ->
+            object.write(new RegionArchive(written, layout.region()), stored.watermarks(), parts));
+  }
+
+  private PartitionSnapshot snapshot() {
+    return Objects.requireNonNull(PartitionSnapshot.of(ArchiveLayout.numbers("", path[4])));
   }
 
   /// A sample must be the manifest of a snapshot with one object of pairs.
   private Decoded manifest() throws IOException {
-    PartitionSnapshot snapshot = PartitionSnapshot.parse(name);
+    PartitionSnapshot snapshot = snapshot();
     ReplicaState state = ReplicaState.decode(group(), records().getLast());
     return compressed(
         List.of(snapshot, state),
@@ -92,13 +124,17 @@ public final class ArchiveSamples {
           byte[] key = {1};
           Cursor pairs = StoreSamples.storeOf(key, key).scanOnce(key, new byte[] {2});
           PartitionSnapshot.write(
-              new ArchivedLog.Snapshot(state, List.of(pairs)), layout, sink, snapshot.nonce());
+              new ArchivedLog.Snapshot(state, List.of(pairs)),
+              layout,
+              sink,
+              snapshot.id(),
+              snapshot.chain());
         });
   }
 
   private Decoded pairs() throws IOException {
     List<byte[]> records = records();
-    PartitionSnapshot snapshot = PartitionSnapshot.parse(path[4]);
+    PartitionSnapshot snapshot = snapshot();
     return chunk(
             IntStream.range(0, records.size() / 2)
                 .mapToObj(i -> new Sample("stored", records.get(2 * i), records.get(2 * i + 1)))

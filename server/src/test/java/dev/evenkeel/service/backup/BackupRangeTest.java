@@ -75,13 +75,20 @@ class BackupRangeTest {
     for (Partition partition : table.partitioning().all()) {
       BackupRange range = new BackupRange(archive, parts, table, partition);
       List<Bytes> keys = new ArrayList<>();
-      while (range.hasNext()) {
-        for (Command command : range.next()) {
-          command
-              .mutations()
-              .forEach(put -> keys.add(new Bytes(((Command.Mutation.Put) put).key())));
-        }
-      }
+      range.load(
+          new PreloadSource.Target() {
+            @Override
+            public void accept(List<Command> commands) {
+              for (Command command : commands) {
+                command
+                    .mutations()
+                    .forEach(put -> keys.add(new Bytes(((Command.Mutation.Put) put).key())));
+              }
+            }
+
+            @Override
+            public void reserveMemory() {}
+          });
       assertThat(keys).containsExactlyElementsOf(items(partition).keySet());
     }
   }

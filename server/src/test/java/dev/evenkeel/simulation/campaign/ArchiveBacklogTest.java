@@ -2,18 +2,15 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.platform.environment.ObjectStore;
-import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.io.IOException;
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,45 +27,7 @@ class ArchiveBacklogTest {
   private static final String VALUE = "x".repeat(20_000);
   private static final String GAP = "archive.fault-gap";
 
-  private final SwitchableStore archive = new SwitchableStore();
-
-  /// An object store that can be made unreachable.
-  private static final class SwitchableStore implements ObjectStore {
-    private final MemoryObjectStore objects = new MemoryObjectStore();
-    private boolean isUnreachable;
-
-    private MemoryObjectStore reachable() throws IOException {
-      if (isUnreachable) {
-        throw new IOException("the object store does not answer");
-      }
-      return objects;
-    }
-
-    @Override
-    public void put(String name, byte[] content) throws IOException {
-      reachable().put(name, content);
-    }
-
-    @Override
-    public byte @Nullable [] get(String name) throws IOException {
-      return reachable().get(name);
-    }
-
-    @Override
-    public List<String> list(String directory, String after) throws IOException {
-      return reachable().list(directory, after);
-    }
-
-    @Override
-    public void delete(List<String> names) throws IOException {
-      reachable().delete(names);
-    }
-
-    @Override
-    public void deleteAll(String directory) throws IOException {
-      reachable().deleteAll(directory);
-    }
-  }
+  private final ObservedObjects archive = new ObservedObjects();
 
   /// Starts a region, then makes its archive unreachable.
   private RegionCalls begin(boolean rejectsWrites) {
@@ -213,6 +172,24 @@ class ArchiveBacklogTest {
                 .once("RestoreTableToPointInTime", RegionCalls.asOf("tab", "copy", gone + 30))
                 .isOk())
         .isFalse();
+  }
+
+  @Test
+  void tableThatIsDeletedDuringAnOutageKeepsItsEarlierTimes() {
+    RegionCalls region = begin(false);
+    long before = region.seconds() - 6;
+    String expected = region.scan("tab");
+    region.call("DeleteTable", "{\"TableName\":\"tab\"}");
+    region.sleep(5 * RegionCalls.SECOND);
+    archive.rejected = "/gaps/";
+    archive.isUnreachable = false;
+    region.until("ListTables", "{}", body -> !body.contains("\"tab\""));
+    region.sleep(5 * RegionCalls.SECOND);
+    archive.rejected = null;
+
+    region.restore("tab", "copy", before);
+
+    assertThat(region.scan("copy")).isEqualTo(expected);
   }
 
   @Test

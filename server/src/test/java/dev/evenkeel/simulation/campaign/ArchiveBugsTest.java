@@ -31,9 +31,9 @@ class ArchiveBugsTest {
             ""),
         new InjectedBug(
             "skips an entry after each batch",
-            "service/archive/GroupArchiver.java",
-            "advanceTo(batch.last(), batch.micros());",
-            "advanceTo(batch.last() + 1, batch.micros());"),
+            "service/archive/GroupPosition.java",
+            "plusLog(batch.last(), batch.micros()",
+            "plusLog(batch.last() + 1, batch.micros()"),
         new InjectedBug(
             "leaves the last object out of a snapshot",
             "service/archive/PartitionSnapshot.java",
@@ -46,7 +46,7 @@ class ArchiveBugsTest {
             "snapshot.state().newestCommit() / 2, snapshot"),
         new InjectedBug(
             "discards a transaction's locked writes regardless of its outcome",
-            "service/backup/PointInTimeBackupBuilder.java",
+            "service/backup/PointInTime.java",
             "OrphanedLocks.resolve(store, partition, outcomes::get);",
             "OrphanedLocks.resolve(store, partition, _ -> false);"),
         new InjectedBug(
@@ -64,6 +64,31 @@ class ArchiveBugsTest {
             "data/model/Backup.java",
             "ledger.initialCount(), ledger.splits().size(), micros",
             "ledger.initialCount(), 0, micros"),
+        new InjectedBug(
+            "continues a timeline that another history has claimed",
+            "service/archive/WriterClaim.java",
+            "!timeline.writers().containsAll(listed)",
+            "listed.size() > 1_000"),
+        new InjectedBug(
+            "continues a log that differs from its own",
+            "service/archive/GroupArchiver.java",
+            "if (!matches || isAhead) {",
+            "if (!matches && isAhead && group < 0) {"),
+        new InjectedBug(
+            "audits a batch by its name only",
+            "service/archive/TableAudit.java",
+            "chain.advance(history.read(batch));",
+            "chain.advance(batch);"),
+        new InjectedBug(
+            "takes no snapshot after a finding",
+            "service/archive/GroupArchiver.java",
+            "repair = request;",
+            ""),
+        new InjectedBug(
+            "compacts a journal without its last group",
+            "service/archive/JournalCompactor.java",
+            "tail.forEach(this::add);",
+            "tail.forEach(this::add); run.clear();"),
         new InjectedBug(
             "gives two regions the same archive location",
             "cluster/catalogue/RegionId.java",
@@ -87,6 +112,12 @@ class ArchiveBugsTest {
   /// @return the failure message, or an empty string if the run passed
   static String verdict(long run) {
     try {
+      if (run == 1) {
+        new TimelineTest().cloneLeaksNothingIntoTheOriginal();
+        new TimelineTest().copyThatIsPutBackRestoresItsOwnHistory();
+        new TimelineTest().copyOfARunningClusterNoticesTheLaterEntries();
+        new ArchiveAuditTest().damagedBatchIsExcludedFromTheRecoveryWindow();
+      }
       PreloadScenario.runAlone(run);
       PreloadScenario.run(run);
       RecoveryScenario.run(run);

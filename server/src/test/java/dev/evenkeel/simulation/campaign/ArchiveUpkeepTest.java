@@ -45,10 +45,15 @@ class ArchiveUpkeepTest {
       sizes.add(archive.bytes());
     }
     assertThat(sizes.getLast()).as("sizes %s", sizes).isLessThan(2 * sizes.get(ROUNDS / 2));
-    assertThat(region.region().telemetry().probes().count("archive.rehearsed")).isPositive();
+    assertThat(region.region().telemetry().probes().counts())
+        .containsKeys("archive.rehearsed", "archive.audited", "archive.compacted");
     assertThat(region.region().telemetry().probes().counts())
         .doesNotContainKeys(
-            "archive.fault-rehearsal", "archive.fault-mismatch", "archive.fault-gap");
+            "archive.fault-rehearsal",
+            "archive.fault-mismatch",
+            "archive.fault-gap",
+            "archive.fault-audit",
+            "archive.fault-timeline");
     region.call("DeleteTable", "{\"TableName\":\"tab\"}");
     long before = archive.bytes();
     region.sleep(60 * RegionCalls.SECOND);

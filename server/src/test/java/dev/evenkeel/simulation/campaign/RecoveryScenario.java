@@ -152,6 +152,8 @@ final class RecoveryScenario {
     Map<Integer, Integer> left = items(restored, TABLES.getFirst());
     assertThat(left).as("seed %d", seed).hasSize(KEYS);
     assertThat(items(restored, TABLES.getLast())).as("seed %d", seed).isEqualTo(left);
+    assertNoFaults(lost, seed);
+    assertNoFaults(restored, seed);
   }
 
   private void play(long seed) {
@@ -204,9 +206,17 @@ final class RecoveryScenario {
             .isBetween(moment.min.get(key), moment.max.get(key));
       }
     }
+    assertNoFaults(region, seed);
+  }
+
+  private static void assertNoFaults(RegionCalls region, long seed) {
     assertThat(region.region().telemetry().probes().counts())
         .as("seed %d", seed)
         .doesNotContainKeys(
-            "archive.fault-rehearsal", "archive.fault-mismatch", "archive.fault-gap");
+            "archive.fault-rehearsal",
+            "archive.fault-mismatch",
+            "archive.fault-gap",
+            "archive.fault-audit",
+            "archive.fault-timeline");
   }
 }

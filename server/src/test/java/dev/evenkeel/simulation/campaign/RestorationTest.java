@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Tests that a point-in-time restore either reproduces the table's contents or reports why it
@@ -19,12 +21,24 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RestorationTest {
   private static final long SECOND = RegionCalls.SECOND;
 
+  /// Marks the tests of cluster version 2, which writes one object per batch.
+  private static final String PER_GROUP_LAYOUT = "per-group-layout";
+
   private RegionCalls region;
   private int written;
 
   @BeforeEach
-  void setUp() {
-    region = RegionCalls.start(3, 3, 1, each -> each.capacity(CapacityMode.ENFORCE));
+  void setUp(TestInfo test) {
+    int version = test.getTags().contains(PER_GROUP_LAYOUT) ? Feature.OLDEST : Feature.NEWEST;
+    region =
+        RegionCalls.start(
+            3,
+            3,
+            1,
+            each -> {
+              each.capacity(CapacityMode.ENFORCE);
+              each.nodes().forEach(node -> node.runVersion(version));
+            });
     region.createTable("tab");
   }
 
@@ -129,6 +143,7 @@ class RestorationTest {
   }
 
   @Test
+  @Tag(PER_GROUP_LAYOUT)
   void restoreWaitsForAMissingLogTail() throws IOException {
     region.recovery("tab", true);
     ObjectStore archive = region.region().archive();
@@ -146,6 +161,7 @@ class RestorationTest {
   }
 
   @Test
+  @Tag(PER_GROUP_LAYOUT)
   void restoreReportsCorruptionAndCanBeCanceled() throws IOException {
     region.recovery("tab", true);
     region.region().archive().put(archived(1), new byte[3]);
@@ -158,6 +174,7 @@ class RestorationTest {
   }
 
   @Test
+  @Tag(PER_GROUP_LAYOUT)
   void lostBatchIsReportedAndRewrittenByAFollower() throws IOException {
     region.recovery("tab", true);
     region.region().archive().delete(List.of(archived(1)));
@@ -170,6 +187,7 @@ class RestorationTest {
   }
 
   @Test
+  @Tag(PER_GROUP_LAYOUT)
   void followerDetectsMismatchedBatch() throws IOException {
     region.recovery("tab", true);
     ObjectStore archive = region.region().archive();

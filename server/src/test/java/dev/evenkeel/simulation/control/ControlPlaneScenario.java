@@ -92,6 +92,9 @@ public final class ControlPlaneScenario {
     int version = isUpgraded() ? Rollout.PREVIOUS : Feature.NEWEST;
     region.nodes().forEach(node -> node.runVersion(version));
     FormatsAreGated formats = isUpgraded() ? new FormatsAreGated(region, version) : null;
+    if (formats == null && seed % 3 == 0) {
+      region.archiveAll(region.archive());
+    }
     region.start();
     for (int i = 0; i < ROUTERS; i++) {
       routers.add(region.join("", version));
@@ -136,6 +139,7 @@ public final class ControlPlaneScenario {
       tables.stopAndCheck();
     }
     witness.check();
+    operator.checkArchive();
     assertThat(calls.ok("DescribeUpgrade", "{}").body())
         .as("the version of a new or upgraded region")
         .contains("\"clusterVersion\":" + Feature.NEWEST);

@@ -64,6 +64,8 @@ final class Operator {
   void actAmidUpgrade() {
     witness.split();
     witness.checkBackup();
+    tryOnce("VerifyArchive", "{}");
+    tryOnce("SnapshotArchive", "{}");
     ZonedNode node = anyNode();
     switch (random.nextInt(3)) {
       case 0 -> node.loseDisk();
@@ -71,6 +73,25 @@ final class Operator {
       default -> moveAround(node);
     }
     awaitHealthy();
+  }
+
+  /// Takes new snapshots and audits the archive. Nothing has damaged or copied it, so neither this
+  /// audit nor an earlier one may have a finding.
+  void checkArchive() {
+    request("SnapshotArchive", "snapshotsUpTo");
+    request("VerifyArchive", "auditsUpTo");
+    assertThat(calls.ok("DescribeArchive", "{}").body()).contains("\"findings\":[]");
+    assertThat(region.telemetry().probes().counts())
+        .doesNotContainKeys(
+            "archive.fault-audit", "archive.fault-timeline", "archive.fault-mismatch");
+  }
+
+  private void request(String operation, String progress) {
+    long request = calls.ok(operation, "{}").integer("request");
+    calls.until(
+        "DescribeArchive",
+        "{}",
+        response -> response.isOk() && response.integer(progress) >= request);
   }
 
   private ZonedNode anyNode() {

@@ -35,6 +35,9 @@ public final class AdminOperations {
           Map.entry("/admin/v1/forget-routes", SERVICE + ".ForgetRoutes"),
           Map.entry("/admin/v1/upgrade-status", SERVICE + ".DescribeUpgrade"),
           Map.entry("/admin/v1/upgrade-finalize", SERVICE + ".FinalizeUpgrade"),
+          Map.entry("/admin/v1/archive", SERVICE + ".DescribeArchive"),
+          Map.entry("/admin/v1/archive-verify", SERVICE + ".VerifyArchive"),
+          Map.entry("/admin/v1/archive-snapshot", SERVICE + ".SnapshotArchive"),
           Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
 
   private AdminOperations() {}
@@ -60,8 +63,10 @@ public final class AdminOperations {
       ReplicaLookup replicaLookup,
       Planner planner,
       Fleet fleet,
-      Upgrades upgrades) {
+      Upgrades upgrades,
+      Archives archives) {
     List<Operation.Blocking> all = new ArrayList<>(FleetOperation.all(fleet, upgrades));
+    all.addAll(ArchiveOperation.all(archives));
     all.add(new DescribeUpgrade(upgrades));
     all.add(new ListPartitions(catalogue, router, replicaLookup));
     all.add(new SplitPartition(environment, catalogue, router, planner));

@@ -25,7 +25,7 @@ final class BackupJson {
     out.string("BackupArn", backup.arn())
         .string("BackupName", backup.name())
         .number("BackupSizeBytes", backup.bytes())
-        .string("BackupStatus", backup.state().name())
+        .string("BackupStatus", backup.isDamaged() ? "DAMAGED" : backup.state().name())
         .string("BackupType", backup.type().name())
         .seconds("BackupCreationDateTime", backup.createdMillis());
     if (backup.isFinal()) {

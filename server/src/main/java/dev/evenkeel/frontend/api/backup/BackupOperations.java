@@ -11,6 +11,7 @@ import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,19 +23,21 @@ public final class BackupOperations {
 
   /// The archive that stores table backups.
   ///
-  /// @param region this region's ID in the archive
+  /// @param timeline returns the ID of the current timeline; blocks
+  /// @param isFull whether any node has found the archive full
   /// @param ledger returns the partitioning of the transaction ledger
   /// @param time the regional clock that supplies commit timestamps
   /// @param windows returns the recovery window of a table with point-in-time recovery; blocks
   ///   briefly
   public record Archive(
       BackupStore backups,
-      String region,
+      Supplier<String> timeline,
+      BooleanSupplier isFull,
       Supplier<Partitioning> ledger,
       Clock time,
       Function<Table, RecoveryWindow> windows) {
     Backup.Moment at(long micros) {
-      return Backup.Moment.of(region, ledger.get(), micros);
+      return Backup.Moment.of(timeline.get(), ledger.get(), micros);
     }
   }
 

@@ -13,7 +13,8 @@ import dev.evenkeel.frontend.api.wire.Structure;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes a backup, unless it is being created or restored from. A backup whose creation is
-/// stalled can be deleted. Its archive objects are removed later.
+/// stalled can be deleted, and so can a system backup that is damaged or in a full archive. Its
+/// archive objects are removed later.
 final class DeleteBackup implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("DeleteBackupInput");
   private static final Member<String> ARN = INPUT.required("BackupArn", BackupRules.ARN);
@@ -40,7 +41,9 @@ final class DeleteBackup implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     Backup backup = rules.byArn(request.need(ARN));
-    if (backup.type() == Backup.Type.SYSTEM) {
+    boolean isObstacle =
+        backup.isStalled() || backup.isDamaged() || rules.requireArchive().isFull().getAsBoolean();
+    if (backup.type() == Backup.Type.SYSTEM && !isObstacle) {
       throw ApiException.validation("A system backup cannot be deleted");
     }
     if ((backup.state() == Backup.State.CREATING && !backup.isStalled())

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The times to which a table can be restored: the configured recovery period, limited to what the
 /// archive contains. Times are in epoch microseconds.
-record RestorableTimes(RecoveryWindow window, long earliest, long now) {
+record RestorableTimes(RecoveryWindow window, long earliest, long now, boolean isFull) {
   private static final long MILLI = 1_000;
 
   /// Tolerance for clients that send times in whole seconds.
@@ -27,7 +27,8 @@ record RestorableTimes(RecoveryWindow window, long earliest, long now) {
     return new RestorableTimes(
         window,
         Math.clamp(window.from(configured), configured, Math.max(configured, now + SECOND)),
-        now);
+        now,
+        archive.isFull().getAsBoolean());
   }
 
   long earliestMillis() {
@@ -51,7 +52,8 @@ record RestorableTimes(RecoveryWindow window, long earliest, long now) {
           "The archive has no initial snapshot of the table yet, or is unreachable");
     }
     // If the archive missed the end of a deleted table, no more of its log will arrive.
-    boolean willCatchUp = now - window.latest() <= LAG_MAX && (!isDeleted || window.hasEnd());
+    boolean willCatchUp =
+        !isFull && now - window.latest() <= LAG_MAX && (!isDeleted || window.hasEnd());
     long last = Math.max(earliestMillis() * MILLI, willCatchUp ? now : window.latest());
     long time =
         chosenMillis == null ? window.upTo(last) : TimeUnit.MILLISECONDS.toMicros(chosenMillis);

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.backup;
 
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.frontend.api.Operation;
@@ -41,6 +42,12 @@ final class RestoreTableFromBackup implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     Backup backup = rules.byArn(request.need(BACKUP));
+    if (backup.isDamaged()) {
+      throw ApiException.validation(
+          "The backup is damaged: "
+              + backup.problem()
+              + ". If you can put the object back, do so and run 'evenkeel archive verify'");
+    }
     RestoreState restoration =
         RestoreState.started(backup, backup.arn(), backup.table().arn(), clock.wallMillis());
     return restored.create(restored.of(request, TABLE, backup.table(), restoration));

@@ -9,7 +9,6 @@ import java.util.Map;
 
 /// Formats cluster jobs for display.
 final class JobLines {
-  private static final int REASON_CHARS_MAX = 100;
 
   private JobLines() {}
 
@@ -19,7 +18,7 @@ final class JobLines {
   }
 
   static TextTable table(List<AttributeValue> jobs) {
-    TextTable table = new TextTable(REASON_CHARS_MAX);
+    TextTable table = new TextTable(Integer.MAX_VALUE);
     table.add(List.of("JOB", "DESCRIPTION", "STATE", "PROGRESS", "SINCE", "REASON"));
     for (AttributeValue job : jobs) {
       table.add(

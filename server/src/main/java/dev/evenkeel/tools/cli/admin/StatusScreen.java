@@ -89,8 +89,11 @@ final class StatusScreen {
         "  archive "
             + Responses.number(archive.get("behindSeconds"))
             + " s behind"
-            + (rehearsed.isEmpty() ? "" : "; last verified " + rehearsed + ": ")
-            + (rehearsed.isEmpty() ? "" : problem.isEmpty() ? "no differences" : problem));
+            + (new AttributeValue.Bool(true).equals(archive.get("full")) ? " and full" : "")
+            + (rehearsed.isEmpty() || !problem.isEmpty()
+                ? ""
+                : "; last verified " + rehearsed + ": no differences")
+            + (problem.isEmpty() ? "" : "; needs attention"));
   }
 
   private void more(int count, String hint) {

@@ -1,0 +1,32 @@
+package dev.evenkeel.frontend.api.admin;
+
+import java.util.List;
+
+/// Operator actions on the archive. All methods block. They throw a ValidationException if the
+/// cluster has no archive or its version is too low.
+public interface Archives {
+  /// Clears the archive's alarm and requests an audit of every object.
+  ///
+  /// @return the request's number
+  long requestAudit();
+
+  /// Requests a new snapshot of every archived partition.
+  ///
+  /// @return the request's number
+  long requestSnapshots();
+
+  Status status();
+
+  /// @param auditsUpTo the latest audit request that has been fulfilled
+  /// @param objects the number of objects that this audit read
+  /// @param findings what this audit found
+  /// @param snapshotsUpTo the latest snapshot request that has been fulfilled
+  /// @param problem what the operator must attend to, or an empty string
+  record Status(
+      String timeline,
+      long auditsUpTo,
+      long objects,
+      List<String> findings,
+      long snapshotsUpTo,
+      String problem) {}
+}

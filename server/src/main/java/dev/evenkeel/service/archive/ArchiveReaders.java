@@ -1,0 +1,141 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.ObjectStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Opens [ArchiveReader]s. Readers of a timeline share one copy of its journals, which is discarded
+/// after a while. Thread-safe.
+public final class ArchiveReaders implements AutoCloseable {
+  private static final Duration LIFETIME = Duration.ofMinutes(5);
+
+  private final Environment environment;
+  private final ObjectStore objects;
+  private final ScratchStore.Opener stores;
+  private final Supplier<String> ownTimeline;
+  private final Map<String, Shared> shared = new ConcurrentHashMap<>();
+
+  public ArchiveReaders(
+      Environment environment,
+      ObjectStore objects,
+      ScratchStore.Opener stores,
+      Supplier<String> ownTimeline) {
+    this.environment = environment;
+    this.objects = objects;
+    this.stores = stores;
+    this.ownTimeline = ownTimeline;
+  }
+
+  /// Opens a view that shares nothing, and so shows only what the archive holds now. Blocks.
+  public ArchiveReader open(String timeline) throws IOException {
+    return open(new Shared(timeline), environment.clock().monotonicNanos());
+  }
+
+  /// Opens a view of everything that was archived before the given time. Blocks.
+  ///
+  /// @param asOfNanos a time on the monotonic clock
+  public ArchiveReader open(String timeline, long asOfNanos) throws IOException {
+    return open(
+        Objects.requireNonNull(
+            shared.compute(
+                timeline, (_, known) -> (known == null ? share(timeline) : known).retain())),
+        asOfNanos);
+  }
+
+  private Shared share(String timeline) {
+    Shared view = new Shared(timeline);
+    environment
+        .tasks()
+        .after(LIFETIME, () -> environment.tasks().fork("journal-expiry", view::expire));
+    return view;
+  }
+
+  private ArchiveReader open(Shared view, long asOfNanos) throws IOException {
+    boolean isOpen = false;
+    try {
+      ArchiveReader reader =
+          new ArchiveReader(
+              environment.tasks(), view.coverage(asOfNanos), view.tail, view::release);
+      isOpen = true;
+      return reader;
+    } finally {
+      if (!isOpen) {
+        view.release();
+      }
+    }
+  }
+
+  /// Reads only what a timeline covers, without its journals' batches. Blocks.
+  public Coverage coverage(String timeline) throws IOException {
+    RegionArchive archive = new RegionArchive(objects, timeline);
+    return timeline.equals(ownTimeline.get())
+        ? new Coverage(archive)
+        : Coverage.ofLostRegion(archive);
+  }
+
+  @Override
+  public void close() {
+    shared.values().forEach(Shared::expire);
+  }
+
+  private final class Shared {
+    private final String timeline;
+    private final JournalTail tail;
+
+    /// The open readers, plus one while the copy is shared.
+    private final AtomicInteger users = new AtomicInteger(1);
+
+    /// Guards the fields below.
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private @Nullable Coverage coverage;
+    private long readAt;
+
+    Shared(String timeline) {
+      this.timeline = timeline;
+      this.tail =
+          new JournalTail(environment.tasks(), new RegionArchive(objects, timeline), stores);
+    }
+
+    Shared retain() {
+      users.incrementAndGet();
+      return this;
+    }
+
+    void release() {
+      if (users.decrementAndGet() == 0) {
+        tail.close();
+      }
+    }
+
+    void expire() {
+      if (shared.remove(timeline, this)) {
+        release();
+      }
+    }
+
+    Coverage coverage(long asOfNanos) throws IOException {
+      lock.lock();
+      try {
+        if (coverage == null || readAt - asOfNanos < 0) {
+          long now = environment.clock().monotonicNanos();
+          Coverage next = ArchiveReaders.this.coverage(timeline);
+          tail.load(next.journals());
+          coverage = next;
+          readAt = now;
+        }
+        return coverage;
+      } finally {
+        lock.unlock();
+      }
+    }
+  }
+}

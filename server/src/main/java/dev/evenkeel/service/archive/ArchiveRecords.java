@@ -1,0 +1,152 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.cluster.catalogue.ItemFields;
+import dev.evenkeel.cluster.catalogue.SystemRecord;
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.cluster.catalogue.SystemTable;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.environment.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// The archive's state in the system table: the items `archive-timeline`, `archive-alarm`,
+/// `archive-audit` and `archive-snapshots`. They exist from cluster version 3 on. Thread-safe. All
+/// methods block except [#cached].
+public final class ArchiveRecords {
+  private static final Codec<Timeline> TIMELINE =
+      new Codec<>(
+          it ->
+              new ItemFields()
+                  .put("id", it.id())
+                  .put("since", it.sinceMicros())
+                  .putList("writers", it.writers(), AttributeValue.S::new),
+          item ->
+              new Timeline(
+                  item.text("id"), item.number("since"), item.list("writers", ItemFields::asText)));
+  private static final Codec<Alarm> ALARM =
+      new Codec<>(
+          it -> new ItemFields().put("message", it.message).put("raised", it.millis),
+          item -> new Alarm(item.text("message"), item.number("raised")));
+  private static final Codec<Audit> AUDIT =
+      new Codec<>(
+          it ->
+              new ItemFields()
+                  .put("requested", it.requested)
+                  .put("completed", it.completed)
+                  .put("objects", it.objects)
+                  .putList("findings", it.findings, AttributeValue.S::new),
+          item ->
+              new Audit(
+                  item.number("requested"),
+                  item.number("completed"),
+                  item.number("objects"),
+                  item.list("findings", ItemFields::asText)));
+  private static final Codec<Long> SNAPSHOTS = Codec.number("requested");
+
+  private static final Duration ALARM_DURATION = Duration.ofDays(1);
+
+  /// Every heartbeat carries the alarm.
+  private static final int ALARM_CHARS_MAX = 600;
+
+  private final SystemRecord<Timeline> timeline;
+  private final SystemRecord<Alarm> alarm;
+  private final SystemRecord<Audit> audit;
+  private final SystemRecord<Long> snapshots;
+  private final Timeline first;
+  private final Clock time;
+  private volatile State cached;
+
+  /// The latest finding.
+  public record Alarm(String message, long millis) {
+    static final Alarm NONE = new Alarm("", 0);
+  }
+
+  /// The requests for an audit of the whole archive, and the result of the latest one.
+  ///
+  /// @param requested the number of the latest request
+  /// @param completed the number of the latest request that an audit has fulfilled
+  /// @param objects how many objects that audit read
+  public record Audit(long requested, long completed, long objects, List<String> findings) {
+    static final Audit NONE = new Audit(0, 0, 0, List.of());
+  }
+
+  /// @param snapshotsRequested every partition needs a snapshot that was taken at or after this
+  ///   time, in µs since the epoch
+  public record State(Timeline timeline, Alarm alarm, long snapshotsRequested) {}
+
+  /// @param time the region clock
+  public ArchiveRecords(SystemTable items, String clusterId, Clock time) {
+    this.timeline = new SystemRecord<>(items, "archive-timeline", TIMELINE);
+    this.alarm = new SystemRecord<>(items, "archive-alarm", ALARM);
+    this.audit = new SystemRecord<>(items, "archive-audit", AUDIT);
+    this.snapshots = new SystemRecord<>(items, "archive-snapshots", SNAPSHOTS);
+    this.first = new Timeline(clusterId, 0, List.of());
+    this.time = time;
+    this.cached = new State(first, Alarm.NONE, 0);
+  }
+
+  /// Returns the state as of the last [#refresh].
+  State cached() {
+    return cached;
+  }
+
+  /// Does not block.
+  public String cachedTimelineId() {
+    return cached.timeline.id();
+  }
+
+  public State refresh() {
+    State state = new State(timeline(), alarm.getOrElse(Alarm.NONE), snapshots.getOrElse(0L));
+    cached = state;
+    return state;
+  }
+
+  public Timeline timeline() {
+    return timeline.getOrElse(first);
+  }
+
+  Timeline changeTimeline(UnaryOperator<Timeline> change) {
+    return timeline.update(first, change);
+  }
+
+  /// Returns the message of the cached alarm, or an empty string if there is none or it has
+  /// expired.
+  String alarmMessage() {
+    Alarm known = cached.alarm;
+    return time.wallMillis() - known.millis < ALARM_DURATION.toMillis() ? known.message : "";
+  }
+
+  void raiseAlarm(String message) {
+    Alarm next =
+        new Alarm(
+            message.substring(0, Math.min(message.length(), ALARM_CHARS_MAX)), time.wallMillis());
+    alarm.update(Alarm.NONE, _ -> next);
+  }
+
+  public void clearAlarm() {
+    alarm.update(Alarm.NONE, _ -> Alarm.NONE);
+  }
+
+  public Audit audit() {
+    return audit.getOrElse(Audit.NONE);
+  }
+
+  /// Requests an audit of the whole archive, and returns the request's number.
+  public long requestAudit() {
+    return audit.update(
+            Audit.NONE, it -> new Audit(it.requested + 1, it.completed, it.objects, it.findings))
+        .requested;
+  }
+
+  void completeAudit(long request, long objects, List<String> findings) {
+    audit.update(
+        Audit.NONE,
+        it -> it.completed >= request ? it : new Audit(it.requested, request, objects, findings));
+  }
+
+  /// Requests a new snapshot of every partition, and returns the request's time.
+  public long requestSnapshots() {
+    return snapshots.update(0L, last -> Math.max(last + 1, time.wallMicros()));
+  }
+}

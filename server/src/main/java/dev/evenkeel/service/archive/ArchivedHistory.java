@@ -1,0 +1,138 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.engine.paxos.Entry;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Prefetch;
+import dev.evenkeel.replication.replica.Replay;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the archived log and snapshots of one group. All methods block.
+///
+/// Log batches may overlap, for example when two nodes archived the group at the same time. This is
+/// safe because chosen entries never change, and readers skip the entries they already have.
+record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, long group) {
+  /// Receives the batches of a log in order.
+  interface Reader {
+    /// Processes a batch and returns whether to continue reading.
+    boolean accept(LogBatch batch) throws IOException;
+  }
+
+  /// Receives the entries of a log in order. Batches may overlap.
+  interface EntryReader {
+    /// Processes a batch's entries and returns whether to continue reading.
+    boolean accept(List<Entry> entries) throws IOException;
+  }
+
+  /// Batches ordered by last slot.
+  ///
+  /// @param next the name after which the listing continues, or null if it is complete
+  record Page(List<LogBatch> batches, @Nullable String next) {}
+
+  String directory() {
+    return archive.layout().log(group);
+  }
+
+  /// Returns the first page of batches that contain entries after the given slot.
+  Page batches(long slot) throws IOException {
+    return page(slot, directory() + ArchiveLayout.number(slot + 1));
+  }
+
+  private Page page(long slot, String after) throws IOException {
+    List<String> names = archive.objects().list(directory(), after);
+    List<LogBatch> batches = new ArrayList<>();
+    for (String name : names) {
+      Optional.ofNullable(LogBatch.of(ArchiveLayout.numbers(directory(), name)))
+          .ifPresent(batches::add);
+    }
+    @Nullable String next = names.size() < ObjectStore.LISTED_MAX ? null : names.getLast();
+    for (LogBatch batch : tail.batches(group, slot)) {
+      if (next == null || batch.name(directory()).compareTo(next) <= 0) {
+        batches.add(batch);
+      }
+    }
+    batches.sort(Comparator.comparingLong(LogBatch::last));
+    return new Page(batches, next);
+  }
+
+  /// Lists the log after the given slot, stopping at the first missing entry.
+  ///
+  /// @return whether the reader stopped early
+  boolean list(long slot, Reader reader) throws IOException {
+    long reached = slot;
+    for (Page page = batches(slot); ; page = page(reached, page.next)) {
+      for (LogBatch batch : page.batches) {
+        if (batch.first() <= reached + 1 && batch.last() > reached) {
+          if (!reader.accept(batch)) {
+            return true;
+          }
+          reached = batch.last();
+        }
+      }
+      if (page.next == null) {
+        return false;
+      }
+    }
+  }
+
+  /// Lists the log after the given slot, up to and including the first batch that matches `isLast`.
+  List<LogBatch> plan(long slot, Predicate<LogBatch> isLast) throws IOException {
+    List<LogBatch> batches = new ArrayList<>();
+    list(slot, batch -> batches.add(batch) && !isLast.test(batch));
+    return batches;
+  }
+
+  EncodedBatch read(LogBatch batch) throws IOException {
+    @Nullable EncodedBatch recent = tail.read(group, batch);
+    return recent == null ? EncodedBatch.read(archive.objects(), directory(), batch) : recent;
+  }
+
+  /// Reads planned batches, and checks that each continues the chain.
+  ///
+  /// @return whether the reader stopped early
+  boolean read(List<LogBatch> plan, ChainCheck chain, EntryReader reader) throws IOException {
+    try (Prefetch<LogBatch, EncodedBatch> batches =
+        new Prefetch<>(tasks, plan, LogBatch::bytes, this::read)) {
+      for (int i = 0; i < plan.size(); i++) {
+        EncodedBatch batch = batches.next();
+        chain.advance(batch);
+        if (!reader.accept(batch.entries())) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  PartitionSnapshot.Manifest manifest(PartitionSnapshot snapshot) throws IOException {
+    return snapshot.manifest(archive.objects(), archive.layout(), group);
+  }
+
+  /// Loads a snapshot into a store.
+  ///
+  /// @return the partition as of the snapshot's slot
+  Replay load(PartitionSnapshot snapshot, PartitionSnapshot.Manifest manifest, ItemStore store)
+      throws IOException {
+    String directory = snapshot.pairs(archive.layout(), group);
+    List<Integer> numbers = IntStream.range(0, manifest.objects()).boxed().toList();
+    try (Prefetch<Integer, List<byte[]>> pairs =
+        new Prefetch<>(
+            tasks,
+            numbers,
+            _ -> ChunkedObject.OBJECT_BYTES,
+            number -> ChunkedObject.read(archive.objects(), directory, number))) {
+      for (int i = 0; i < manifest.objects(); i++) {
+        ScratchStore.put(store, pairs.next());
+      }
+    }
+    return Replay.ofSnapshot(store, group, manifest.state());
+  }
+}

@@ -1,0 +1,210 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.cluster.message.ArchivePosition;
+import dev.evenkeel.cluster.message.HashChain;
+import dev.evenkeel.engine.paxos.Entry;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/// Tracks how far one group is archived, and extends its archived log. Methods block unless noted
+/// otherwise. Not thread-safe, except for [#durable].
+final class GroupPosition {
+  /// Number of log objects that triggers a snapshot of a small partition regardless of their size,
+  /// because a restore must fetch each one.
+  private static final int OBJECTS_MAX = 256;
+
+  /// The same number for cluster version 2, which writes an object per interval.
+  private static final int UNCOMPACTED_OBJECTS_MAX = 4_096;
+
+  private final ArchiveSession session;
+  private final long group;
+  private final Clock clock;
+
+  /// The least size that a batch counts for.
+  private final long batchBytesMin;
+
+  /// Includes the batches that the writer has not made durable yet. Null while it is unknown.
+  private @Nullable ArchivePosition position;
+
+  private final AtomicReference<@Nullable ArchivePosition> durable = new AtomicReference<>();
+
+  /// When the position last advanced or was caught up, on the monotonic clock.
+  private long stalledSince;
+
+  GroupPosition(ArchiveSession session, long group) {
+    this.session = session;
+    this.group = group;
+    this.clock = session.context().time();
+    this.stalledSince = clock.monotonicNanos();
+    ArchiveOptions options = session.context().options();
+    long batchesPerObject =
+        options.timing().compactionInterval().dividedBy(options.timing().archiveInterval());
+    this.batchBytesMin =
+        options.snapshotBytes()
+            / (session.writer().isChained()
+                ? OBJECTS_MAX * Math.max(1, batchesPerObject)
+                : UNCOMPACTED_OBJECTS_MAX);
+  }
+
+  boolean isKnown() {
+    return position != null;
+  }
+
+  ArchivePosition get() {
+    return Objects.requireNonNull(position, "the position is unknown");
+  }
+
+  /// Returns the position without the batches that are not durable yet, or null. Does not block.
+  @Nullable ArchivePosition durable() {
+    return durable.get();
+  }
+
+  private void onDurable(ArchivePosition reached) {
+    durable.updateAndGet(
+        known -> known == null || known.slot() <= reached.slot() ? reached : known);
+  }
+
+  /// Moves to a position that is already in the archive.
+  void adopt(ArchivePosition next) {
+    if (position == null || next.slot() > position.slot()) {
+      resetStall();
+    }
+    boolean isDurable =
+        position == null || position.equals(durable.get()) || next.slot() > position.slot();
+    position = next;
+    if (isDurable) {
+      onDurable(next);
+    }
+  }
+
+  void resetStall() {
+    stalledSince = clock.monotonicNanos();
+  }
+
+  boolean hasStalledFor(Duration time) {
+    return clock.monotonicNanos() - stalledSince > time.toNanos();
+  }
+
+  /// Discovers what the archive has beyond the known position.
+  ///
+  /// @return whether the batches found there match the replica's log
+  boolean refresh(StorageReplica replica, ArchiveReader reader) throws IOException {
+    List<PartitionSnapshot> snapshots = reader.archive().group(group).snapshots();
+    ArchivedHistory history = reader.history(group);
+    boolean wasKnown = isKnown();
+    boolean matches = !wasKnown || follow(replica, history);
+    if (!wasKnown) {
+      adopt(ArchivePosition.start(replica.progress().archived().startSlot()));
+    }
+    long before = get().slot();
+    if (!snapshots.isEmpty() && isNew(snapshots.getLast())) {
+      onSnapshot(snapshots.getLast());
+    }
+    return (!wasKnown || get().slot() > before ? follow(replica, history) : true) && matches;
+  }
+
+  private boolean isNew(PartitionSnapshot snapshot) {
+    return snapshot.slot() > get().snapshotSlot()
+        || (snapshot.slot() == get().snapshotSlot() && snapshot.id() > get().snapshotId());
+  }
+
+  private boolean follow(StorageReplica replica, ArchivedHistory history) throws IOException {
+    boolean matches = true;
+    for (LogBatch batch : history.plan(get().slot(), _ -> false)) {
+      List<byte[]> own = entries(replica, batch.first(), batch.last());
+      matches &= own.isEmpty() || EncodedBatch.digest(own) == batch.digest();
+      adopt(plus(batch));
+    }
+    return matches;
+  }
+
+  /// Moves to the position that the group's leader has reported.
+  ///
+  /// @return whether its chain matches the replica's log
+  boolean follow(StorageReplica replica, ArchivePosition reported) throws IOException {
+    @Nullable ArchivePosition before = position;
+    if (before != null && reported.slot() < before.slot()) {
+      return true;
+    }
+    adopt(reported);
+    @Nullable HashChain chain = before == null ? null : before.chain();
+    if (before == null || chain == null) {
+      return true;
+    }
+    for (long slot = before.slot(); slot < reported.slot(); ) {
+      List<byte[]> own =
+          reported.slot() > replica.state().appliedSlot()
+              ? List.of()
+              : EncodedBatch.encode(
+                  replica
+                      .progress()
+                      .archived()
+                      .read(slot + 1, EncodedBatch.BYTES_TARGET, reported.slot())
+                      .entries());
+      if (own.isEmpty()) {
+        return true;
+      }
+      chain = chain.plus(own);
+      slot += own.size();
+    }
+    return !HashChain.differ(chain, reported.chain());
+  }
+
+  /// Returns the encoded entries in a range, or none unless the replica has applied and kept them
+  /// all.
+  private static List<byte[]> entries(StorageReplica replica, long first, long last)
+      throws IOException {
+    List<Entry> own =
+        last > replica.state().appliedSlot()
+            ? List.of()
+            : replica.progress().archived().read(first, Integer.MAX_VALUE, last).entries();
+    return own.size() == last - first + 1 ? EncodedBatch.encode(own) : List.of();
+  }
+
+  private ArchivePosition plus(LogBatch batch) {
+    return get()
+        .plusLog(
+            batch.last(), batch.micros(), batch.after(), Math.max(batch.bytes(), batchBytesMin));
+  }
+
+  void onSnapshot(PartitionSnapshot snapshot) {
+    adopt(
+        get()
+            .plusLog(snapshot.slot(), snapshot.micros(), snapshot.chain(), 0)
+            .withSnapshot(snapshot.slot(), snapshot.id()));
+  }
+
+  /// Returns the chain at a slot that is at or beyond the position, or null in cluster version 2.
+  @Nullable HashChain chainAt(long slot) {
+    @Nullable HashChain chain = get().slot() == slot ? get().chain() : null;
+    return chain == null && session.writer().isChained() ? HashChain.startingAfter(slot) : chain;
+  }
+
+  /// Writes entries up to the given slot and returns whether the replica's log still had all of
+  /// them.
+  boolean upload(StorageReplica replica, long last) throws IOException {
+    while (get().slot() < last) {
+      List<Entry> entries =
+          replica
+              .progress()
+              .archived()
+              .read(get().slot() + 1, EncodedBatch.BYTES_TARGET, last)
+              .entries();
+      if (entries.isEmpty()) {
+        return false;
+      }
+      EncodedBatch batch = EncodedBatch.of(entries, get().micros(), chainAt(get().slot()));
+      ArchivePosition next = plus(batch.header());
+      session.writer().write(group, batch, () -> onDurable(next));
+      position = next;
+    }
+    resetStall();
+    return true;
+  }
+}

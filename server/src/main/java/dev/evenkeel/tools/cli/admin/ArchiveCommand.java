@@ -1,0 +1,106 @@
+package dev.evenkeel.tools.cli.admin;
+
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.cli.shell.ClientCommand;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Responses;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/// `evenkeel archive`: checks the archive and refreshes its snapshots.
+@Command(
+    name = "archive",
+    description = "Verify the archive, or take new snapshots.",
+    synopsisSubcommandLabel = "COMMAND",
+    mixinStandardHelpOptions = true)
+public final class ArchiveCommand {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final String CONTINUES = "The work continues if you interrupt the command.";
+
+  private ArchiveCommand() {}
+
+  public static CommandLine line(CommandContext context) {
+    return new CommandLine(new ArchiveCommand())
+        .addSubcommand(new Verify(context))
+        .addSubcommand(new Snapshot(context));
+  }
+
+  /// Sends a request and waits until it is fulfilled. Prints the archive's problems in the
+  /// meantime.
+  ///
+  /// @param progress the member of the status that holds the latest fulfilled request
+  /// @return the archive's status
+  private static Map<String, AttributeValue> await(
+      DynamoClient client, CommandContext context, String operation, String progress)
+      throws ClientException, InterruptedException {
+    long request =
+        Responses.number(client.call(AdminCommand.SERVICE + operation, Map.of()).get("request"));
+    @Nullable String reported = null;
+    while (true) {
+      Map<String, AttributeValue> status =
+          client.call(AdminCommand.SERVICE + "DescribeArchive", Map.of());
+      if (Responses.number(status.get(progress)) >= request) {
+        return status;
+      }
+      String problem = Responses.text(status.get("problem"));
+      if (!problem.isEmpty() && !problem.equals(reported)) {
+        context.err().println("evenkeel: " + problem);
+        context.err().flush();
+      }
+      reported = problem;
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  @Command(
+      name = "verify",
+      description = "Read every object that a restore may need, and report any damage.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer = {"", "The exit status is 1 if there is a finding. " + CONTINUES})
+  private static final class Verify extends ClientCommand {
+    Verify(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(DynamoClient client) throws ClientException, InterruptedException {
+      Map<String, AttributeValue> status = await(client, context(), "VerifyArchive", "auditsUpTo");
+      List<AttributeValue> findings = Responses.elements(status.get("findings"));
+      findings.forEach(finding -> print(Responses.text(finding)));
+      print(
+          "checked "
+              + Responses.number(status.get("objects"))
+              + " objects of timeline "
+              + Responses.text(status.get("timeline"))
+              + (findings.isEmpty() ? ": no new damage" : ": the archive is damaged"));
+      return findings.isEmpty() ? ExitCodes.OK : ExitCodes.FAILURE;
+    }
+  }
+
+  @Command(
+      name = "snapshot",
+      description = "Archive a new snapshot of every archived partition.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer = {"", CONTINUES})
+  private static final class Snapshot extends ClientCommand {
+    Snapshot(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(DynamoClient client) throws ClientException, InterruptedException {
+      await(client, context(), "SnapshotArchive", "snapshotsUpTo");
+      print("every archived partition has a new snapshot");
+      return ExitCodes.OK;
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package dev.evenkeel.simulation.fault;
+
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.environment.StoreFullException;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// An object store that counts requests, and can be unreachable or full.
+public final class ObservedObjects implements ObjectStore {
+  public MemoryObjectStore objects = new MemoryObjectStore();
+  public boolean isUnreachable;
+  public boolean isFull;
+
+  /// Puts fail if their name contains this.
+  public @Nullable String rejected;
+
+  public long puts;
+  public long gets;
+  public long lists;
+
+  private MemoryObjectStore request() throws IOException {
+
+    if (isUnreachable) {
+      throw new IOException("the object store does not answer");
+    }
+    return objects;
+  }
+
+  /// Returns the names of all objects that contain the text.
+  public List<String> names(String text) {
+    List<String> all = new ArrayList<>();
+    for (List<String> page = objects.list("", "");
+        !page.isEmpty();
+        page = objects.list("", page.getLast())) {
+      all.addAll(page);
+    }
+    return all.stream().filter(name -> name.contains(text)).toList();
+  }
+
+  /// Flips a bit in an object. Flipping it again repairs the object.
+  public void flip(String name) {
+    byte[] content = Objects.requireNonNull(objects.get(name)).clone();
+    content[content.length - 1] ^= 1;
+    objects.put(name, content);
+  }
+
+  @Override
+  public void put(String name, byte[] content) throws IOException {
+    puts++;
+    MemoryObjectStore target = request();
+    if (isFull || (rejected != null && name.contains(rejected))) {
+      throw new StoreFullException("no space is left");
+    }
+    target.put(name, content);
+  }
+
+  @Override
+  public byte @Nullable [] get(String name) throws IOException {
+    gets++;
+    return request().get(name);
+  }
+
+  @Override
+  public List<String> list(String directory, String after) throws IOException {
+    lists++;
+    return request().list(directory, after);
+  }
+
+  @Override
+  public void delete(List<String> names) throws IOException {
+    request().delete(names);
+  }
+
+  @Override
+  public void deleteAll(String directory) throws IOException {
+    lists++;
+    request().deleteAll(directory);
+  }
+}
