@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// A process's archiving in one timeline and format. Methods block unless noted otherwise.
 final class ArchiveSession {
   /// Maximum number of groups archived concurrently.
-  private static final int CONCURRENCY = 8;
+  private static final int CONCURRENCY = 16;
 
   private static final Duration POSITIONS_TIMEOUT = Duration.ofSeconds(2);
 

@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Parallel;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -23,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,11 @@ import org.jspecify.annotations.Nullable;
 /// are slow, so each has a loop of its own.
 public final class LogArchiver implements MessageHandler<ArchiveMessage> {
   private static final int SNAPSHOT_CONCURRENCY = 4;
+
+  /// A snapshot up to this size takes little memory, and its time is spent on request latency.
+  private static final long SMALL_SNAPSHOT_BYTES = 1 << 20;
+
+  private static final int SMALL_SNAPSHOT_CONCURRENCY = 32;
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /// An iteration visits all groups, so with more than this, even urgent ones wait for the next
@@ -186,7 +193,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
         release(current);
       }
     }
-    if (!dueSnapshots().isEmpty()) {
+    if (!dueSnapshots(_ -> true).isEmpty()) {
       snapshots.wake();
     } else if (isCaughtUp
         && replicas.values().stream()
@@ -248,7 +255,8 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
     }
   }
 
-  private List<Parallel.Job> dueSnapshots() {
+  /// @param size selects groups by the bytes of their items
+  private List<Parallel.Job> dueSnapshots(LongPredicate size) {
     @Nullable ArchiveSession current = session;
     List<Parallel.Job> jobs = new ArrayList<>();
     for (StorageReplica replica :
@@ -257,7 +265,11 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
             : context.localNodes().replicas()) {
       @Nullable GroupArchiver group = Objects.requireNonNull(current).group(replica.group());
       @Nullable ArchiveRequirement table = requirements.get(replica.partition().table());
-      if (group != null && table != null && group.needsSnapshot() && replica.serves()) {
+      if (group != null
+          && table != null
+          && group.needsSnapshot()
+          && replica.serves()
+          && size.test(replica.state().items().bytes())) {
         jobs.add(() -> {
           group.snapshot(replica, table);
           if (!group.needsSnapshot()) {
@@ -271,7 +283,16 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
 
   private void takeSnapshots() {
     try {
-      Parallel.run(context.environment().tasks(), "snapshot", SNAPSHOT_CONCURRENCY, dueSnapshots());
+      Tasks tasks = context.environment().tasks();
+      List<Parallel.Job> small = dueSnapshots(bytes -> bytes <= SMALL_SNAPSHOT_BYTES);
+      List<Parallel.Job> large = dueSnapshots(bytes -> bytes > SMALL_SNAPSHOT_BYTES);
+      Parallel.run(
+          tasks,
+          "snapshots",
+          2,
+          List.<Parallel.Job>of(
+              () -> Parallel.run(tasks, "small-snapshot", SMALL_SNAPSHOT_CONCURRENCY, small),
+              () -> Parallel.run(tasks, "snapshot", SNAPSHOT_CONCURRENCY, large)));
     } catch (IOException e) {
       snapshots.failed("cannot archive a snapshot", e);
     }
