@@ -56,7 +56,7 @@ public final class BackupStore implements JobSource {
 
   /// Returns an upper bound of the bytes that a partition's part takes in a backup's record.
   public static long partBytes(Partition partition) {
-    return BackupItem.PART_BYTES + partition.from().length() + partition.to().length();
+    return (long) BackupItem.PART_BYTES + partition.from().length() + partition.to().length();
   }
 
   /// @throws ApiException if the backup needs a later cluster version
