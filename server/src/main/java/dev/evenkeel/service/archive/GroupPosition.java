@@ -106,7 +106,10 @@ final class GroupPosition {
     if (!snapshots.isEmpty() && isNew(snapshots.getLast())) {
       onSnapshot(snapshots.getLast());
     }
-    return (!wasKnown || get().slot() > before ? follow(replica, history) : true) && matches;
+    if (!wasKnown || get().slot() > before) {
+      matches &= follow(replica, history);
+    }
+    return matches;
   }
 
   private boolean isNew(PartitionSnapshot snapshot) {

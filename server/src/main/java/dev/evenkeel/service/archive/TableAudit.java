@@ -83,9 +83,10 @@ final class TableAudit {
   /// Whether archiving began with the snapshots of a split's descendants.
   private boolean predatesArchive(Split split) {
     return split.children().stream()
-        .anyMatch(child ->
-            reader.coverage().startsWithGap(child)
-                || (table.end(child) instanceof Split next && predatesArchive(next)));
+        .anyMatch(child -> {
+          @Nullable Split next = table.end(child);
+          return reader.coverage().startsWithGap(child) || (next != null && predatesArchive(next));
+        });
   }
 
   /// Checks one group's restorable times, from snapshot to snapshot.

@@ -110,6 +110,7 @@ class ArchiveBugsTest {
   /// bug.
   ///
   /// @return the failure message, or an empty string if the run passed
+  @SuppressWarnings("JUnitMethodInvoked") // The tests must run on this loader's classes.
   static String verdict(long run) {
     try {
       if (run == 1) {
