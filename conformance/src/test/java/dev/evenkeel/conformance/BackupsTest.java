@@ -1,5 +1,6 @@
 package dev.evenkeel.conformance;
 
+import static dev.evenkeel.conformance.Polling.await;
 import static dev.evenkeel.conformance.Values.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,10 +22,9 @@ class BackupsTest {
           ddb.createBackup(r -> r.tableName(table.name()).backupName("first"))
               .backupDetails()
               .backupArn();
+      await(() -> describe(arn).backupDetails().backupStatus() == BackupStatus.AVAILABLE);
       table.put(item("p", "b", "v", 1));
-      BackupDescription described = ddb.describeBackup(r -> r.backupArn(arn)).backupDescription();
-      assertThat(described.backupDetails().backupStatus()).isEqualTo(BackupStatus.AVAILABLE);
-      assertThat(described.sourceTableDetails().itemCount()).isEqualTo(1);
+      assertThat(describe(arn).sourceTableDetails().itemCount()).isEqualTo(1);
       ddb.restoreTableFromBackup(r -> r.backupArn(arn).targetTableName(restored));
       ddb.waiter().waitUntilTableExists(r -> r.tableName(restored));
       assertThat(ddb.scan(r -> r.tableName(restored)).items())
@@ -33,5 +33,9 @@ class BackupsTest {
     } finally {
       ddb.deleteTable(r -> r.tableName(restored));
     }
+  }
+
+  private BackupDescription describe(String arn) {
+    return ddb.describeBackup(r -> r.backupArn(arn)).backupDescription();
   }
 }

@@ -1,14 +1,13 @@
 package dev.evenkeel.conformance;
 
+import static dev.evenkeel.conformance.Polling.await;
 import static dev.evenkeel.conformance.Values.item;
 import static dev.evenkeel.conformance.Values.s;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,15 +148,6 @@ class GlobalIndexTest {
         .stream()
         .filter(each -> each.indexName().equals(index))
         .toList();
-  }
-
-  /// Polls, because global indexes are eventually consistent.
-  private static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("the deadline has not passed").isLessThan(deadline);
-      Thread.onSpinWait();
-    }
   }
 
   private static Order order(String id, String customer, int total) {

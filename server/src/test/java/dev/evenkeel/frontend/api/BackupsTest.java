@@ -21,6 +21,7 @@ class BackupsTest {
     assertThat(response).contains("'BackupStatus':'CREATING'", "'BackupType':'USER'");
     Matcher arn = ARN.matcher(response);
     assertThat(arn.find()).isTrue();
+    db.awaitBackup(arn.group(1));
     return arn.group(1);
   }
 

@@ -58,6 +58,7 @@ class RestoredIndexesTest {
     arn =
         db.ok("CreateBackup", "'BackupName':'backup'")
             .replaceAll(".*'BackupArn':'([^']+)'.*", "$1");
+    db.awaitBackup(arn);
   }
 
   private String request(String overrides) {

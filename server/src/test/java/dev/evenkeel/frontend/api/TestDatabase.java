@@ -251,6 +251,18 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
     throw new AssertionError(name + " does not become ACTIVE");
   }
 
+  /// Waits until a backup is available. CreateBackup itself waits only briefly.
+  void awaitBackup(String arn) {
+    for (int i = 0; i < POLLS_MAX; i++) {
+      String described = ok("DescribeBackup", "{'BackupArn':'" + arn + "'}");
+      if (described.contains("'BackupStatus':'AVAILABLE'")) {
+        return;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    throw new AssertionError(arn + " does not become AVAILABLE");
+  }
+
   private Response call(String operation, String request) {
     String body =
         request.startsWith("{")
