@@ -145,16 +145,30 @@ record ConfiguredTable(String name) {
         "TableInUseException");
   }
 
-  /// Starts restoring the latest restorable state of `source` under this table's name.
-  void restoreLatest(RetryingClient client, ConfiguredTable source) {
-    client.call(
-        "RestoreTableToPointInTime",
+  /// Starts restoring the latest restorable state of `source` under this table's name. A new table
+  /// cannot be restored until it is in the archive, which takes a while if a node is down.
+  void restoreLatest(RetryingClient client, ConfiguredTable source) throws Exception {
+    String request =
         """
         {"TargetTableName": "%s", "SourceTableName": "%s", "UseLatestRestorableTime": true}
         """
-            .formatted(name, source.name),
-        "TableAlreadyExistsException",
-        "TableInUseException");
+            .formatted(name, source.name);
+    Await.until(
+        LIMIT,
+        source.name + " is restorable",
+        () -> {
+          var response =
+              client.send(
+                  "RestoreTableToPointInTime",
+                  request,
+                  "TableAlreadyExistsException",
+                  "TableInUseException");
+          if (!response.isSuccess()
+              && !response.isError("PointInTimeRecoveryUnavailableException")) {
+            throw new AssertionError("RestoreTableToPointInTime failed: " + response);
+          }
+          return response.isSuccess();
+        });
   }
 
   void awaitActive(RetryingClient client) throws Exception {
