@@ -75,9 +75,9 @@ class BucketArchiveTest {
     Process server = start(bucket(unreachable));
     try (DynamoDbClient ddb = client(server)) {
       create(ddb, "orders");
-      assertThat(server.errorReader().lines().filter(line -> line.contains("s3://")).findFirst())
-          .hasValueSatisfying(
-              line -> assertThat(line).contains("backups will be delayed", "connection refused"));
+      // The archiver's own warning may come first.
+      assertThat(server.errorReader().lines().filter(line -> line.contains("delayed")).findFirst())
+          .hasValueSatisfying(line -> assertThat(line).contains("s3://", "connection refused"));
     } finally {
       server.destroy();
       server.waitFor();
