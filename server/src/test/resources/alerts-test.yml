@@ -29,7 +29,15 @@ tests:
         values: '5x60'
       - series: 'evenkeel_archive_faults_total{instance="a", kind="gap"}'
         values: '0x60'
+      - series: 'evenkeel_scrub_unresolved{instance="a"}'
+        values: '0x60'
+      - series: 'evenkeel_scrub_findings_total{instance="a", kind="file"}'
+        values: '0x60'
+      - series: 'evenkeel_scrub_oldest_verification_seconds{instance="a"}'
+        values: '160000+60x60'
     alert_rule_test:
+      - {eval_time: 30m, alertname: EvenkeelScrubFoundAFault}
+      - {eval_time: 30m, alertname: EvenkeelScrubIsLate}
       - {eval_time: 30m, alertname: EvenkeelIsDown}
       - {eval_time: 30m, alertname: EvenkeelFailsRequests}
       - {eval_time: 30m, alertname: EvenkeelStandsStill}
@@ -68,7 +76,22 @@ tests:
         values: '600x60'
       - series: 'evenkeel_archive_faults_total{instance="b", kind="gap"}'
         values: '0x20 1x40'
+      - series: 'evenkeel_scrub_unresolved{instance="a"}'
+        values: '1x60'
+      - series: 'evenkeel_scrub_findings_total{instance="b", kind="file"}'
+        values: '0x20 1x40'
+      - series: 'evenkeel_scrub_oldest_verification_seconds{instance="b"}'
+        values: '260000+60x60'
     alert_rule_test:
+      - eval_time: 30m
+        alertname: EvenkeelScrubFoundAFault
+        exp_alerts:
+          - exp_labels: {instance: a}
+          - exp_labels: {instance: b}
+      - eval_time: 30m
+        alertname: EvenkeelScrubIsLate
+        exp_alerts:
+          - exp_labels: {instance: b}
       - eval_time: 30m
         alertname: EvenkeelIsDown
         exp_alerts:

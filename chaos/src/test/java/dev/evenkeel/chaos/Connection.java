@@ -23,6 +23,8 @@ final class Connection implements AutoCloseable {
       Set.of(
           "ListPartitions",
           "SplitPartition",
+          "StartScrub",
+          "DescribeScrub",
           "ListNodes",
           "DrainNode",
           "DecommissionNode",

@@ -68,7 +68,7 @@ class DamagedLogTest {
     writeAndKill(3);
     Location location = locate(value(3));
     location.flipByte();
-    assertThat(startupError(3, location)).contains("rebuilt from its peers").contains("damaged-1");
+
     verify(3);
     Path home = data.resolve(data.relativize(location.file).getName(0));
     assertThat(home.resolve("damaged-1").resolve("log")).isDirectory();

@@ -12,7 +12,6 @@ import java.util.concurrent.Callable;
 
 /// Injects faults into a cluster under load. Each fault prints its impact on clients.
 final class RegionFaults {
-  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration REPLICATION_TIMEOUT = Duration.ofSeconds(90);
   private static final Duration WRITES_LIMIT = Duration.ofSeconds(30);
   private static final Duration LEASE = Duration.ofSeconds(2);
@@ -292,14 +291,10 @@ final class RegionFaults {
     int node = random.nextInt(region.count());
     killNow(node);
     region.damageLog(node);
-    try (ServerProcess process = region.launch(node)) {
-      assertThat(process.exitsWithin(EXIT_TIMEOUT))
-          .as("startup is rejected: %s", process.errors())
-          .isTrue();
-      assertThat(process.errors()).contains("corrupt").contains("rebuilt from its peers");
-    }
     long from = System.nanoTime();
     region.restart(node);
+    assertThat(region.node(node).errors())
+        .contains("corrupt", "rebuilding the node from its peers");
     awaitFullyReplicated();
     long millis = (System.nanoTime() - from) / 1_000_000;
     report("node " + (node + 1) + " had a damaged log: whole again after " + millis + " ms");

@@ -117,6 +117,9 @@ final class ServerProcess implements AutoCloseable {
     builder.environment().keySet().removeIf(name -> name.startsWith("EVENKEEL_"));
     // Turn off throughput limits, so that tests run as fast as the machine allows.
     builder.environment().put("EVENKEEL_CAPACITY", "count");
+    if (executable.version() >= Executable.CURRENT.version()) {
+      builder.environment().put("EVENKEEL_SCRUB_INTERVAL", "15s");
+    }
     builder.environment().putAll(environment);
     return new ServerProcess(builder.start(), network, port, directory, errors);
   }
@@ -218,11 +221,18 @@ final class ServerProcess implements AutoCloseable {
   @Override
   public void close() throws IOException {
     kill();
+
+    List<String> findings =
+        errors().lines().filter(line -> line.contains("scrub: partition")).toList();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
         Files.delete(file);
       }
     }
     Files.delete(directory);
+    if (!findings.isEmpty()) {
+      // No test changes data behind the log's back, so this is a bug or a false alarm.
+      throw new AssertionError("scrub found a difference: " + findings);
+    }
   }
 }

@@ -140,6 +140,24 @@ public final class SettingKeys {
           value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
           "Maximum bytes per second that a node fetches to rebuild replicas (default: 4MB per CPU).");
 
+  public static final SettingKey<Duration> SCRUB_INTERVAL =
+      define(
+          Kind.VALUE,
+          "scrub-interval",
+          "DURATION",
+          "24h",
+          SettingValue::duration,
+          "Time in which scrub verifies all data once, such as 12h or 7d; 0 disables scheduled cycles (default: {default}).");
+
+  public static final SettingKey<Long> SCRUB_MAX =
+      define(
+          Kind.VALUE,
+          "scrub-max",
+          "SIZE",
+          "64MB",
+          value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
+          "Maximum bytes per second that this process reads for scrub (default: {default}).");
+
   public static final SettingKey<ArchiveLocation> ARCHIVE =
       optional(
           "archive",
@@ -200,9 +218,9 @@ public final class SettingKeys {
           Kind.OPTIONAL,
           "archive-compared",
           "DAYS",
-          "7",
+          "1",
           value -> Duration.ofDays(value.integer(365)),
-          "Days between verifications of the archive against the stored data; 0 disables them (default: {default}).");
+          "Minimum days between scrub cycles that compare the archive with the stored data; 0 disables the comparison (default: {default}).");
 
   public static final SettingKey<Path> CERT =
       optional("cert", "FILE", SettingValue::path, "TLS certificate (PEM) for client connections.");

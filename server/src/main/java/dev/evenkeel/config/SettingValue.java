@@ -4,6 +4,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +21,8 @@ public record SettingValue(String source, String value) {
 
   private static final Pattern SIZE =
       Pattern.compile("([0-9]{1,18}) ?([KMGT]?)(?:i?B)?", Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern DURATION = Pattern.compile("([0-9]{1,6}) ?([smhd])");
 
   String nonEmpty() throws CommandException {
     if (value.isEmpty()) {
@@ -57,6 +60,22 @@ public record SettingValue(String source, String value) {
       throw CommandException.usage(source + ": must be at least " + described);
     }
     return bytes;
+  }
+
+  /// Parses a whole number of seconds, minutes, hours or days, such as `24h`. Zero needs no unit.
+  Duration duration() throws CommandException {
+    Matcher duration =
+        DURATION.matcher(value.equals("0") ? "0s" : value.strip().toLowerCase(Locale.ROOT));
+    if (!duration.matches()) {
+      throw invalid("a duration such as 30m, 24h or 7d");
+    }
+    long number = Long.parseLong(duration.group(1));
+    return switch (duration.group(2)) {
+      case "s" -> Duration.ofSeconds(number);
+      case "m" -> Duration.ofMinutes(number);
+      case "h" -> Duration.ofHours(number);
+      default -> Duration.ofDays(number);
+    };
   }
 
   boolean bool() throws CommandException {

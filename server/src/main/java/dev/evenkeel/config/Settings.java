@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// @param corsOrigins origins besides loopback that may use a server without access keys, or `*`
 /// @param keepsVersion whether a single-process cluster stays at its cluster version at startup
 /// @param tablesMax the table quota
+/// @param scrubInterval the length of a scrub cycle; zero disables scheduled cycles
+/// @param scrubbedPerSecond the maximum bytes per second that this process reads for scrub
 public record Settings(
     String bind,
     int port,
@@ -47,7 +49,9 @@ public record Settings(
     @Nullable MemberSettings member,
     Set<String> corsOrigins,
     boolean keepsVersion,
-    int tablesMax) {
+    int tablesMax,
+    Duration scrubInterval,
+    long scrubbedPerSecond) {
   /// The archive's subdirectory within the data directory of a single-process cluster.
   private static final String ARCHIVE = "archive";
 

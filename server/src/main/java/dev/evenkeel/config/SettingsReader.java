@@ -33,6 +33,8 @@ import static dev.evenkeel.config.SettingKeys.PORT;
 import static dev.evenkeel.config.SettingKeys.READY_FILE;
 import static dev.evenkeel.config.SettingKeys.REGION;
 import static dev.evenkeel.config.SettingKeys.ROLES;
+import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
+import static dev.evenkeel.config.SettingKeys.SCRUB_MAX;
 import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.ZONE;
 import static dev.evenkeel.config.SettingKeys.ZONES;
@@ -116,7 +118,9 @@ public final class SettingsReader {
         member,
         get(CORS_ORIGIN),
         get(KEEP_VERSION),
-        get(TABLES_MAX));
+        get(TABLES_MAX),
+        get(SCRUB_INTERVAL),
+        get(SCRUB_MAX));
   }
 
   /// @throws CommandException if a value is invalid; the message names its source

@@ -2,6 +2,8 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.RegionId;
+import dev.evenkeel.cluster.catalogue.ScrubFinding;
+import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
@@ -41,13 +43,14 @@ import dev.evenkeel.service.archive.ArchiveWatch;
 import dev.evenkeel.service.archive.ArchivedRegions;
 import dev.evenkeel.service.archive.LogArchiver;
 import dev.evenkeel.service.archive.RecoveryWindowCache;
-import dev.evenkeel.service.archive.RestoreVerifier;
+import dev.evenkeel.service.archive.ReferenceReplicas;
 import dev.evenkeel.service.archive.ScratchStore;
 import dev.evenkeel.service.archive.SpaceMonitor;
 import dev.evenkeel.service.backup.BackupWriter;
 import dev.evenkeel.service.backup.Preloader;
 import dev.evenkeel.service.backup.RestoreCoordinator;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,10 +67,14 @@ final class ArchiveWiring {
   private final SpaceMonitor objects;
   private final ArchiveRecords records;
   private final ArchiveReaders readers;
+  private final ScrubStore scrubs;
   private final RecoveryWindowCache windows;
 
   /// Includes this process's own report once its tasks have started.
   private volatile ArchiveStatus status;
+
+  /// Null until the tasks have started.
+  private @Nullable ReferenceReplicas references;
 
   /// Creates the wiring for one region.
   ///
@@ -77,7 +84,9 @@ final class ArchiveWiring {
       RegionView region,
       Options options,
       ClusterVersion version,
-      ArchiveRecords records) {
+      ArchiveRecords records,
+      ScrubStore scrubs) {
+    this.scrubs = scrubs;
     this.environment = environment;
     this.region = region;
     this.options = options;
@@ -98,6 +107,10 @@ final class ArchiveWiring {
 
   ArchiveReaders readers() {
     return readers;
+  }
+
+  @Nullable ReferenceReplicas references() {
+    return references;
   }
 
   private String timeline() {
@@ -239,34 +252,46 @@ final class ArchiveWiring {
     lifecycle.add(new Preloader(context)).start();
     runner.start(
         new RestoreCoordinator(context, router, new GroupFactory(autoadmin.partitions())).task());
-    runner.start(new ArchiveCleaner(context).task());
-    RestoreVerifier verifier = new RestoreVerifier(context);
-    if (!options.log.timing().verifyInterval().isZero()) {
-      runner.start(verifier.task());
-    }
+    runner.start(new ArchiveCleaner(context, this::referenceMicros).task());
+    references = new ReferenceReplicas(context, archiver);
     ArchiveWatch watch = new ArchiveWatch(context);
     runner.start(watch.task());
     ArchiveAuditor auditor = new ArchiveAuditor(context, archiver);
     runner.start(auditor.task());
-    Supplier<ArchiveReport> report =
-        () -> report(archiver, verifier.lastResult(), watch.problem(), auditor.problem());
+    Supplier<ArchiveReport> report = () -> report(archiver, watch.problem(), auditor.problem());
     status = new ArchiveStatus(region.localNodes(), report);
     return report;
   }
 
-  private ArchiveReport report(
-      LogArchiver archiver, RestoreVerifier.Result last, String alarm, String audit) {
+  /// Returns the time from which scrub rebuilds partitions. Unless a difference awaits the
+  /// operator's decision, the history is kept for at most two intervals.
+  private long referenceMicros() {
+    long verified = scrubs.verified().cached().archiveMillis();
+    long earliest =
+        region.peers().time().wallMillis() - 2 * options.log.timing().verifyInterval().toMillis();
+    return TimeUnit.MILLISECONDS.toMicros(
+        difference().isEmpty() ? Math.max(verified, earliest) : verified);
+  }
+
+  private String difference() {
+    return scrubs.unresolved().stream().anyMatch(each -> each.kind() == ScrubFinding.Kind.ARCHIVE)
+        ? "the archive differs from the stored data: see 'evenkeel scrub --status'"
+        : "";
+  }
+
+  /// The numbers of compared partitions are added up, so only the system leader reports them.
+  private ArchiveReport report(LogArchiver archiver, String alarm, String audit) {
+    ScrubStore.Verified last = scrubs.verified().cached();
     String full = objects.fullReason();
     String problem =
-        Stream.of(
-                full.isEmpty() ? "" : "the archive is full: " + full, audit, alarm, last.problem())
+        Stream.of(full.isEmpty() ? "" : "the archive is full: " + full, audit, alarm, difference())
             .filter(each -> !each.isEmpty())
             .findFirst()
             .orElse("");
     return new ArchiveReport(
         Math.round(archiver.lagSeconds()),
-        last.millis(),
-        last.partitions(),
+        last.archiveMillis(),
+        region.isSystemLeader() ? Math.toIntExact(last.withArchive()) : 0,
         problem,
         !full.isEmpty(),
         archiver.snapshotsUpTo());

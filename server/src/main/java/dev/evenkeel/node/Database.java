@@ -8,6 +8,7 @@ import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.status.RegionStatus;
+import dev.evenkeel.control.status.ScrubStatus;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.wal.LogOptions;
@@ -22,6 +23,8 @@ import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.expiry.TableSweep;
 import dev.evenkeel.service.index.Propagator;
+import dev.evenkeel.service.scrub.NodeRepair;
+import dev.evenkeel.service.scrub.ScrubOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +40,7 @@ public final class Database implements AutoCloseable {
   private final Propagator propagator;
   private final RegionFleet fleet;
   private final ArchiveStatus archive;
+  private final ScrubStatus scrub;
   private final Readiness readiness;
   private final Upgrades upgrades;
   private final Catalogue catalogue;
@@ -54,6 +58,7 @@ public final class Database implements AutoCloseable {
   /// @param archive the archive for logs and backups; null if there is none
   /// @param affiliation the cluster that this process belongs to; shared with its messenger
   /// @param tablesMax the table quota
+  /// @param repairs one for each local node, or none if the nodes have no files
   public record Options(
       String region,
       TableOperations.Endpoint endpoint,
@@ -66,7 +71,9 @@ public final class Database implements AutoCloseable {
       CapacityMode capacity,
       ArchiveWiring.@Nullable Options archive,
       Affiliation affiliation,
-      int tablesMax) {}
+      int tablesMax,
+      ScrubOptions scrub,
+      List<NodeRepair> repairs) {}
 
   Database(
       Lifecycle lifecycle,
@@ -76,6 +83,7 @@ public final class Database implements AutoCloseable {
       Propagator propagator,
       RegionFleet fleet,
       ArchiveStatus archive,
+      ScrubStatus scrub,
       Readiness readiness,
       Upgrades upgrades,
       Catalogue catalogue,
@@ -85,6 +93,7 @@ public final class Database implements AutoCloseable {
     this.catalogue = catalogue;
     this.readiness = readiness;
     this.archive = archive;
+    this.scrub = scrub;
     this.fleet = fleet;
     this.lifecycle = lifecycle;
     this.nodes = nodes;
@@ -152,7 +161,7 @@ public final class Database implements AutoCloseable {
 
   /// Creates the source of the `/status` report.
   RegionStatus status(String region, Zones zones) {
-    return new RegionStatus(region, zones, nodes, this::indexes, fleet, archive, limits);
+    return new RegionStatus(region, zones, nodes, this::indexes, fleet, archive, scrub, limits);
   }
 
   /// Returns the operator's view of the region's nodes and jobs.

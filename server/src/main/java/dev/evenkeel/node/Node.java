@@ -36,6 +36,7 @@ import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.scrub.ScrubOptions;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -63,9 +64,6 @@ final class Node implements Launcher.Running {
 
   private static final int KEY_POLLS_PER_REQUEST = 20;
   private static final Duration KEY_POLL_INTERVAL = Duration.ofMillis(50);
-
-  /// The reason with which a node stops when it must be opened again.
-  static final String RESTART = "the node is restarting to join its cluster";
 
   private static final String STOPPED_EARLY = "the node was stopped during startup";
 
@@ -170,10 +168,7 @@ final class Node implements Launcher.Running {
     Database database =
         lifecycle.add(
             Database.over(
-                opened.environment(),
-                opened.nodes(),
-                topology.zones(),
-                options(archive, opened.affiliation())));
+                opened.environment(), opened.nodes(), topology.zones(), options(archive, opened)));
     lifecycle.add(topology);
     fleet = database.fleet();
     RealEnvironment environment = opened.environment();
@@ -187,7 +182,8 @@ final class Node implements Launcher.Running {
     keys = accessKeys;
     TaskRunner runner = lifecycle.add(new TaskRunner(environment, telemetry));
     if (member != null && !member.isMultiNode()) {
-      lifecycle.add(rejoin.watch(database, opened.affiliation(), runner, () -> mustStop(RESTART)));
+      lifecycle.add(
+          rejoin.watch(database, opened.affiliation(), runner, () -> mustStop(Topology.RESTART)));
     }
     topology.shareKeys(accessKeys, environment.tasks(), runner);
     if (isMissingKeys) {
@@ -340,7 +336,7 @@ final class Node implements Launcher.Running {
     }
   }
 
-  private Database.Options options(@Nullable ObjectStore archive, Affiliation affiliation)
+  private Database.Options options(@Nullable ObjectStore archive, Topology.Opened opened)
       throws IOException {
     LogOptions log = settings.inMemory() ? LogOptions.DEFAULT.inMemory() : LogOptions.DEFAULT;
     return new Database.Options(
@@ -354,8 +350,11 @@ final class Node implements Launcher.Running {
         settings.partitionBytesMax(),
         settings.capacity(),
         archive == null ? null : ArchiveWiring.options(settings, archive),
-        affiliation,
-        settings.tablesMax());
+        opened.affiliation(),
+        settings.tablesMax(),
+        new ScrubOptions(
+            settings.scrubInterval(), settings.scrubbedPerSecond(), ScrubOptions.POLL_INTERVAL),
+        opened.repairs());
   }
 
   private HttpOptions httpOptions(InetSocketAddress bind) {
@@ -495,7 +494,7 @@ final class Node implements Launcher.Running {
     }
   }
 
-  /// Closes a node that has stopped with [#RESTART].
+  /// Closes a node that has stopped with [Topology#RESTART].
   void closeForRestart() {
     lifecycle.close();
   }

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -54,7 +55,7 @@ final class RestartingNode implements Launcher.Running {
   @Override
   public Optional<String> await() throws InterruptedException {
     Optional<String> reason = node().await();
-    while (reason.equals(Optional.of(Node.RESTART))) {
+    while (reason.equals(Optional.of(Topology.RESTART))) {
       node().closeForRestart();
       try {
         openNode();

@@ -8,6 +8,7 @@ import dev.evenkeel.cluster.catalogue.CatalogueWatch;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.message.ArchiveReport;
@@ -27,6 +28,7 @@ import dev.evenkeel.control.status.ArchiveAdmin;
 import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
+import dev.evenkeel.control.status.ScrubStatus;
 import dev.evenkeel.control.upgrade.UpgradeService;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
@@ -42,6 +44,7 @@ import dev.evenkeel.frontend.api.StaleCatalogueRetry;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
 import dev.evenkeel.frontend.api.admin.Archives;
 import dev.evenkeel.frontend.api.admin.ListHotKeys;
+import dev.evenkeel.frontend.api.admin.ScrubOperations;
 import dev.evenkeel.frontend.api.admin.Upgrades;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
@@ -75,6 +78,8 @@ import dev.evenkeel.service.expiry.TableSweep;
 import dev.evenkeel.service.index.IndexOptions;
 import dev.evenkeel.service.index.IndexReadBarrier;
 import dev.evenkeel.service.index.Propagator;
+import dev.evenkeel.service.scrub.Scrub;
+import dev.evenkeel.service.scrub.ScrubContext;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
@@ -110,6 +115,7 @@ final class Wiring {
   private final CatalogueRefresher refresher;
   private final @Nullable ArchiveWiring archiving;
   private final Autoadmin autoadmin;
+  private final ScrubStore scrubs;
 
   private final Lifecycle lifecycle;
   private final TaskRunner runner;
@@ -136,6 +142,7 @@ final class Wiring {
     this.runner =
         lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
     this.refresher = new CatalogueRefresher(environment, catalogue);
+    this.scrubs = new ScrubStore(system, catalogue);
     this.archiving =
         options.archive() == null
             ? null
@@ -144,7 +151,8 @@ final class Wiring {
                 region,
                 options.archive(),
                 startupState.version,
-                startupState.archiveRecords);
+                startupState.archiveRecords,
+                scrubs);
     if (archiving != null) {
       lifecycle.add(archiving.readers());
     }
@@ -186,6 +194,14 @@ final class Wiring {
         new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait());
     startPartitionTasks(propagator, nodeRegistry);
     TableAdmission admission = startAdmission();
+    ScrubStatus scrub =
+        new ScrubStatus(
+            scrubs,
+            catalogue,
+            startupState.version,
+            zones,
+            nodes.peers().time(),
+            options.scrub().interval());
     RegionFleet fleet =
         new RegionFleet(
             environment,
@@ -198,7 +214,8 @@ final class Wiring {
                 autoadmin.jobs(),
                 new RestoreJobs(catalogue),
                 autoadmin.splits(),
-                autoadmin.backups()),
+                autoadmin.backups(),
+                scrub),
             archiving == null ? null : archiving.restorer(autoadmin, arns));
     nodes.peers().serveVerdicts(fleet.verdicts()::respond);
     ItemService items =
@@ -208,6 +225,7 @@ final class Wiring {
             admission,
             (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()));
     ArchiveStatus archive = startArchive();
+    startScrub(propagator, fleet);
     Archives archives =
         new ArchiveAdmin(
             archiving == null ? null : archiving.records(), startupState.version, archive);
@@ -220,6 +238,7 @@ final class Wiring {
         propagator,
         fleet,
         archive,
+        scrub,
         new Readiness(environment, catalogue, router),
         upgrades,
         catalogue,
@@ -324,7 +343,9 @@ final class Wiring {
             autoadmin.splits()::plan,
             fleet,
             upgrades,
-            archives));
+            archives,
+            new ScrubOperations(
+                scrubs, catalogue, startupState.version, zones, nodes.peers().time())));
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
     if (isMultiProcess) {
       all.replaceAll(each -> new StaleCatalogueRetry(each, tasks, refresher));
@@ -353,6 +374,26 @@ final class Wiring {
       nodes.peers().setArchiveReportSource(report);
     }
     return new ArchiveStatus(nodes, report);
+  }
+
+  private void startScrub(Propagator propagator, RegionFleet fleet) {
+    runner.start(scrubs.task());
+    if (storesReplicas()) {
+      ScrubContext context =
+          new ScrubContext(
+              environment,
+              options.telemetry(),
+              options.scrub(),
+              nodes,
+              zones,
+              replicas,
+              catalogue,
+              startupState.version,
+              scrubs,
+              propagator,
+              archiving == null ? null : archiving.references());
+      Scrub.start(context, options.repairs(), fleet.verdicts()::fresh, runner, lifecycle);
+    }
   }
 
   private long owner(long number) {

@@ -79,6 +79,7 @@ final class Blueprint {
     allow("service.index", "replication.storagenode", "cluster.catalogue");
     allow("service.archive", "replication.storagenode", "cluster.catalogue");
     allow("service.backup", "service.archive", "service.transaction");
+    allow("service.scrub", "service.archive", "service.index");
 
     allow("frontend.api.wire", "data.expression");
     allow("frontend.api.capacity", "cluster.admission");
@@ -127,7 +128,7 @@ final class Blueprint {
     allow("tools.cli.server", "tools.cli.admin", "frontend.auth");
     allow("tools.cli", "tools.cli.server", "tools.cli.item", "tools.bench");
 
-    allow("node.directory", "service.archive", "platform.runtime", "config");
+    allow("node.directory", "service.scrub", "platform.runtime", "config");
     allow("node.topology", "node.directory", "frontend.auth");
     ARROWS.put("node", Set.copyOf(ARROWS.keySet()));
 

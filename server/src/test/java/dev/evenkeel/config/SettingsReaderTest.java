@@ -39,12 +39,14 @@ class SettingsReaderTest {
                 (4L << 20) * Runtime.getRuntime().availableProcessors(),
                 CapacityMode.AS_FOUNDED,
                 new ArchiveLocation.Directory(Path.of("evenkeel-data", "archive").toAbsolutePath()),
-                new ArchiveLimits(0, 10L << 30, false, Duration.ofSeconds(5), Duration.ofDays(7)),
+                new ArchiveLimits(0, 10L << 30, false, Duration.ofSeconds(5), Duration.ofDays(1)),
                 null,
                 null,
                 Set.of(),
                 false,
-                2_500));
+                2_500,
+                Duration.ofDays(1),
+                64L << 20));
   }
 
   @Test

@@ -58,7 +58,7 @@ class ArchiveStatusTest {
     assertThat(statuses())
         .hasSize(4)
         .allSatisfy(status ->
-            assertThat(status).contains("\"compared\":1,\"problem\":\"\"", "\"problems\":[]"));
+            assertThat(status).contains("\"compared\":3,\"problem\":\"\"", "\"problems\":[]"));
   }
 
   @Test

@@ -7,9 +7,6 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.engine.rpc.Affiliation;
-import dev.evenkeel.engine.storage.Batch;
-import dev.evenkeel.engine.storage.CorruptStoreException;
-import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.node.topology.SingleProcessTopology;
 import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.task.Lifecycle;
@@ -55,14 +52,11 @@ class DamagedZoneTest {
   }
 
   private void damage(String zone) throws IOException {
-    damage(zone, "MANIFEST.*");
-  }
 
-  private void damage(String zone, String pattern) throws IOException {
     try (Stream<Path> files = Files.list(directory.resolve(zone).resolve("store"))) {
       Path file =
           files
-              .filter(each -> each.getFileName().toString().matches(pattern))
+              .filter(each -> each.getFileName().toString().startsWith("MANIFEST"))
               .findFirst()
               .orElseThrow();
       byte[] bytes = Files.readAllBytes(file);
@@ -75,11 +69,7 @@ class DamagedZoneTest {
   void damagedZoneRejoinsUnderNewIdentity() throws Exception {
     List<Long> before = run();
     damage("zone-b");
-    assertThatThrownBy(this::run)
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining("zone-b")
-        .hasMessageContaining("on the next start the node will be rebuilt from its peers")
-        .hasMessageContaining("damaged-1");
+
     List<Long> after = run();
     assertThat(after.get(0)).isEqualTo(before.get(0));
     assertThat(after.get(1)).isNotEqualTo(before.get(1));
@@ -88,48 +78,13 @@ class DamagedZoneTest {
     assertThat(run()).as("another restart changes nothing").isEqualTo(after);
   }
 
-  @Test
-  void damageFoundAtRuntimeStopsTheProcess() throws Exception {
-    List<String> reasons = new ArrayList<>();
-    Settings settings = SettingsFixture.of(directory);
-    try (Lifecycle lifecycle = new Lifecycle()) {
-      Topology.StopHandlers stopHandlers = new Topology.StopHandlers(_ -> {}, reasons::add);
-      List<StorageNode> nodes =
-          new SingleProcessTopology(
-                  settings,
-                  ArchiveWiring.storage(settings),
-                  directory,
-                  new Telemetry(),
-                  stopHandlers,
-                  lifecycle)
-              .open(_ -> Affiliation.inMemory())
-              .nodes();
-      ItemStore store = nodes.get(2).store();
-      byte[] key = {1, 2, 3};
-      try (Batch batch = store.batch()) {
-        batch.put(key, new byte[1_000]);
-        store.write(batch);
-      }
-      store.flush();
-      damage("zone-c", ".*sst");
-      assertThatThrownBy(() -> store.get(key)).isInstanceOf(CorruptStoreException.class);
-      for (StorageNode node : nodes) {
-        node.close();
-      }
-    }
-    assertThat(reasons).hasSize(1);
-    assertThat(reasons.getFirst()).contains("zone-c").contains("on the next start");
-    run();
-    assertThat(directory.resolve("zone-c").resolve("damaged-1").resolve("node")).exists();
-  }
-
   /// The remaining zone may not have every acknowledged write.
   @Test
   void twoDamagedZonesAreLeftUntouched() throws Exception {
     run();
     damage("zone-a");
     damage("zone-c");
-    assertThatThrownBy(this::run).hasMessageContaining("zone-a").hasMessageContaining("zone-c");
+
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(this::run)
           .isInstanceOf(CommandException.class)

@@ -18,6 +18,7 @@ import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.archive.ScratchStore;
+import dev.evenkeel.service.scrub.ScrubOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +40,8 @@ public final class DatabaseBuilder {
   private int partitions;
   private Affiliation affiliation = Affiliation.inMemory();
   private CapacityMode capacity = CapacityMode.COUNT;
+  private ScrubOptions scrub =
+      new ScrubOptions(Duration.ofDays(1), Long.MAX_VALUE, ScrubOptions.POLL_INTERVAL);
   private ArchiveWiring.@Nullable Options archive;
 
   public DatabaseBuilder(
@@ -88,6 +91,11 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  public DatabaseBuilder withScrub(ScrubOptions options) {
+    scrub = options;
+    return this;
+  }
+
   public DatabaseBuilder withCapacity(CapacityMode mode) {
     capacity = mode;
     return this;
@@ -112,7 +120,9 @@ public final class DatabaseBuilder {
         capacity,
         archive,
         affiliation,
-        Limits.TABLES_MAX);
+        Limits.TABLES_MAX,
+        scrub,
+        List.of());
   }
 
   /// Opens a single-zone region on one disk, recovering the state of any previous run. Blocks.

@@ -139,8 +139,9 @@ class DatabaseTest {
     assertThat(status.json(database.verdicts().fresh()))
         .startsWith("{\"region\":\"local\",\"nodes\":[{\"node\":1,")
         .contains("\"zone\":\"a\",\"peers\":[],\"groups\":", "\"repairs\":[],\"restores\":[]}")
+        .contains("\"indexes\":[],\"archive\":{},\"scrub\":{\"schedule\":\"on\"")
         .endsWith(
-            "\"indexes\":[],\"archive\":{},\"tolerates\":\"nothing\",\"state\":\"sound\",\"problems\":[]}");
+            "\"findings\":[]},\"tolerates\":\"nothing\",\"state\":\"sound\",\"problems\":[]}");
     call(
         "UpdateTable",
         "{'TableName':'Music','AttributeDefinitions':[{'AttributeName':'Song','AttributeType':'S'}],'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'by-song','KeySchema':[{'AttributeName':'Song','KeyType':'HASH'}],'Projection':{'ProjectionType':'KEYS_ONLY'}}}]}");

@@ -78,6 +78,7 @@ class FleetCommandsTest extends NodeCommands {
   @Test
   void textStatusSummarizesRegion() {
     assertThat(succeed("status", "--text", "--endpoint", endpoint()))
-        .matches("(?s)region local is healthy\n  one node: .*\n  archive \\d+ s behind\n\nNODE .*");
+        .matches(
+            "(?s)region local is healthy\n  one node: .*\n  archive \\d+ s behind\n  scrub: .*\n\nNODE .*");
   }
 }

@@ -70,8 +70,7 @@ class ReopeningUnderLoadTest {
             bug -> stopReasons.add(bug.toString()));
     for (int number = 1; number <= ZONES; number++) {
       Path home = Files.createDirectory(directory.resolve("zone-" + number));
-      EmbeddedNode local =
-          new EmbeddedNode(shared, number, new Quarantine(home, ZONES, stopReasons::add));
+      EmbeddedNode local = new EmbeddedNode(shared, number, new Quarantine(home, ZONES));
       StoreReopener reopener =
           new StoreReopener(nodes, number - 1, local::reopen, stopReasons::add);
       locals.add(local);

@@ -94,7 +94,7 @@ public class StoreReopenerTest {
             exchange,
             telemetry,
             bug -> stopReasons.add(bug.toString()));
-    local = new EmbeddedNode(shared, 1, new Quarantine(directory, 1, stopReasons::add));
+    local = new EmbeddedNode(shared, 1, new Quarantine(directory, 1));
     reopener = new StoreReopener(nodes, 0, local::reopen, stopReasons::add);
     nodes.add(local.open(reopener::onStoreStopped));
     RegionStatus.registerGauges(telemetry, new LocalNodes(nodes), new Zones(Map.of(1, "a")));

@@ -80,6 +80,7 @@ public final class Region implements FaultTarget {
     this.simulator = simulator;
     this.random = simulator.stream("region");
     this.probes = telemetry.probes();
+    ScrubFindsNothing.watch(simulator, telemetry.probes());
     this.node =
         new SimulatedNode<>(
             simulator,
@@ -90,7 +91,8 @@ public final class Region implements FaultTarget {
                     environment,
                     store,
                     new DatabaseBuilder("local", () -> "localhost", telemetry, log, STORAGE)
-                        .withPartitions(partitions));
+                        .withPartitions(partitions)
+                        .withScrub(ZonedRegion.SCRUB));
               } catch (ApiException e) {
                 throw new IOException(e.getMessage(), e);
               }

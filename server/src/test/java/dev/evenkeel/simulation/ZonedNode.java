@@ -213,6 +213,7 @@ public final class ZonedNode {
                   region.partitions(),
                   region.partitionBytesMax())
               .withCapacity(region.capacity())
+              .withScrub(region.scrub())
               .withAffiliation(affiliation)
               .withArchive(region.archive(), region.archived(), ScratchStore::inMemory)
               .options());

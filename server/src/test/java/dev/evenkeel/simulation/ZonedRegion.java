@@ -17,6 +17,7 @@ import dev.evenkeel.replication.storagenode.ArchiveBacklog;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.service.scrub.ScrubOptions;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,6 +87,14 @@ public final class ZonedRegion implements FaultTarget {
               Duration.ofSeconds(10)),
           8 << 10);
 
+  /// Scrub options with a cycle that is short enough to complete within a run.
+  public static final ScrubOptions SCRUB =
+      new ScrubOptions(Duration.ofSeconds(3), 64L << 20, Duration.ofMillis(100));
+
+  /// The default scrub options, for runs that measure the work of a cluster.
+  public static final ScrubOptions DAILY_SCRUB =
+      new ScrubOptions(Duration.ofDays(1), SCRUB.bytesPerSecond(), ScrubOptions.POLL_INTERVAL);
+
   /// Returns the lease duration.
   public static long leaseNanos() {
     return STORAGE.protocol().lease().toNanos();
@@ -96,6 +105,7 @@ public final class ZonedRegion implements FaultTarget {
   private final LogOptions log;
   private final Telemetry telemetry;
   private final Probes probes;
+  private final ScrubFindsNothing scrubFindsNothing;
   private final Markers markers = new Markers(COPIES);
   private final OpenCalls calls = new OpenCalls();
   private ObjectStore archive = new MemoryObjectStore();
@@ -106,6 +116,7 @@ public final class ZonedRegion implements FaultTarget {
   private final List<Consumer<SimulatedNode<Database>>> beforeStart = new ArrayList<>();
   private StorageOptions storage = STORAGE;
   private int partitions = 1;
+  private ScrubOptions scrub = SCRUB;
   private int joined;
   private int mapServers = Integer.MAX_VALUE;
   private long partitionBytesMax;
@@ -129,6 +140,7 @@ public final class ZonedRegion implements FaultTarget {
     this.log = log;
     this.telemetry = telemetry;
     this.probes = telemetry.probes();
+    this.scrubFindsNothing = ScrubFindsNothing.watch(simulator, probes);
     this.network = new SimulatedNetwork(simulator);
     network.duplicable(frame -> frame.get(frame.position() + 1) == ONE_WAY);
     Map<Integer, String> byNumber = new TreeMap<>();
@@ -272,6 +284,20 @@ public final class ZonedRegion implements FaultTarget {
   public void archiveAll(ObjectStore store) {
     archive = store;
     archived = ARCHIVED.allTables();
+  }
+
+  /// Permits scrub findings, which otherwise fail the run.
+  public void expectFindings() {
+    scrubFindsNothing.disable();
+  }
+
+  ScrubOptions scrub() {
+    return scrub;
+  }
+
+  /// Takes effect when a node next starts.
+  public void scrubOptions(ScrubOptions options) {
+    scrub = options;
   }
 
   CapacityMode capacity() {

@@ -14,4 +14,5 @@ public sealed interface NodeMessage
         AdmissionMessage,
         MonitoringMessage,
         UpgradeMessage,
-        ArchiveMessage {}
+        ArchiveMessage,
+        ScrubMessage {}

@@ -20,6 +20,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       case MonitoringMessage monitoring -> MonitoringMessageCodec.encode(monitoring, out);
       case UpgradeMessage upgrade -> UpgradeMessageCodec.encode(upgrade, out);
       case ArchiveMessage archive -> ArchiveMessageCodec.encode(archive, out);
+      case ScrubMessage scrub -> ScrubMessageCodec.encode(scrub, out);
     }
   }
 
@@ -79,6 +80,13 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           ArchiveMessageCodec.POSITIONS,
           ArchiveMessageCodec.REPAIR ->
           ArchiveMessageCodec.decode(kind, in);
+      case ScrubMessageCodec.POLL,
+          ScrubMessageCodec.PENDING,
+          ScrubMessageCodec.WRONG_REPLICA,
+          ScrubMessageCodec.FINGERPRINTS,
+          ScrubMessageCodec.DIGEST,
+          ScrubMessageCodec.REPORT ->
+          ScrubMessageCodec.decode(kind, in);
       default -> throw MessageFields.unknownKind(kind);
     };
   }

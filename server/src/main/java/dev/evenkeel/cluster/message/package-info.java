@@ -94,8 +94,13 @@
 /// 49 GetPositions     body: timeline (text) ‖ count ‖ group (8)*
 /// 50 Positions        body: count ‖ (group (8) ‖ position)*
 /// 51 Repair           body: timeline (text) ‖ group (8) ‖ slot (8) ‖ time (8)
+/// 52 Poll             body: ID (8) ‖ group (8) ‖ task kind (1) ‖ the task's components in order
+/// 53 Pending          54 WrongReplica
+/// 55 Fingerprints     body: count ‖ fingerprint (8)*
+/// 56 Digest           body: slot (8) ‖ count ‖ (last key (bytes) ‖ keys (8) ‖ sum (16))*
+/// 57 Report           body: outcome (1) ‖ reason (text) ‖ with archive (bool)
 ///
-/// route   group, configuration, node: leader, number: generation, table, from, to
+/// route    group, configuration, node: leader, number: generation, table, from, to
 ///         (the last three are omitted if the group holds the whole table with the same ID)
 /// range   from: prefix, replicas: entries, target: hash
 /// query   group, from: key, target: stamp

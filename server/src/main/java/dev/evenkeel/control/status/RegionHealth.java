@@ -35,6 +35,7 @@ public final class RegionHealth {
   private final RegionFleet fleet;
   private final LimitWarnings limits;
   private final ArchiveStatus archive;
+  private final ScrubStatus scrub;
 
   /// The region's health at one point in time.
   ///
@@ -62,7 +63,9 @@ public final class RegionHealth {
       LocalNodes nodes,
       RegionFleet fleet,
       LimitWarnings limits,
-      ArchiveStatus archive) {
+      ArchiveStatus archive,
+      ScrubStatus scrub) {
+    this.scrub = scrub;
     this.archive = archive;
     this.limits = limits;
     this.fleet = fleet;
@@ -83,10 +86,12 @@ public final class RegionHealth {
         problems.add(HealthProblems.unavailable(stopped));
       }
     }
+    problems.addAll(scrub.problems());
     problems.addAll(archive.problems());
     problems.addAll(limits.problems());
     boolean serves = !fleet.isRouterOnly() || reachesMostLeaders(problems);
-    return new Report(verdict.state(), problems, serves);
+    boolean isAtRisk = verdict.state() == State.HEALTHY && scrub.hasFaults();
+    return new Report(isAtRisk ? State.AT_RISK : verdict.state(), problems, serves);
   }
 
   /// Whether this router reaches the leaders of most groups. Adds to `problems` if any leader is

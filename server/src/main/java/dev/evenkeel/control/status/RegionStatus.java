@@ -41,6 +41,8 @@ import java.util.stream.Stream;
 ///  "indexes":[{"group":12,"table":7,"filled":0.43,"backlog":12}],
 ///  "archive":{"behindSeconds":3,"rehearsed":"2026-05-01T12:00:00Z","compared":9,"problem":"",
 ///   "full":false},
+///  "scrub":{"schedule":"on","verified":"2026-04-30T12:00:00Z","ageSeconds":90000,"cycle":{"number":2},
+///   "findings":[]},
 ///  "tolerates":"zone","state":"failing","problems":["node 4 (zone a) has been unreachable …"]}
 /// ```
 ///
@@ -70,6 +72,7 @@ public final class RegionStatus {
   private final Supplier<List<Propagator.IndexProgress>> indexes;
   private final RegionFleet fleet;
   private final ArchiveStatus archive;
+  private final ScrubStatus scrub;
 
   public RegionStatus(
       String region,
@@ -78,14 +81,16 @@ public final class RegionStatus {
       Supplier<List<Propagator.IndexProgress>> indexes,
       RegionFleet fleet,
       ArchiveStatus archive,
+      ScrubStatus scrub,
       LimitWarnings limits) {
+    this.scrub = scrub;
     this.region = region;
     this.zones = zones;
     this.nodes = nodes;
     this.indexes = indexes;
     this.fleet = fleet;
     this.archive = archive;
-    this.health = new RegionHealth(zones, nodes, fleet, limits, archive);
+    this.health = new RegionHealth(zones, nodes, fleet, limits, archive, scrub);
   }
 
   public RegionHealth health() {
@@ -94,6 +99,7 @@ public final class RegionStatus {
 
   public void registerGauges(Telemetry telemetry) {
     registerGauges(telemetry, nodes, zones);
+    scrub.registerGauges(telemetry);
   }
 
   public static void registerGauges(Telemetry telemetry, LocalNodes nodes, Zones zones) {
@@ -155,6 +161,7 @@ public final class RegionStatus {
     objects(out, "jobs", fleet.cachedJobs().stream(), RegionStatus::job);
     objects(out, "indexes", indexes.get().stream(), RegionStatus::index);
     archive.write(out.object("archive"));
+    scrub.write(out.end().object("scrub"));
     return out.end()
         .string("tolerates", verdict.tolerates().name().toLowerCase(Locale.ROOT))
         .string("state", report.state().toString())

@@ -45,7 +45,8 @@ public final class StoredKeys {
     STREAM(13),
     TRIM_POSITION(14),
     SPLIT_RECORD(15),
-    REPLICA_STATE(16);
+    REPLICA_STATE(16),
+    LOST_RANGE(17);
 
     private final byte number;
 

@@ -15,7 +15,8 @@ public enum Feature {
   INDEX_CHECKPOINTS(3, "global index checkpoints"),
   UNBOUNDED_RECORDS(3, "tables and backups with this many partitions"),
   LEDGER_SPLITS(3, "a transaction ledger that has been split"),
-  ARCHIVE_JOURNAL(3, "archive journals, timelines and audits");
+  ARCHIVE_JOURNAL(3, "archive journals, timelines and audits"),
+  SCRUB(3, "scrub");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

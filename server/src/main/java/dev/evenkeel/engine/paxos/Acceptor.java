@@ -263,6 +263,19 @@ final class Acceptor {
     }
   }
 
+  /// Reports whether this member supports the ballot's owner, or resigns a ballot of its own that
+  /// it no longer uses.
+  void onLeaderProbe(long from, Ballot ballot, long now) {
+    boolean mine = ballot.node() == participant.self;
+    boolean holds = mine && ballot.equals(promised) && !(participant.role() instanceof Follower);
+    if (mine && !holds) {
+      participant.effects.send(from, new Message.Resign(ballot, 0));
+      return;
+    }
+    boolean supportsOwner = ballot.equals(promised) && supportsOwner(now);
+    participant.effects.send(from, new Message.LeaderProbeReply(ballot, supportsOwner));
+  }
+
   /// Sends the leader an unsolicited progress report.
   void report() {
     owesResponse = true;

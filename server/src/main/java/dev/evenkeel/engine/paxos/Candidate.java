@@ -145,7 +145,8 @@ final class Candidate implements Role {
     }
   }
 
-  void rejected(long node, Message.Reject reject, long now) {
+  @Override
+  public void rejected(long node, Message.Reject reject, long now) {
     if (!reject.ballot().equals(ballot)) {
       return;
     }

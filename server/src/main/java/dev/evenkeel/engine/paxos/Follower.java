@@ -91,6 +91,11 @@ final class Follower implements Role {
     }
   }
 
+  @Override
+  public void rejected(long from, Message.Reject reject, long now) {
+    participant.sawRound(reject.promised());
+  }
+
   /// Delays this member's campaign by `nanos`.
   void delayCampaign(long now, long nanos) {
     isWaiting = true;

@@ -284,7 +284,8 @@ final class Leader implements Role {
   /// while it was unreachable. If the lease still holds, no other leader was elected, and the
   /// members will adopt a new ballot from the node they support. This node then campaigns with a
   /// higher ballot, so the group has a leader again within one or two round trips.
-  void rejected(Message.Reject reject, long now) {
+  @Override
+  public void rejected(long from, Message.Reject reject, long now) {
     if (!reject.ballot().equals(ballot) || reject.bound()) {
       return;
     }

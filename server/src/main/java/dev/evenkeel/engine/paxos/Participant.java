@@ -114,9 +114,10 @@ public final class Participant {
           leader.accepted(from, accepted, now);
         }
       }
-      case Message.Reject reject -> rejected(from, reject, now);
+      case Message.Reject reject -> role.rejected(from, reject, now);
       case Message.Resign resign -> resigned(from, resign, now);
-      case Message.LeaderProbe leaderProbe -> onLeaderProbe(from, leaderProbe, now);
+      case Message.LeaderProbe leaderProbe ->
+          acceptor.onLeaderProbe(from, leaderProbe.ballot(), now);
       case Message.LeaderProbeReply reply -> {
         if (role instanceof Follower follower) {
           follower.onProbeReply(from, reply);
@@ -311,6 +312,17 @@ public final class Participant {
   /// Reports that the store has been restored to at least the latest base, and notifies the leader.
   public void restored(long now) {
     restoring = false;
+    effects.changed();
+    report(now);
+  }
+
+  /// Reports that the store's contents are wrong, and gives up leadership until [#restored] is
+  /// called. The log and the votes stay valid.
+  public void discardStore(long now) {
+    invalidateStore();
+    if (!(role instanceof Follower)) {
+      resign(0, now);
+    }
     effects.changed();
     report(now);
   }
@@ -535,9 +547,13 @@ public final class Participant {
   void based(long slot, Configuration configuration) {
     // Even a log replica may become a storage replica later. The store's contents are now invalid,
     // and a snapshot is durable only after it has been flushed.
+    invalidateStore();
+    effects.based(slot, configuration);
+  }
+
+  private void invalidateStore() {
     restoring = true;
     stored = 0;
-    effects.based(slot, configuration);
   }
 
   /// Evicts chosen entries from memory unless a member that is keeping up still needs them.
@@ -562,14 +578,6 @@ public final class Participant {
     effects.changed();
   }
 
-  private void rejected(long from, Message.Reject reject, long now) {
-    switch (role) {
-      case Candidate candidate -> candidate.rejected(from, reject, now);
-      case Leader leader -> leader.rejected(reject, now);
-      case Follower _ -> sawRound(reject.promised());
-    }
-  }
-
   private void resigned(long from, Message.Resign resign, long now) {
     if (from != resign.ballot().node()) {
       return;
@@ -584,17 +592,5 @@ public final class Participant {
       follow(0, now);
       leaderNode = resign.successor() == self ? 0 : resign.successor();
     }
-  }
-
-  private void onLeaderProbe(long from, Message.LeaderProbe leaderProbe, long now) {
-    Ballot ballot = leaderProbe.ballot();
-    boolean mine = ballot.node() == self;
-    boolean holds = mine && ballot.equals(acceptor.promised()) && !(role instanceof Follower);
-    if (mine && !holds) {
-      effects.send(from, new Message.Resign(ballot, 0));
-      return;
-    }
-    boolean supportsOwner = ballot.equals(acceptor.promised()) && acceptor.supportsOwner(now);
-    effects.send(from, new Message.LeaderProbeReply(ballot, supportsOwner));
   }
 }

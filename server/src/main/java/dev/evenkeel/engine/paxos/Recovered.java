@@ -63,6 +63,20 @@ public record Recovered(
         Stage.ALIVE);
   }
 
+  /// Returns this state for a replica whose store has turned out to be invalid.
+  public Recovered withoutStore() {
+    return new Recovered(
+        promised,
+        applied,
+        configurationSlot,
+        configuration,
+        chosen,
+        accepted,
+        truncated,
+        true,
+        stage);
+  }
+
   /// Returns the state of a new, empty group.
   public static Recovered fresh(Configuration first) {
     return new Recovered(Ballot.NONE, 0, 0, first, 0, List.of(), 0, false);

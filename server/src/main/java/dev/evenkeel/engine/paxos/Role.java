@@ -8,6 +8,9 @@ sealed interface Role permits Follower, Candidate, Leader {
   /// Runs the role's timeouts.
   void tick(long now);
 
+  /// Handles a member's rejection of a ballot.
+  void rejected(long from, Message.Reject reject, long now);
+
   /// Whether [#tick] has work to do, now or later.
   boolean isBusy(long now);
 

@@ -66,6 +66,11 @@ public interface ItemStore extends AutoCloseable {
   /// Returns the approximate size of the range in memory and on disk, after compression.
   long approximateBytes(byte[] from, byte[] to);
 
+  /// Returns the store's files, or null if it has none.
+  default @Nullable StoreFiles files() {
+    return null;
+  }
+
   /// Returns the store's current resource usage.
   StoreGauges gauges();
 

@@ -13,13 +13,29 @@ import org.rocksdb.Status;
 record RocksFailure(Path directory, Consumer<IOException> onFailure) {
   /// Converts a read error.
   IOException of(String operation, RocksDBException cause) {
+    return of(operation, cause, CorruptStoreException.Scope.BLOCKS);
+  }
+
+  private IOException of(
+      String operation, RocksDBException cause, CorruptStoreException.Scope scope) {
     String message = message(operation, cause);
-    if (is(cause, Status.Code.Corruption)) {
-      CorruptStoreException damage = new CorruptStoreException(message, cause);
-      onFailure.accept(damage);
-      return damage;
-    }
-    return new IOException(message, cause);
+    return isCorruption(cause)
+        ? report(new CorruptStoreException(message, scope, cause))
+        : new IOException(message, cause);
+  }
+
+  /// Reports damage to a part of the store without which no key can be used.
+  CorruptStoreException ofMetadata(String problem) {
+    return report(
+        new CorruptStoreException(
+            "ordered store " + directory + ": " + problem,
+            CorruptStoreException.Scope.METADATA,
+            null));
+  }
+
+  private CorruptStoreException report(CorruptStoreException damage) {
+    onFailure.accept(damage);
+    return damage;
   }
 
   /// Converts a write or flush error. After any I/O error other than a full disk, including an
@@ -29,7 +45,7 @@ record RocksFailure(Path directory, Consumer<IOException> onFailure) {
       return new StalledStoreException(message(operation, cause));
     }
     if (!is(cause, Status.Code.IOError) || isFull(cause)) {
-      return of(operation, cause);
+      return of(operation, cause, CorruptStoreException.Scope.WRITES);
     }
     StoppedStoreException stopped = new StoppedStoreException(message(operation, cause));
     stopped.initCause(cause);
@@ -48,7 +64,7 @@ record RocksFailure(Path directory, Consumer<IOException> onFailure) {
   }
 
   private static String advice(RocksDBException cause) {
-    if (is(cause, Status.Code.Corruption)) {
+    if (isCorruption(cause)) {
       return ". This file is corrupt: check the device; if there are no"
           + " peers to rebuild the node, restore a backup; do not delete individual files";
     }
@@ -56,6 +72,10 @@ record RocksFailure(Path directory, Consumer<IOException> onFailure) {
       return ". The disk is full: free some space; the store resumes automatically within seconds";
     }
     return "";
+  }
+
+  static boolean isCorruption(RocksDBException cause) {
+    return is(cause, Status.Code.Corruption);
   }
 
   static boolean isFull(RocksDBException cause) {

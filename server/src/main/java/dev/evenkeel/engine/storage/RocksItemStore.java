@@ -209,6 +209,11 @@ public final class RocksItemStore implements ItemStore {
   }
 
   @Override
+  public StoreFiles files() {
+    return new RocksFiles(database, references, failure);
+  }
+
+  @Override
   public StoreGauges gauges() {
     if (!references.acquire()) {
       return StoreGauges.NONE;

@@ -39,6 +39,9 @@
 /// seconds after space is freed. If a flush fails for any other reason, the store stops
 /// ([StoppedStoreException]): reads continue, but writes are rejected until it is reopened.
 ///
+/// [StoreFiles] verifies the files of an open store, and [StoreSalvage] removes damaged blocks from
+/// a closed one.
+///
 /// A store that is still in use is closed in two steps. After [ItemStore#retire], new calls fail or
 /// report a cache miss. Once all earlier calls and cursors have finished, the store can be closed.
 ///

@@ -231,7 +231,7 @@ final class GroupCommit implements SegmentAllocator.Listener {
       retention.add(active);
     }
     active = segment;
-    locator.open(segment.identity());
+    locator.open(segment.identity(), segment.end());
     next = null;
     allocator.prepare(segment.number() + 1);
     publish();

@@ -5,6 +5,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.IOException;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -168,6 +169,24 @@ public final class Log implements AutoCloseable {
 
   LogRead read(LogGroup group, long fromSlot, long toSlot, int bytesMax) throws IOException {
     return reader.read(group, fromSlot, toSlot, bytesMax);
+  }
+
+  /// Returns the number of durable bytes in each retained segment, by segment number.
+  public SortedMap<Long, Integer> segments() {
+    return locator.ends();
+  }
+
+  /// Reads a segment from the device and verifies its durable batches. Does nothing if the segment
+  /// has been freed. Blocks.
+  ///
+  /// @throws CorruptLogException if the segment is damaged
+  public void verify(long segment) throws IOException {
+    try {
+      reader.verify(segment);
+    } catch (CorruptLogException e) {
+      // The directory may hold another log by now.
+      throw closed ? new IOException("the log is closed", e) : e;
+    }
   }
 
   /// Returns the groups that keep the log longer than `segmentsMax` segments. Such a group is idle

@@ -72,6 +72,34 @@ final class LogReader {
     return record;
   }
 
+  /// See [Log#verify].
+  void verify(long number) throws IOException {
+    RecordLocator.@Nullable SegmentLoan loan = locator.lend(number);
+    if (loan == null) {
+      return;
+    }
+    String name = directory.segment(number);
+    try (Disk.File file = directory.disk().openUncached(name)) {
+      ByteBuffer header = ByteBuffer.allocate(SegmentFormat.BLOCK_BYTES);
+      file.read(0, header);
+      if (!SegmentFormat.parse(name, header).equals(loan.segment())) {
+        throw new CorruptLogException(name, 0, "its header has changed");
+      }
+      SegmentReader reader =
+          new SegmentReader(new Segment(loan.segment(), file), SegmentReader.newWindow());
+      int position = SegmentFormat.BLOCK_BYTES;
+      for (int ordinal = 0; position < loan.end(); ordinal++) {
+        int bytes = reader.verify(position, 0, ordinal);
+        if (bytes == 0) {
+          throw new CorruptLogException(name, position, "this batch is damaged");
+        }
+        position += SegmentFormat.blocks(bytes);
+      }
+    } finally {
+      locator.returnLoan(number);
+    }
+  }
+
   /// The records read so far.
   private static final class Found {
     final LogGroup group;

@@ -252,7 +252,7 @@ final class LogRecovery {
     for (Segment segment : full) {
       segment.close();
     }
-    segments.forEach(segment -> locator.open(segment.identity()));
+    segments.forEach(segment -> locator.open(segment.identity(), segment.end()));
     Segment active = segments.get(tail);
     String spareForCopy = sealed ? null : spareForCopy(active, spares);
     return new RecoveredLog(

@@ -2,6 +2,8 @@ package dev.evenkeel.engine.wal;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,9 @@ final class RecordLocator {
   /// The identity of each live segment, by segment number.
   private final Map<Long, SegmentFormat.Identity> segments = new HashMap<>();
 
+  /// The offset at which the durable records end in each live segment, by segment number.
+  private final SortedMap<Long, Integer> ends = new TreeMap<>();
+
   /// The number of active readers, by segment number.
   private final Map<Long, Integer> readers = new HashMap<>();
 
@@ -31,10 +36,15 @@ final class RecordLocator {
   /// @param segment null if there are no records
   record Loan(SegmentFormat.@Nullable Identity segment, SlotOffsets.Run run) {}
 
-  void open(SegmentFormat.Identity segment) {
+  /// The durable part of a segment, which cannot be freed until [#returnLoan] is called.
+  record SegmentLoan(SegmentFormat.Identity segment, int end) {}
+
+  /// @param end the offset at which its durable records end
+  void open(SegmentFormat.Identity segment, int end) {
     lock.lock();
     try {
       segments.put(segment.number(), segment);
+      ends.put(segment.number(), end);
     } finally {
       lock.unlock();
     }
@@ -48,6 +58,7 @@ final class RecordLocator {
         return false;
       }
       segments.remove(segment);
+      ends.remove(segment);
       return true;
     } finally {
       lock.unlock();
@@ -84,6 +95,7 @@ final class RecordLocator {
         add(record, SlotOffsets.location(segment, position));
         position += record.bytes();
       }
+      ends.put(segment, position);
     } finally {
       lock.unlock();
     }
@@ -169,6 +181,31 @@ final class RecordLocator {
     }
     readers.merge(number, 1, Integer::sum);
     return new Loan(segment, run);
+  }
+
+  /// Returns the number of durable bytes in each live segment, by segment number.
+  SortedMap<Long, Integer> ends() {
+    lock.lock();
+    try {
+      return new TreeMap<>(ends);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Lends a whole segment. Returns null if it has been freed.
+  @Nullable SegmentLoan lend(long number) {
+    lock.lock();
+    try {
+      SegmentFormat.@Nullable Identity segment = segments.get(number);
+      if (segment == null) {
+        return null;
+      }
+      readers.merge(number, 1, Integer::sum);
+      return new SegmentLoan(segment, ends.getOrDefault(number, 0));
+    } finally {
+      lock.unlock();
+    }
   }
 
   void returnLoan(long segment) {

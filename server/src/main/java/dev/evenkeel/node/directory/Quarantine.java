@@ -1,39 +1,53 @@
 package dev.evenkeel.node.directory;
 
+import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
 import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.engine.wal.CorruptLogException;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.platform.runtime.DurableDirectories;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.scrub.NodeRepair;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Quarantines a node's corrupt log or store. A node must not vote with missing data (R5), so it
-/// stops. On the next start its files are moved aside, and it rejoins under a new identity to be
-/// healed by its peers.
+/// Records damage to a node's log or store, and repairs it when the node is next opened.
+///
+/// A store with damaged blocks is salvaged, which costs only the replicas whose keys they held. Any
+/// other damage may have cost the node its votes (R5). Its files are then moved aside, and it
+/// rejoins under a new identity to be healed by its peers.
 ///
 /// ```
-/// <directory>/ damaged      the reason; exists from detection until the files are moved aside
+/// <directory>/ damaged      the reason; exists from detection until the repair
 ///              damaged-1/   the quarantined files, unchanged: log/ store/ node
+///              evidence/    copies of damaged store files
 /// ```
 ///
 /// A node without enough peers to heal it is left untouched.
-public final class Quarantine {
+public final class Quarantine implements NodeRepair {
   private static final System.Logger LOGGER = System.getLogger(Quarantine.class.getName());
   private static final String MARKER = "damaged";
   private static final String MARKER_NEW = "damaged.new";
+
+  /// Starts the reason in the marker if a salvage may suffice. Earlier releases do not know it, and
+  /// replace the node.
+  private static final String SALVAGE = "salvage: ";
+
   private static final String QUARANTINE_PREFIX = "damaged-";
 
   /// The files to move, in order. The identity file goes last, because while it exists the node
@@ -44,27 +58,69 @@ public final class Quarantine {
   /// The minimum number of nodes that can tolerate losing one.
   private static final int NODES_MIN = 3;
 
+  private static final int SALVAGES_MAX = 5;
+
   private final Path directory;
   private final boolean hasPeers;
-  private final Consumer<String> stop;
   private final ReentrantLock marking = new ReentrantLock();
+
+  /// The worst damage that was found since the node was opened.
+  private volatile @Nullable IOException damage;
+
+  /// Describes the latest repair, until it has been reported.
+  private final AtomicReference<@Nullable String> repaired = new AtomicReference<>();
+
+  private volatile Runnable reopen = () -> {};
 
   /// Creates the quarantine for one node.
   ///
   /// @param directory the node's directory
   /// @param nodes the number of nodes in the region
-  /// @param stop called with the reason when the node must stop
-  public Quarantine(Path directory, int nodes, Consumer<String> stop) {
+  public Quarantine(Path directory, int nodes) {
     this.directory = directory;
     this.hasPeers = nodes >= NODES_MIN;
-    this.stop = stop;
+  }
+
+  /// Sets the action that closes the node and opens it again. It must not block.
+  public void setReopener(Runnable action) {
+    reopen = action;
+  }
+
+  @Override
+  public @Nullable IOException damage() {
+    return damage;
+  }
+
+  @Override
+  public boolean hasPeers() {
+    return hasPeers;
+  }
+
+  @Override
+  public void repair() throws IOException {
+    marking.lock();
+    try {
+      // A repair that has already begun clears the damage.
+      @Nullable IOException found = damage;
+      if (found != null) {
+        markDamaged(found);
+        reopen.run();
+      }
+    } finally {
+      marking.unlock();
+    }
+  }
+
+  @Override
+  public @Nullable String takeRepair() {
+    return repaired.getAndSet(null);
   }
 
   public Path path() {
     return directory;
   }
 
-  /// Opens the node's store. If corruption is detected later, the node stops.
+  /// Opens the node's store. Corruption that is detected later is recorded.
   ///
   /// @param stopped called when the store stops accepting writes, on any thread and possibly more
   ///   than once
@@ -77,53 +133,57 @@ public final class Quarantine {
         failure -> {
           if (failure instanceof StoppedStoreException stop) {
             stopped.accept(stop);
-          } else if (hasPeers) {
-            stop(failure);
+          } else {
+            onDamage(failure);
           }
         });
   }
 
-  /// Arranges for an open node to stop if its log turns out to be corrupt.
+  /// Completes a salvage once the node is open, and starts recording damage to its log.
   public StorageNode watch(StorageNode node) throws IOException {
     if (wasQuarantined()) {
       node.disableBootstrap();
     }
-    if (hasPeers) {
-      node.onCorruption(this::stop);
-    }
-    return node;
-  }
-
-  /// Stops the node. The reason is reported even if the marker file cannot be written.
-  void stop(IOException damage) {
-    String reason;
-    try {
-      reason = String.valueOf(markDamaged(damage).getMessage());
-    } catch (IOException e) {
-      reason = damage.getMessage() + "; the damage marker could not be written: " + e.getMessage();
-    }
-    stop.accept(reason);
-  }
-
-  /// Marks the directory as damaged.
-  ///
-  /// @return the exception to show to the operator
-  public IOException markDamaged(IOException damage) throws IOException {
-    if (!hasPeers) {
-      return damage;
-    }
     marking.lock();
     try {
-      mark(String.valueOf(damage.getMessage()));
+      if (damage == null && Files.deleteIfExists(directory.resolve(MARKER))) {
+        DurableDirectories.sync(directory);
+      }
     } finally {
       marking.unlock();
     }
-    return new IOException(
-        damage.getMessage()
-            + "; on the next start the node will be rebuilt from its peers and its current data"
-            + " moved to "
-            + quarantineDirectory(),
-        damage);
+    node.onCorruption(this::onDamage);
+    return node;
+  }
+
+  @Override
+  public void onDamage(IOException found) {
+    marking.lock();
+    try {
+      @Nullable IOException before = damage;
+      if (before == null || severity(found) > severity(before)) {
+        damage = found;
+        LOGGER.log(System.Logger.Level.ERROR, found.getMessage());
+        markDamaged(found);
+      }
+    } catch (IOException e) {
+      LOGGER.log(System.Logger.Level.ERROR, "cannot write the damage marker: " + e.getMessage());
+    } finally {
+      marking.unlock();
+    }
+  }
+
+  private static int severity(IOException damage) {
+    return damage instanceof CorruptStoreException store && !store.isMetadata()
+        ? (store.stopsWrites() ? 1 : 0)
+        : 2;
+  }
+
+  /// Marks the directory as damaged, unless the node has too few peers for a repair.
+  public void markDamaged(IOException found) throws IOException {
+    if (hasPeers) {
+      mark((severity(found) < 2 ? SALVAGE : "") + found.getMessage());
+    }
   }
 
   /// Has the files moved aside at the next start, although they are intact. The node must be
@@ -132,7 +192,17 @@ public final class Quarantine {
     mark(reason);
   }
 
+  /// Keeps the first reason for a new identity, which overrides any reason for a salvage.
   private void mark(String reason) throws IOException {
+    marking.lock();
+    try {
+      writeMarker(reason);
+    } finally {
+      marking.unlock();
+    }
+  }
+
+  private void writeMarker(String reason) throws IOException {
     if (!isMarked()) {
       Path mark = directory.resolve(MARKER_NEW);
       Files.writeString(
@@ -162,8 +232,76 @@ public final class Quarantine {
     return false;
   }
 
-  public boolean isMarked() {
-    return Files.exists(directory.resolve(MARKER));
+  /// Whether the node must get a new identity.
+  public boolean isMarked() throws IOException {
+    @Nullable String reason = reason();
+    return reason != null && !reason.startsWith(SALVAGE);
+  }
+
+  private @Nullable String reason() throws IOException {
+    Path marker = directory.resolve(MARKER);
+    return Files.exists(marker)
+        ? new String(Files.readAllBytes(marker), StandardCharsets.UTF_8).strip()
+        : null;
+  }
+
+  /// Opens a node.
+  @FunctionalInterface
+  public interface Opener<T> {
+    T open() throws IOException;
+  }
+
+  /// Thrown when a node can be opened only after [#quarantineIfMarked].
+  public static final class IdentityLostException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    IdentityLostException(@Nullable String reason) {
+      super(reason);
+    }
+  }
+
+  /// Opens the node, and salvages its store as often as that reveals further damaged blocks.
+  public <T> T openSalvaging(StoreMemory memory, Opener<T> opener) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      salvageIfMarked(memory);
+      if (isMarked()) {
+        throw new IdentityLostException(reason());
+      }
+      try {
+        return opener.open();
+      } catch (CorruptLogException | CorruptStoreException e) {
+        if (!hasPeers) {
+          throw e;
+        }
+        if (attempt < SALVAGES_MAX) {
+          markDamaged(e);
+        } else {
+          mark(String.valueOf(e.getMessage()));
+        }
+      }
+    }
+  }
+
+  /// Salvages the closed node's store if it is marked for that. If the damage turns out to be
+  /// worse, the node is marked for a new identity instead.
+  private void salvageIfMarked(StoreMemory memory) throws IOException {
+    marking.lock();
+    try {
+      damage = null;
+    } finally {
+      marking.unlock();
+    }
+    @Nullable String reason = reason();
+    if (reason == null || !reason.startsWith(SALVAGE)) {
+      return;
+    }
+    try {
+      String result = StoreDirectory.salvage(directory, memory, reason);
+      LOGGER.log(System.Logger.Level.WARNING, result);
+      repaired.set(result);
+    } catch (CorruptStoreException e) {
+      mark(String.valueOf(e.getMessage()));
+    }
   }
 
   /// Moves the files aside if the directory is marked as damaged. Resumes an interrupted attempt.
@@ -171,6 +309,11 @@ public final class Quarantine {
     if (!isMarked()) {
       return;
     }
+    String result =
+        "moved the node's previous data to "
+            + quarantineDirectory()
+            + " and began rebuilding the node from its peers, because of this: "
+            + reason();
     Path quarantineDirectory = quarantineDirectory();
     for (String name : CONTENTS) {
       Path from = directory.resolve(name);
@@ -183,11 +326,8 @@ public final class Quarantine {
     }
     Files.delete(directory.resolve(MARKER));
     DurableDirectories.sync(directory);
-    LOGGER.log(
-        System.Logger.Level.WARNING,
-        "moved the node's previous data to "
-            + quarantineDirectory
-            + "; rebuilding the node from its peers");
+    LOGGER.log(System.Logger.Level.WARNING, result);
+    repaired.set(result);
   }
 
   /// Whether this directory was ever quarantined. Such a node has belonged to a region and must not

@@ -7,18 +7,28 @@ import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
 import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.engine.storage.StoreSalvage;
 import dev.evenkeel.engine.wal.ExpectedContents;
 import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.replication.replica.LostRanges;
 import dev.evenkeel.replication.storagenode.NodeFile;
+import dev.evenkeel.service.scrub.Evidence;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Opens a node's store directory. Never creates a new store in place of one that existed before.
 public final class StoreDirectory {
   public static final String NAME = "store";
+
+  private static final String SALVAGED = ".salvaged";
+  private static final String REPLACED = ".replaced";
 
   private StoreDirectory() {}
 
@@ -52,6 +62,71 @@ public final class StoreDirectory {
     } catch (IOException e) {
       store.close();
       throw e;
+    }
+  }
+
+  /// Replaces a closed store with a copy that has no damaged files; see [StoreSalvage]. Resumes an
+  /// interrupted attempt.
+  ///
+  /// @param home the node's directory
+  /// @param message the error that reported the damage
+  /// @return a description of the result
+  static String salvage(Path home, StoreMemory memory, String message) throws IOException {
+    Path link = home.resolve(NAME);
+    Path store = Files.isSymbolicLink(link) ? home.resolve(Files.readSymbolicLink(link)) : link;
+    Path salvaged = store.resolveSibling(store.getFileName() + SALVAGED);
+    Path replaced = store.resolveSibling(store.getFileName() + REPLACED);
+    if (!Files.exists(store) && Files.exists(replaced)) {
+      rename(replaced, store);
+    }
+    delete(replaced);
+    delete(salvaged);
+    // RocksDB builds the links under this name.
+    delete(salvaged.resolveSibling(salvaged.getFileName() + ".tmp"));
+    StoreSalvage.Result result;
+    try {
+      result = StoreSalvage.run(store, salvaged, memory, message, LostRanges.LOSS);
+    } catch (IOException e) {
+      delete(salvaged);
+      throw e;
+    }
+    if (result.files().isEmpty()) {
+      return "the files of "
+          + store
+          + " are intact when read again; check the device and the memory";
+    }
+    Path evidence = Files.createDirectories(home.resolve(Evidence.DIRECTORY));
+    for (Path file : result.files()) {
+      Files.copy(file, evidence.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+    }
+    rename(store, replaced);
+    rename(salvaged, store);
+    delete(replaced);
+    return "moved "
+        + result.files().stream()
+            .map(file -> String.valueOf(file.getFileName()))
+            .collect(Collectors.joining(" and "))
+        + " to "
+        + evidence
+        + (result.lost().isEmpty()
+            ? "; no key was lost"
+            : " and began rebuilding the replicas that had keys in the damaged blocks");
+  }
+
+  private static void rename(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    DurableDirectories.sync(Objects.requireNonNull(to.toAbsolutePath().getParent()));
+  }
+
+  /// Deletes a store's directory, which has no subdirectories, if it exists.
+  private static void delete(Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+        for (Path file : files) {
+          Files.delete(file);
+        }
+      }
+      Files.delete(directory);
     }
   }
 

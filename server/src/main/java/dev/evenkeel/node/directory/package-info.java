@@ -7,6 +7,7 @@
 /// lock                  locked while the process runs; contains its process ID
 /// keys/  log/  store/   access keys, write-ahead log and item store
 /// damaged  damaged-1/   see Quarantine
+/// evidence/             damaged store files, and the data of wrong replicas
 /// node                  the node's identity, and whether log and store are initialized; see NodeFile
 /// ```
 ///

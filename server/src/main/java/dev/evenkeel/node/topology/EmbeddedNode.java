@@ -21,6 +21,7 @@ import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// One storage node of a single-process region. Each time it is opened it gets a new environment,
@@ -69,16 +70,31 @@ public final class EmbeddedNode implements AutoCloseable {
   /// @param stopped called when the store stops accepting writes, on any thread and possibly more
   ///   than once
   public StorageNode open(Consumer<StoppedStoreException> stopped) throws IOException {
-    RealEnvironment current = newEnvironment();
-    return open(current, NodeFile.open(current, shared.region, number, true), stopped);
+    return open(UnaryOperator.identity(), stopped);
   }
 
   /// Reopens the node while its peers kept running, so leases that it granted earlier may still be
-  /// valid.
+  /// valid. Repairs any damage first.
   public StorageNode reopen(Consumer<StoppedStoreException> stopped) throws IOException {
-    RealEnvironment current = newEnvironment();
-    NodeFile file = NodeFile.open(current, shared.region, number, true).forReopen();
-    return open(current, file, stopped);
+    try {
+      return open(NodeFile::forReopen, stopped);
+    } catch (Quarantine.IdentityLostException _) {
+      quarantine.quarantineIfMarked();
+      return open(NodeFile::forReopen, stopped);
+    }
+  }
+
+  /// Salvages the store if necessary, but leaves it to the caller to give the node a new identity.
+  private StorageNode open(UnaryOperator<NodeFile> adapt, Consumer<StoppedStoreException> stopped)
+      throws IOException {
+    Quarantine.Opener<StorageNode> opener =
+        () -> {
+          RealEnvironment current = newEnvironment();
+          return open(
+              current, adapt.apply(NodeFile.open(current, shared.region, number, true)), stopped);
+        };
+    StoreMemory memory = shared.memory;
+    return memory == null ? opener.open() : quarantine.openSalvaging(memory, opener);
   }
 
   private RealEnvironment newEnvironment() throws IOException {

@@ -12,11 +12,10 @@ import dev.evenkeel.engine.rpc.Hello;
 import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.rpc.RpcLimits;
-import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.storage.StoppedStoreException;
-import dev.evenkeel.engine.wal.CorruptLogException;
+import dev.evenkeel.engine.storage.StoreMemory;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.node.directory.Quarantine;
@@ -35,6 +34,7 @@ import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.Peers;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.service.scrub.NodeRepair;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -135,25 +135,37 @@ public final class MultiProcessTopology implements Topology {
       return opened(
           environment,
           open(environment, affiliation, _ -> MemoryItemStore.create(), log),
-          affiliation);
+          affiliation,
+          List.of());
     }
     Quarantine quarantine = quarantine();
-    quarantine.quarantineIfMarked();
-    Affiliation affiliation = affiliations.load(quarantine.hasData());
+    quarantine.setReopener(() -> stopHandlers.stop().accept(RESTART));
+    StoreMemory memory = lifecycle.add(StoreDirectory.memory());
     try {
-      RealEnvironment environment =
-          lifecycle.add(RealEnvironment.open(setup.directory, network(), stopHandlers.fatal()));
-      StorageNode node =
-          open(environment, affiliation, stores(quarantine, affiliation), LogOptions.DEFAULT);
-      return opened(environment, quarantine.watch(node), affiliation);
-    } catch (CorruptLogException | CorruptStoreException e) {
-      throw quarantine.markDamaged(e);
+      return open(affiliations, quarantine, memory);
+    } catch (Quarantine.IdentityLostException _) {
+      return open(affiliations, quarantine, memory);
     }
   }
 
+  private Opened open(AffiliationSource affiliations, Quarantine quarantine, StoreMemory memory)
+      throws IOException, CommandException {
+    quarantine.quarantineIfMarked();
+    Affiliation affiliation = affiliations.load(quarantine.hasData());
+    StoreOpener stores =
+        file -> StoreDirectory.open(file, affiliation, quarantine, memory, this::onStoreStopped);
+    return quarantine.openSalvaging(
+        memory,
+        () -> {
+          RealEnvironment environment =
+              lifecycle.add(RealEnvironment.open(setup.directory, network(), stopHandlers.fatal()));
+          StorageNode node = open(environment, affiliation, stores, LogOptions.DEFAULT);
+          return opened(environment, quarantine.watch(node), affiliation, List.of(quarantine));
+        });
+  }
+
   private Quarantine quarantine() {
-    return new Quarantine(
-        setup.directory, zones.places().size() + member.joins().size(), stopHandlers.stop());
+    return new Quarantine(setup.directory, zones.places().size() + member.joins().size());
   }
 
   @Override
@@ -166,16 +178,6 @@ public final class MultiProcessTopology implements Topology {
   @FunctionalInterface
   private interface StoreOpener {
     ItemStore open(NodeFile file) throws IOException;
-  }
-
-  private StoreOpener stores(Quarantine quarantine, Affiliation affiliation) {
-    return file ->
-        StoreDirectory.open(
-            file,
-            affiliation,
-            quarantine,
-            lifecycle.add(StoreDirectory.memory()),
-            this::onStoreStopped);
   }
 
   private StorageNode open(
@@ -218,7 +220,11 @@ public final class MultiProcessTopology implements Topology {
         && (zones.published().nodes().size() > 1 || zones.places().size() == 1);
   }
 
-  private Opened opened(RealEnvironment environment, StorageNode node, Affiliation affiliation)
+  private Opened opened(
+      RealEnvironment environment,
+      StorageNode node,
+      Affiliation affiliation,
+      List<NodeRepair> repairs)
       throws IOException {
     storage = node;
     if (!member.joins().isEmpty()) {
@@ -229,7 +235,7 @@ public final class MultiProcessTopology implements Topology {
         .start(
             lifecycle.add(new TaskRunner(environment, setup.telemetry)),
             system != null && system.configuration().members().size() == 1);
-    return new Opened(environment, List.of(node), affiliation);
+    return new Opened(environment, List.of(node), affiliation, repairs);
   }
 
   /// Stops the process after its store has stopped. The node must not continue without its writes,

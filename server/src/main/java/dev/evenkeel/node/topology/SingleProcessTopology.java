@@ -5,8 +5,6 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.LocalExchange;
-import dev.evenkeel.engine.storage.CorruptStoreException;
-import dev.evenkeel.engine.wal.CorruptLogException;
 import dev.evenkeel.node.directory.MissingZones;
 import dev.evenkeel.node.directory.Quarantine;
 import dev.evenkeel.node.directory.StoreDirectory;
@@ -77,11 +75,23 @@ public final class SingleProcessTopology implements Topology {
     return new Zones(zones);
   }
 
-  /// Opens all nodes. Continues past a damaged node, so that all damage is detected in one start.
+  /// Opens all nodes. A node whose damage costs its identity gets a new one only after all nodes
+  /// have been tried, because two such nodes cannot be rebuilt.
   @Override
   public Opened open(AffiliationSource affiliations) throws IOException, CommandException {
     requireSameZoneCount();
     List<Quarantine> quarantines = quarantines();
+    try {
+      return open(affiliations, quarantines);
+    } catch (Quarantine.IdentityLostException _) {
+      nodes.clear();
+      reopeners.clear();
+      return open(affiliations, quarantines);
+    }
+  }
+
+  private Opened open(AffiliationSource affiliations, List<Quarantine> quarantines)
+      throws IOException, CommandException {
     quarantineDamaged(quarantines);
     MissingZones missing =
         new MissingZones(directory, quarantines.stream().map(Quarantine::path).toList());
@@ -109,9 +119,8 @@ public final class SingleProcessTopology implements Topology {
         }
         try {
           nodes.add(open(new EmbeddedNode(shared, number, each)));
-        } catch (CorruptLogException | CorruptStoreException e) {
-          IOException found = each.markDamaged(e);
-          damage = damage == null ? found : combine(damage, found);
+        } catch (Quarantine.IdentityLostException e) {
+          damage = e;
         } catch (IOException e) {
           throw withDirectory(each.path(), e);
         }
@@ -120,7 +129,10 @@ public final class SingleProcessTopology implements Topology {
         throw damage;
       }
       return new Opened(
-          lifecycle.add(RealEnvironment.inMemory(0, stopHandlers.fatal())), nodes, affiliation);
+          lifecycle.add(RealEnvironment.inMemory(0, stopHandlers.fatal())),
+          nodes,
+          affiliation,
+          List.copyOf(quarantines));
     } catch (IOException | CommandException e) {
       closeAfter(e, nodes);
       throw e;
@@ -132,6 +144,7 @@ public final class SingleProcessTopology implements Topology {
     StoreReopener reopener =
         new StoreReopener(nodes, nodes.size(), node::reopen, stopHandlers.stop());
     reopeners.add(reopener);
+    node.quarantine().setReopener(reopener::repair);
     return node.open(reopener::onStoreStopped);
   }
 
@@ -145,13 +158,9 @@ public final class SingleProcessTopology implements Topology {
     return settings.zones() == 1 ? e : new IOException(home + ": " + e.getMessage(), e);
   }
 
-  private static IOException combine(IOException first, IOException second) {
-    return new IOException(first.getMessage() + "; " + second.getMessage(), first);
-  }
-
   private List<Quarantine> quarantines() {
     return IntStream.rangeClosed(1, settings.zones())
-        .mapToObj(number -> new Quarantine(home(number), settings.zones(), stopHandlers.stop()))
+        .mapToObj(number -> new Quarantine(home(number), settings.zones()))
         .toList();
   }
 
@@ -162,7 +171,12 @@ public final class SingleProcessTopology implements Topology {
     if (settings.inMemory()) {
       return;
     }
-    List<Quarantine> damaged = quarantines.stream().filter(Quarantine::isMarked).toList();
+    List<Quarantine> damaged = new ArrayList<>();
+    for (Quarantine each : quarantines) {
+      if (each.isMarked()) {
+        damaged.add(each);
+      }
+    }
     if (2 * damaged.size() >= settings.zones() && !damaged.isEmpty()) {
       throw CommandException.failure(
           "the log or store is damaged in "

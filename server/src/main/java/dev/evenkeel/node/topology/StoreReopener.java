@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Handles a storage node whose store has stopped accepting writes.
+/// Handles a storage node whose store has stopped accepting writes, or whose files are damaged.
 ///
 /// If the store ran out of file descriptors or quota, the node is closed and reopened in place,
 /// recovering from the store and the log as on any start. It serves nothing meanwhile, and other
@@ -56,22 +56,36 @@ public final class StoreReopener implements AutoCloseable {
       stop.accept(cause.getMessage() + "; the disk failed and its contents are unknown");
       return;
     }
+    start(() -> run(cause));
+  }
+
+  /// Reopens a node whose files are damaged, which repairs them. Thread-safe and non-blocking.
+  public void repair() {
+    start(() -> run(null));
+  }
+
+  private void start(Runnable reopening) {
     lock.lock();
     try {
       // A node that fails during its first open is not in the list yet.
       if (thread == null && index < nodes.size() && closing.getCount() > 0) {
-        thread = Thread.ofPlatform().name("reopening").daemon().start(() -> run(cause));
+        thread = Thread.ofPlatform().name("reopening").daemon().start(reopening);
       }
     } finally {
       lock.unlock();
     }
   }
 
-  private void run(StoppedStoreException cause) {
+  /// @param cause null if the node is reopened for a repair
+  private void run(@Nullable StoppedStoreException cause) {
     LOGGER.log(
         System.Logger.Level.WARNING,
-        cause.getMessage() + "; reopening the node while other nodes lead");
+        (cause == null ? "a node's files are damaged" : cause.getMessage())
+            + "; reopening the node while other nodes lead");
     try {
+      if (cause == null) {
+        nodes.get(index).drainLeadership();
+      }
       reopen();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

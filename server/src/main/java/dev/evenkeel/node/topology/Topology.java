@@ -8,12 +8,16 @@ import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.scrub.NodeRepair;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
 /// The part of a region that runs in this process.
 public interface Topology extends AutoCloseable {
+  /// The reason with which a node stops when it must be opened again within the same process.
+  String RESTART = "the node is restarting";
+
   /// Returns the assignment of nodes to zones.
   Zones zones();
 
@@ -23,7 +27,8 @@ public interface Topology extends AutoCloseable {
   /// Callbacks that stop this process's nodes early.
   ///
   /// @param fatal called with the first unexpected exception
-  /// @param stop called once with the reason if the region rejects the node or its data is damaged
+  /// @param stop called once with the reason if the region rejects the node or its disk fails, or
+  ///   with [#RESTART]
   record StopHandlers(Consumer<Throwable> fatal, Consumer<String> stop) {}
 
   /// Loads the cluster identity of a process.
@@ -52,5 +57,10 @@ public interface Topology extends AutoCloseable {
   /// The open storage nodes and an environment for the components that use them.
   ///
   /// @param nodes a live view, in which a reopened node replaces its predecessor
-  record Opened(RealEnvironment environment, List<StorageNode> nodes, Affiliation affiliation) {}
+  /// @param repairs one for each node, in the same order; empty for a router
+  record Opened(
+      RealEnvironment environment,
+      List<StorageNode> nodes,
+      Affiliation affiliation,
+      List<NodeRepair> repairs) {}
 }

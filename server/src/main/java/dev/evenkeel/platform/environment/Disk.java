@@ -24,6 +24,14 @@ public interface Disk {
   /// Opens a file for reading and writing, creating it if it does not exist.
   File open(String name) throws IOException;
 
+  /// Opens an existing file for reading from the device, bypassing the page cache where possible.
+  default File openUncached(String name) throws IOException {
+    if (!exists(name)) {
+      throw new IOException("cannot open " + name + ": no such file");
+    }
+    return open(name);
+  }
+
   /// Atomically renames a file, replacing `to`.
   void rename(String from, String to) throws IOException;
 

@@ -83,6 +83,15 @@ final class FileDisk implements Disk {
   }
 
   @Override
+  public File openUncached(String name) throws IOException {
+    try {
+      return UncachedFile.open(name, resolve(name), Math.toIntExact(store.getBlockSize()));
+    } catch (IOException e) {
+      throw failure("open", name, e);
+    }
+  }
+
+  @Override
   public void rename(String from, String to) throws IOException {
     try {
       Files.move(

@@ -39,7 +39,9 @@ public final class ChangedKeys {
           slots.clear();
           floor = slot;
         }
-        case Command.Mutation.RecordChange _, Command.Mutation.Stamp _ -> {}
+        case Command.Mutation.RecordChange _,
+            Command.Mutation.Stamp _,
+            Command.Mutation.Digest _ -> {}
       }
     }
   }

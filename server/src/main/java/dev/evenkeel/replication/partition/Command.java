@@ -25,6 +25,7 @@ public record Command(
   private static final byte DELETE_RANGE = 0x03;
   private static final byte RECORD_CHANGE = 0x04;
   private static final byte STAMP = 0x05;
+  private static final byte DIGEST = 0x06;
   private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
 
   /// One change to the ordered store.
@@ -50,6 +51,10 @@ public record Command(
     /// Stores the value, prefixed with this command's slot (8 bytes) and commit time (8 bytes).
     @SuppressWarnings("ArrayRecordComponent")
     record Stamp(byte[] key, byte[] value) implements Mutation {}
+
+    /// Changes nothing, but makes every storage replica keep a snapshot of this slot for scrub. It
+    /// is the only mutation of its command. Since cluster version 3.
+    record Digest(long id) implements Mutation {}
   }
 
   /// Adds the mutations to a write batch.
@@ -67,6 +72,7 @@ public record Command(
         case Mutation.Put(var key, var value) -> batch.put(key, value);
         case Mutation.Delete(var key) -> batch.delete(key);
         case Mutation.DeleteRange(var from, var to) -> batch.deleteRange(from, to);
+        case Mutation.Digest _ -> {}
       }
     }
   }
@@ -101,6 +107,7 @@ public record Command(
         case Mutation.Put(var key, var value) -> part(part(out.put(PUT), key), value);
         case Mutation.Stamp(var key, var value) -> part(part(out.put(STAMP), key), value);
         case Mutation.Delete(var key) -> part(out.put(DELETE), key);
+        case Mutation.Digest(long id) -> out.put(DIGEST).putLong(id);
         case Mutation.DeleteRange(var from, var to) -> part(part(out.put(DELETE_RANGE), from), to);
         case Mutation.RecordChange(int change, var before, boolean byService) -> {
           out.put(RECORD_CHANGE).putInt(change).put((byte) (byService ? 1 : 0));
@@ -112,6 +119,12 @@ public record Command(
       }
     }
     return out.array();
+  }
+
+  /// Whether an encoded command holds a [Mutation.Digest].
+  public static boolean isDigest(byte[] encoded) {
+    int kindAt = HEADER_BYTES + PartitionStats.NONE.encodedBytes();
+    return encoded.length == kindAt + 1 + Long.BYTES && encoded[kindAt] == DIGEST;
   }
 
   /// Returns the commit time of an encoded command without decoding the rest.
@@ -139,6 +152,7 @@ public record Command(
             case DELETE_RANGE -> new Mutation.DeleteRange(part(in), part(in));
             case RECORD_CHANGE -> recordChange(in);
             case STAMP -> new Mutation.Stamp(part(in), part(in));
+            case DIGEST -> new Mutation.Digest(in.getLong());
             default -> throw new IllegalStateException("unknown mutation " + kind);
           });
     }
@@ -156,6 +170,7 @@ public record Command(
       case Mutation.Put(var key, var value) -> 1 + 2 * Integer.BYTES + key.length + value.length;
       case Mutation.Stamp(var key, var value) -> 1 + 2 * Integer.BYTES + key.length + value.length;
       case Mutation.Delete(var key) -> 1 + Integer.BYTES + key.length;
+      case Mutation.Digest _ -> 1 + Long.BYTES;
       case Mutation.DeleteRange(var from, var to) ->
           1 + 2 * Integer.BYTES + from.length + to.length;
       case Mutation.RecordChange(_, var before, _) ->

@@ -190,6 +190,7 @@ public final class CommandBuilder {
     return switch (mutation) {
       case Command.Mutation.Put(var key, var value) -> (long) key.length + value.length;
       case Command.Mutation.Delete(var key) -> key.length;
+      case Command.Mutation.Digest _ -> 0;
       case Command.Mutation.DeleteRange(var from, var to) -> (long) from.length + to.length;
       case Command.Mutation.RecordChange(_, var before, _) -> before == null ? 0 : before.length;
       case Command.Mutation.Stamp(var key, var value) -> (long) key.length + value.length;

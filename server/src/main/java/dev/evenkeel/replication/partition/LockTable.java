@@ -75,7 +75,8 @@ public final class LockTable {
       // Range deletions never cover transaction state.
       case Command.Mutation.DeleteRange _,
           Command.Mutation.RecordChange _,
-          Command.Mutation.Stamp _ ->
+          Command.Mutation.Stamp _,
+          Command.Mutation.Digest _ ->
           true;
     };
   }
@@ -93,7 +94,8 @@ public final class LockTable {
         case Command.Mutation.Delete(var key) -> remove(key);
         case Command.Mutation.DeleteRange _,
             Command.Mutation.RecordChange _,
-            Command.Mutation.Stamp _ -> {}
+            Command.Mutation.Stamp _,
+            Command.Mutation.Digest _ -> {}
       }
     }
   }

@@ -80,7 +80,8 @@ public final class RangeCounter implements AutoCloseable {
       // Items are range-deleted only in deleted tables, which are never split.
       case Command.Mutation.DeleteRange _,
           Command.Mutation.RecordChange _,
-          Command.Mutation.Stamp _ -> {}
+          Command.Mutation.Stamp _,
+          Command.Mutation.Digest _ -> {}
     }
   }
 

@@ -30,7 +30,9 @@ public final class RecentChanges {
         case Command.Mutation.Put(var key, _) -> slots[bucket(key)] = slot;
         case Command.Mutation.Delete(var key) -> slots[bucket(key)] = slot;
         case Command.Mutation.DeleteRange _ -> floor = slot;
-        case Command.Mutation.RecordChange _, Command.Mutation.Stamp _ -> {}
+        case Command.Mutation.RecordChange _,
+            Command.Mutation.Stamp _,
+            Command.Mutation.Digest _ -> {}
       }
     }
   }

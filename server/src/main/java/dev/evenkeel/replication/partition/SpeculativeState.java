@@ -71,7 +71,8 @@ public final class SpeculativeState {
             inFlight.put(new Bytes(key), new InFlight(proposal, null));
         case Command.Mutation.DeleteRange _,
             Command.Mutation.RecordChange _,
-            Command.Mutation.Stamp _ -> {}
+            Command.Mutation.Stamp _,
+            Command.Mutation.Digest _ -> {}
       }
     }
   }
@@ -85,7 +86,8 @@ public final class SpeculativeState {
         case Command.Mutation.Delete(var key) -> removeInFlight(key, proposal);
         case Command.Mutation.DeleteRange _,
             Command.Mutation.RecordChange _,
-            Command.Mutation.Stamp _ -> {}
+            Command.Mutation.Stamp _,
+            Command.Mutation.Digest _ -> {}
       }
     }
   }

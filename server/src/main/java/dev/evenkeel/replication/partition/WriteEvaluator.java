@@ -98,6 +98,15 @@ public final class WriteEvaluator {
     return new OneItem(new PendingEvaluation(write));
   }
 
+  public Evaluation of(Correction correction) {
+    return (micros, _) -> {
+      Correction.Effect effect = correction.evaluate(key -> newest.value(key).value(), schema);
+      return effect.mutations().isEmpty()
+          ? new Verdict.Respond(new WriteOutcome.ConditionFailed(null), null)
+          : changed(micros, effect.statsDelta(), effect.mutations());
+    };
+  }
+
   public Evaluation of(Request.Change change) {
     return switch (change) {
       case Request.Write(_, var write) -> of(write);

@@ -19,6 +19,7 @@
 ///                               ‖ item existed (1) ‖ (length (4) ‖ old item)?
 ///          | 0x05 stamp         ‖ length (4) ‖ key ‖ length (4) ‖ value
 ///                               stores slot (8) ‖ commit time (8) ‖ value
+///          | 0x06 digest        ‖ ID (8)
 /// record   = version (1: 0x01) ‖ flags (1: 1 before, 2 after, 4 by the service) ‖ commit time (8)
 ///            ‖ (length (4) ‖ item)*
 /// lock     = version (1: 0x01) ‖ transaction ID (16) ‖ ledger key (text) ‖ since (8: µs)

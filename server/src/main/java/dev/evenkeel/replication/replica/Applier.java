@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Applies chosen entries to the ordered store in slot order, atomically with the replica's own
@@ -47,6 +48,9 @@ final class Applier implements ChosenEntry.Observer {
   private final byte[] schemaKey;
   private final SpeculativeState speculative;
   private final SplitListener splitListener;
+
+  /// Receives the ID of each digest entry, while the store is at that entry's slot.
+  private final LongConsumer digestListener;
 
   /// Entries that are chosen but not yet applied, in slot order.
   private final Deque<Entry> chosen = new ArrayDeque<>(0);
@@ -106,7 +110,8 @@ final class Applier implements ChosenEntry.Observer {
       ItemStore store,
       SpeculativeState speculative,
       ReplicaState state,
-      SplitListener splitListener) {
+      SplitListener splitListener,
+      LongConsumer digestListener) {
     this.store = store;
     this.group = state.partition().group();
     this.stateKey = StoredKeys.replicaState(group);
@@ -114,6 +119,7 @@ final class Applier implements ChosenEntry.Observer {
     this.speculative = speculative;
     this.state = state;
     this.splitListener = splitListener;
+    this.digestListener = digestListener;
   }
 
   /// Returns the current applied state. Thread-safe.
@@ -380,6 +386,12 @@ final class Applier implements ChosenEntry.Observer {
     }
     // Publish the state last, so that a thread that sees the slot as applied also sees its schema.
     state = next;
+    if (entries.getLast().value() instanceof Value.Command(var bytes)
+        && Command.isDigest(bytes)
+        && Command.decode(ByteBuffer.wrap(bytes)).mutations().getFirst()
+            instanceof Command.Mutation.Digest(long id)) {
+      digestListener.accept(id);
+    }
   }
 
   /// Skips decoding on the proposer, where the chosen array is the same instance that was proposed.

@@ -104,7 +104,7 @@ public final class ArchivedLog {
   }
 
   /// Runs on the serial executor, so no entry can be applied while the cursors are being opened.
-  private Snapshot openSnapshot() throws IOException {
+  Snapshot openSnapshot() throws IOException {
     ReplicaState state = replica.state();
     if (!state.hasItems()) {
       throw new IOException("this replica does not hold all items");

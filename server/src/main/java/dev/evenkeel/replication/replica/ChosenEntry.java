@@ -36,7 +36,8 @@ final class ChosenEntry {
 
   /// Whether the entry must be applied in its own batch, because it reads from the store.
   static boolean needsOwnBatch(Entry entry) {
-    return entry.value() instanceof Value.Split;
+    return entry.value() instanceof Value.Split
+        || (entry.value() instanceof Value.Command(var bytes) && Command.isDigest(bytes));
   }
 
   /// Applies one entry.

@@ -13,6 +13,7 @@ import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.LogReplay;
+import dev.evenkeel.replication.partition.PartitionStats;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class GroupRecovery implements LogReplay {
   private static final System.Logger LOGGER = System.getLogger(GroupRecovery.class.getName());
 
   private final ItemStore store;
+  private final LostRanges lost;
   private final NavigableMap<Long, Group> groups = new TreeMap<>();
 
   /// Whether the last replayed record started a new membership.
@@ -75,8 +77,9 @@ public final class GroupRecovery implements LogReplay {
     private final NavigableMap<Long, Entry> entries = new TreeMap<>();
   }
 
-  private GroupRecovery(ItemStore store) {
+  private GroupRecovery(ItemStore store) throws IOException {
     this.store = store;
+    this.lost = LostRanges.load(store);
   }
 
   public static GroupRecovery of(ItemStore store) throws IOException {
@@ -94,6 +97,7 @@ public final class GroupRecovery implements LogReplay {
         group.applied = state.promised();
         group.chosen = start(state);
         recovery.groups.put(number, group);
+        recovery.lost.extendToItems(state, store);
       }
     }
     return recovery;
@@ -339,7 +343,38 @@ public final class GroupRecovery implements LogReplay {
         all.add(new RecoveredReplica(state, recovered(group, state), group.hasFirstRecord));
       }
     }
-    return all;
+    return lost.isEmpty() ? all : discardLost(all);
+  }
+
+  /// Discards the data of the replicas that a salvaged store holds only in part. They keep their
+  /// logs and votes, and fetch a snapshot. A split parent is removed, and copied again by its
+  /// peers.
+  private List<RecoveredReplica> discardLost(List<RecoveredReplica> all) throws IOException {
+    List<RecoveredReplica> kept = new ArrayList<>();
+    try (Batch batch = store.batch()) {
+      for (RecoveredReplica replica : all) {
+        ReplicaState state = replica.state;
+        long number = state.partition().group();
+        if (!lost.affects(state)) {
+          kept.add(replica);
+        } else if (state.isSplit()) {
+          remove(Objects.requireNonNull(groups.get(number)));
+        } else {
+          Recovered log = replica.recovered.withoutStore();
+          long base = Math.max(log.truncated(), state.membership().slot());
+          ReplicaState empty =
+              state.isServing()
+                  ? state.rebased(base, state.membership().configuration(), log.promised())
+                  : state.restoring(0, PartitionStats.NONE, ReplicaState.Order.NONE, new byte[0]);
+          batch.put(StoredKeys.replicaState(number), empty.encode());
+          kept.add(new RecoveredReplica(empty, log, replica.hasFirstRecord));
+        }
+      }
+      lost.clear(batch);
+      store.writeBlocking(batch);
+    }
+    store.flush();
+    return kept;
   }
 
   /// Returns the removed groups that still have records in the log. Call it after [#finish].

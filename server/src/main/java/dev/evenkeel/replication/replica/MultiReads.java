@@ -94,7 +94,7 @@ final class MultiReads {
           try {
             done.accept(ifLeaseHeld(page(changes, slot)));
           } catch (IOException e) {
-            done.accept(new ReadFailed(String.valueOf(e.getMessage())));
+            done.accept(failure(e));
           }
         });
   }
@@ -163,7 +163,7 @@ final class MultiReads {
         }
       }
     } catch (IOException e) {
-      done.accept(new ReadFailed(String.valueOf(e.getMessage())));
+      done.accept(failure(e));
       return;
     }
     replica
@@ -184,6 +184,12 @@ final class MultiReads {
   private @Nullable BinaryItem item(byte[] key) throws IOException {
     byte[] value = store.get(key);
     return value == null ? null : BinaryItem.wrap(value);
+  }
+
+  private MultiReadOutcome failure(IOException cause) {
+    return reads.redirects(cause)
+        ? replica.notLeader()
+        : new ReadFailed(String.valueOf(cause.getMessage()));
   }
 
   private MultiReadOutcome tooLarge() {

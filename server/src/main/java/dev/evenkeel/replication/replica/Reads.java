@@ -23,6 +23,8 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.engine.paxos.Lease;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.Lookup;
 import dev.evenkeel.platform.environment.Tasks;
@@ -34,6 +36,7 @@ import dev.evenkeel.replication.partition.StreamBounds;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -45,12 +48,14 @@ final class Reads {
   private final StorageReplica replica;
   private final ItemStore store;
   private final Tasks tasks;
+  private final long self;
   private final LoadSample load = new LoadSample();
   private final PartitionLimiter limiter;
 
   Reads(StorageReplica replica, ReplicaContext node) {
     this.replica = replica;
     this.store = node.store();
+    this.self = node.self();
     this.tasks = node.environment().tasks();
     this.limiter = new PartitionLimiter(node.limits(), replica.partition().table());
   }
@@ -217,8 +222,23 @@ final class Reads {
       byte[] value = store.get(key);
       return new ReadOutcome.Item(value == null ? null : BinaryItem.wrap(value));
     } catch (IOException e) {
-      return new ReadFailed(String.valueOf(e.getMessage()));
+      return redirects(e) ? notLeader() : new ReadFailed(String.valueOf(e.getMessage()));
     }
+  }
+
+  /// Whether another member should serve a request that has met a damaged block. If so, this
+  /// replica gives up leadership. The successor changes every second, in case it is damaged too.
+  boolean redirects(IOException failure) {
+    List<Member> others =
+        replica.configuration().members().stream()
+            .filter(member -> member.kind() == Member.Kind.STORAGE && member.node() != self)
+            .toList();
+    if (!(failure instanceof CorruptStoreException) || others.isEmpty()) {
+      return false;
+    }
+    long second = TimeUnit.MICROSECONDS.toSeconds(replica.clocks().wallMicros());
+    replica.transfer(others.get(Math.floorMod(second, others.size())).node());
+    return true;
   }
 
   /// A read that blocks on disk I/O.
@@ -242,7 +262,7 @@ final class Reads {
       O outcome = blockingRead.read();
       return replica.holds(lease) ? outcome : notLeader;
     } catch (IOException e) {
-      return failed.apply(String.valueOf(e.getMessage()));
+      return redirects(e) ? notLeader : failed.apply(String.valueOf(e.getMessage()));
     }
   }
 

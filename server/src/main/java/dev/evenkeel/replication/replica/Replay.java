@@ -59,6 +59,10 @@ public final class Replay {
     return state.partition();
   }
 
+  public ReplicaState state() {
+    return state;
+  }
+
   /// Returns the last applied slot.
   public long appliedSlot() {
     return state.appliedSlot();

@@ -399,6 +399,7 @@ final class SnapshotInstaller {
             participant.configuration());
     replica.applier().load();
     replica.applier().replace(serving.restored(), null);
+    replica.progress().onRebuilt();
     participant.restored(now());
     node.probes().hit("replica.restored");
     return true;

@@ -30,7 +30,6 @@ import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.engine.paxos.Message;
 import dev.evenkeel.engine.paxos.Participant;
 import dev.evenkeel.engine.paxos.Recovered;
-import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.LogGroup;
 import dev.evenkeel.engine.wal.LogListener;
@@ -93,6 +92,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
   private final StoreProgress progress;
 
   private final Lineage lineage;
+  private final ScrubAccess scrub;
 
   /// @param recovered the state recovered from the log, or null for a new replica
   public StorageReplica(ReplicaContext node, ReplicaState state, @Nullable Recovered recovered)
@@ -106,7 +106,8 @@ public final class StorageReplica implements LocalReplica, LogListener {
     this.speculative = new SpeculativeState(store);
     this.quiescence = new Quiescence(this, node);
     this.lineage = new Lineage(this, node);
-    this.applier = new Applier(store, speculative, state, lineage::onSplit);
+    this.scrub = new ScrubAccess(this, node);
+    this.applier = new Applier(store, speculative, state, lineage::onSplit, scrub::onDigest);
     this.applier.load();
     this.log = node.log().group(group, this);
     this.records = new AcceptorLog(log, environment, serial);
@@ -461,6 +462,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
       failed = reason;
       applyScheduler.end();
       applier.end(reason);
+      scrub.closeSnapshots();
     }
   }
 
@@ -510,21 +512,17 @@ public final class StorageReplica implements LocalReplica, LogListener {
     return failed != null ? failed : applyScheduler.problem();
   }
 
-  /// Returns a summary for debugging.
   @Override
   public String toString() {
-    ReplicaState state = state();
-    Ballot promised = participant.ballot();
-    return String.join(
-        ", ",
-        "group " + group + " on node " + NodeIdentity.text(node.self()) + ": " + state.phase(),
-        "applied " + state.appliedSlot(),
-        "delivered " + delivered,
-        "leader " + NodeIdentity.text(leader()),
-        "promised " + promised.round() + " of " + NodeIdentity.text(promised.node()),
-        configuration
-            + (snapshotInstaller.hasPendingState() ? ", waiting for space in the store" : ""),
-        problem() == null ? "healthy" : problem());
+    return ReplicaSummary.of(this, node.self());
+  }
+
+  public ScrubAccess scrub() {
+    return scrub;
+  }
+
+  Writes writes() {
+    return writes;
   }
 
   public StoreProgress progress() {

@@ -20,9 +20,15 @@ public final class StoreProgress {
   /// only on the serial executor.
   private long appends;
 
+  /// Accessed only on the serial executor.
+  private int discards;
+
   /// The slot up to which the store is known to be durable; −1 until the first checkpoint. May be
   /// read on any thread.
   private volatile long durableSlot = -1;
+
+  /// The slot at which a snapshot was last installed, or −1. May be read on any thread.
+  private volatile long rebuiltSlot = -1;
 
   public StoreProgress(StorageReplica replica, ReplicaContext node, AcceptorLog records) {
     this.replica = replica;
@@ -43,8 +49,16 @@ public final class StoreProgress {
   /// @param isComplete whether the store reflects all of the replica's log records
   /// @param base the log's base at the time; if it has changed by the end of the flush, the flushed
   ///   data is invalid
-  public record Saved(long slot, boolean serves, boolean isComplete, long base) {
-    private static final Saved NOTHING = new Saved(-1, false, false, 0);
+  /// @param discards the number of times that the replica's data had been discarded
+  public record Saved(long slot, boolean serves, boolean isComplete, long base, int discards) {
+    private static final Saved NOTHING = new Saved(-1, false, false, 0, 0);
+  }
+
+  /// Invalidates what checkpoints have saved so far, including one that is in progress.
+  void onDiscarded() {
+    discards++;
+    durableSlot = -1;
+    unsaved = true;
   }
 
   void onAppended() {
@@ -78,10 +92,16 @@ public final class StoreProgress {
     return replica.state().isServing() && isLogMember();
   }
 
-  /// Whether the leader is waiting for this replica's store to be flushed before promoting it.
-  /// Thread-safe.
+  /// Whether the store should be flushed soon: the leader is waiting for that before promoting the
+  /// replica, or a crash would undo its rebuild. Thread-safe.
   public boolean awaitsFlush() {
-    return awaitsPromotion() && durableSlot < replica.state().appliedSlot();
+    return (awaitsPromotion() && durableSlot < replica.state().appliedSlot())
+        || (replica.state().isServing() && durableSlot < rebuiltSlot);
+  }
+
+  /// Called when a snapshot has been installed.
+  void onRebuilt() {
+    rebuiltSlot = replica.state().appliedSlot();
   }
 
   private boolean isLogMember() {
@@ -114,7 +134,7 @@ public final class StoreProgress {
     }
     boolean isComplete = participant.open() == 0 && replica.delivered() == state.appliedSlot();
     long base = state.membership().base();
-    return new Saved(state.appliedSlot(), true, isComplete && records.isDrained(), base);
+    return new Saved(state.appliedSlot(), true, isComplete && records.isDrained(), base, discards);
   }
 
   /// Saves a replica that has only its log. Entries can be truncated once every storage replica has
@@ -133,7 +153,7 @@ public final class StoreProgress {
       slot = base;
     }
     replica.applier().replace(next, null);
-    return new Saved(slot, false, false, base);
+    return new Saved(slot, false, false, base, discards);
   }
 
   /// Truncates the log after the store has been flushed. The log normally keeps the entries that
@@ -152,6 +172,10 @@ public final class StoreProgress {
       durableSlot = saved.slot;
     }
     replica.step(now -> {
+      if (saved.discards != discards) {
+        durableSlot = -1;
+        return;
+      }
       Participant participant = replica.participant();
       if (saved.serves && saved.base == replica.state().membership().base()) {
         participant.stored(saved.slot, now);

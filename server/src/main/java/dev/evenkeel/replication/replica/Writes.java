@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.partition.Command;
+import dev.evenkeel.replication.partition.Correction;
 import dev.evenkeel.replication.partition.Proposal;
 import dev.evenkeel.replication.partition.SpeculativeState;
 import dev.evenkeel.replication.partition.Verdict;
@@ -156,6 +157,11 @@ final class Writes {
     }
   }
 
+  /// See [ScrubAccess#propose].
+  void correct(Correction correction, Caller done) {
+    process(evaluator.of(correction), Kind.OTHER, done, true);
+  }
+
   /// Returns a throttling outcome, or null if the request is admitted. Requests that finish a
   /// transaction and internal requests are always admitted.
   private @Nullable WriteOutcome throttle(Request.Change change) {
@@ -249,8 +255,14 @@ final class Writes {
         case Verdict.Expensive(var evaluation) -> evaluateOnReadPool(evaluation, retry);
       }
     } catch (IOException e) {
-      done.accept(new WriteOutcome.Unavailable(String.valueOf(e.getMessage())));
+      done.accept(failure(e));
     }
+  }
+
+  private WriteOutcome failure(IOException cause) {
+    return reads.redirects(cause)
+        ? replica.notLeader()
+        : new WriteOutcome.Unavailable(String.valueOf(cause.getMessage()));
   }
 
   /// Evaluates expensive conditions on the read pool, where they block no other writes, then
@@ -277,7 +289,7 @@ final class Writes {
               replica.store().get(key);
             }
           } catch (IOException e) {
-            done.accept(new WriteOutcome.Unavailable(String.valueOf(e.getMessage())));
+            done.accept(failure(e));
             return;
           }
           replica.serial().execute(then);

@@ -246,17 +246,16 @@ public final class Healer implements AutoCloseable {
     long open = active.stream().filter(this::isInProgress).count();
     for (long group : List.copyOf(active)) {
       StorageReplica replica = replicas.get(group);
-      if (replica != null && replica.progress().awaitsPromotion()) {
-        if (replica.progress().awaitsFlush()) {
-          delegate.checkpoint();
-        }
-      } else if (replica != null && needsHealing(replica, now)) {
+      if (replica != null && replica.progress().awaitsFlush()) {
+        delegate.checkpoint();
+      }
+      if (replica != null && needsHealing(replica, now)) {
         if (isInProgress(group)
             || isUnderReplicated(replica.configuration())
             || open++ < MOVES_MAX) {
           replica.step(at -> heal(replica, at));
         }
-      } else {
+      } else if (replica == null || !isSettling(replica)) {
         active.remove(group);
         joining.remove(group);
         declined.remove(group);
@@ -290,9 +289,14 @@ public final class Healer implements AutoCloseable {
   }
 
   private void activateIfNeeded(@Nullable StorageReplica replica, long now) {
-    if (replica != null && (replica.progress().awaitsPromotion() || needsHealing(replica, now))) {
+    if (replica != null && (isSettling(replica) || needsHealing(replica, now))) {
       active.add(replica.group());
     }
+  }
+
+  /// Whether a rebuilt replica is waiting for a flush or for its promotion.
+  private static boolean isSettling(StorageReplica replica) {
+    return replica.progress().awaitsPromotion() || replica.progress().awaitsFlush();
   }
 
   private boolean needsHealing(StorageReplica replica, long now) {

@@ -27,13 +27,10 @@ import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -72,10 +69,7 @@ public final class StorageNode implements AutoCloseable {
   /// Dropped groups whose log records are kept until the store has durably recorded the removal.
   private final Set<Long> dropped = ConcurrentHashMap.newKeySet();
 
-  private final Map<Long, StorageReplica> needingMaintenance = new ConcurrentSkipListMap<>();
-
-  /// The groups whose writes the store is currently rejecting.
-  private final Set<Long> stalled = ConcurrentHashMap.newKeySet();
+  private final ReplicaConditions conditions = new ReplicaConditions();
 
   private final List<Consumer<StorageReplica>> changeListeners = new CopyOnWriteArrayList<>();
 
@@ -171,11 +165,7 @@ public final class StorageNode implements AutoCloseable {
 
               @Override
               public void setNeedsMaintenance(StorageReplica replica, boolean needsMaintenance) {
-                if (needsMaintenance) {
-                  needingMaintenance.put(replica.group(), replica);
-                } else {
-                  needingMaintenance.remove(replica.group());
-                }
+                conditions.setNeedsMaintenance(replica, needsMaintenance);
               }
 
               @Override
@@ -195,11 +185,7 @@ public final class StorageNode implements AutoCloseable {
 
               @Override
               public void setStalled(StorageReplica replica, boolean isStalled) {
-                if (isStalled) {
-                  stalled.add(replica.group());
-                } else {
-                  stalled.remove(replica.group());
-                }
+                conditions.setStalled(replica, isStalled);
               }
 
               @Override
@@ -209,7 +195,7 @@ public final class StorageNode implements AutoCloseable {
 
               @Override
               public boolean isStalled() {
-                return !stalled.isEmpty();
+                return conditions.isAnyStalled();
               }
 
               @Override
@@ -251,7 +237,7 @@ public final class StorageNode implements AutoCloseable {
 
               @Override
               public void onDropped(long group) {
-                needingMaintenance.remove(group);
+                conditions.onDropped(group);
                 changes.incrementAndGet();
               }
 
@@ -322,19 +308,28 @@ public final class StorageNode implements AutoCloseable {
         Log.open(setup.environment, setup.telemetry, setup.log, setup.file.expected(), recovery);
     setup.file.markInitialized(setup.environment);
     StorageNode node = new StorageNode(setup, log);
-    for (GroupRecovery.RecoveredReplica found : recovery.finish(setup.messenger.self())) {
-      StorageReplica replica = new StorageReplica(node.context, found.state(), found.recovered());
-      if (!found.hasFirstRecord()) {
-        replica.beginAsChild();
-      }
-      node.replicas.add(replica);
-    }
-    // No replica would release these records, so they would pin every later segment forever.
-    if (node.dropped.addAll(recovery.removedWithRecords())) {
-      node.checkpointer.request();
+    try {
+      node.recover(recovery);
+    } catch (IOException e) {
+      log.close();
+      throw e;
     }
     node.start(setup.zones);
     return node;
+  }
+
+  private void recover(GroupRecovery recovery) throws IOException {
+    for (GroupRecovery.RecoveredReplica found : recovery.finish(self())) {
+      StorageReplica replica = new StorageReplica(context, found.state(), found.recovered());
+      if (!found.hasFirstRecord()) {
+        replica.beginAsChild();
+      }
+      replicas.add(replica);
+    }
+    // No replica would release these records, so they would pin every later segment forever.
+    if (dropped.addAll(recovery.removedWithRecords())) {
+      checkpointer.request();
+    }
   }
 
   private void start(Zones zones) throws IOException {
@@ -370,7 +365,7 @@ public final class StorageNode implements AutoCloseable {
   /// items or finishing transactions. Most replicas do not, so periodic tasks can skip them at no
   /// cost.
   public Collection<StorageReplica> needingMaintenance() {
-    return Collections.unmodifiableCollection(needingMaintenance.values());
+    return conditions.needingMaintenance();
   }
 
   /// Sets the listener for log corruption. It may be called on any thread, and more than once.
@@ -399,7 +394,7 @@ public final class StorageNode implements AutoCloseable {
   }
 
   private double pressure() {
-    return stalled.isEmpty() ? NodeLoad.of(context) : 1;
+    return conditions.isAnyStalled() ? 1 : NodeLoad.of(context);
   }
 
   public Preloading preloading() {
@@ -485,6 +480,11 @@ public final class StorageNode implements AutoCloseable {
   /// Drops this specific replica. A newer replica of the same group is not affected.
   Result drop(StorageReplica replica) {
     return replicaLifecycle.drop(replica);
+  }
+
+  /// Returns this node's own environment, which includes its disk.
+  public Environment environment() {
+    return context.environment();
   }
 
   public ItemStore store() {

@@ -18,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,13 +36,16 @@ public final class ArchiveCleaner {
 
   private final ArchiveContext context;
   private final BackgroundTask task;
+  private final LongSupplier referenceMicros;
 
   /// A table and the earliest time to which it must remain restorable.
   ///
   /// @param micros µs since the epoch
   private record Retention(Partitioning table, long micros) {}
 
-  public ArchiveCleaner(ArchiveContext context) {
+  /// @param referenceMicros supplies the time from which scrub needs the history of every partition
+  public ArchiveCleaner(ArchiveContext context, LongSupplier referenceMicros) {
+    this.referenceMicros = referenceMicros;
     this.context = context;
 
     this.task =
@@ -120,7 +124,8 @@ public final class ArchiveCleaner {
     List<Gap> gaps = Gap.all(archive);
     SortedSet<Long> groups = groups(archive);
     gaps.forEach(gap -> groups.add(gap.group()));
-    Map<Long, Retention> retentions = retentions(archive, now, cutoff);
+    Map<Long, Retention> retentions =
+        retentions(archive, now, Math.min(cutoff, referenceMicros.getAsLong()));
     SortedSet<Long> unmarked = new TreeSet<>(groups);
     unmarked.removeAll(retentions.keySet());
     Set<Long> gone = unneeded(archive, unmarked, cutoff);

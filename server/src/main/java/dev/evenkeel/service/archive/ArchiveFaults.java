@@ -58,8 +58,12 @@ final class ArchiveFaults {
   }
 
   void report(Kind kind, String message) {
+    count(kind);
+    LOGGER.log(System.Logger.Level.ERROR, message);
+  }
+
+  void count(Kind kind) {
     probes.hit("archive.fault-" + kind.label);
     Objects.requireNonNull(counters.get(kind)).increment();
-    LOGGER.log(System.Logger.Level.ERROR, message);
   }
 }

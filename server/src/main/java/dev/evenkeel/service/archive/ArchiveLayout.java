@@ -77,11 +77,6 @@ record ArchiveLayout(String region) {
     return directory("unneeded");
   }
 
-  /// Returns the directory of each node's latest verification result.
-  String verifications() {
-    return directory("rehearsals");
-  }
-
   /// Returns the parent directory of all nodes' journals.
   String journals() {
     return directory("journal");

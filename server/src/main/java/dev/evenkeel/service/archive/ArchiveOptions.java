@@ -37,7 +37,7 @@ public record ArchiveOptions(boolean archivesAll, Timing timing, long snapshotBy
             Duration.ofSeconds(15),
             Duration.ofDays(1),
             Duration.ofMinutes(30),
-            Duration.ofDays(7));
+            Duration.ofDays(1));
 
     /// Returns the interval at which the archive's system records are read.
     Duration pollInterval() {

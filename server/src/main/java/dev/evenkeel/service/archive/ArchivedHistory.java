@@ -119,7 +119,11 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
   /// Loads a snapshot into a store.
   ///
   /// @return the partition as of the snapshot's slot
-  Replay load(PartitionSnapshot snapshot, PartitionSnapshot.Manifest manifest, ItemStore store)
+  Replay load(
+      PartitionSnapshot snapshot,
+      PartitionSnapshot.Manifest manifest,
+      ItemStore store,
+      ReferenceReplicas.Progress progress)
       throws IOException {
     String directory = snapshot.pairs(archive.layout(), group);
     List<Integer> numbers = IntStream.range(0, manifest.objects()).boxed().toList();
@@ -130,7 +134,9 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
             _ -> ChunkedObject.OBJECT_BYTES,
             number -> ChunkedObject.read(archive.objects(), directory, number))) {
       for (int i = 0; i < manifest.objects(); i++) {
-        ScratchStore.put(store, pairs.next());
+        List<byte[]> next = pairs.next();
+        ScratchStore.put(store, next);
+        progress.onRead(next.stream().mapToLong(part -> part.length).sum());
       }
     }
     return Replay.ofSnapshot(store, group, manifest.state());

@@ -76,7 +76,7 @@ public final class Coverage {
     return archive;
   }
 
-  private List<Gap> gaps(long group) {
+  List<Gap> gaps(long group) {
     return gaps.getOrDefault(group, List.of());
   }
 

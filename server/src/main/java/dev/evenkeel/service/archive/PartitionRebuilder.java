@@ -104,7 +104,7 @@ public final class PartitionRebuilder {
       Replay replay =
           snapshot == null || manifest == null
               ? Replay.ofNew(store, partition)
-              : history.load(snapshot, manifest, store);
+              : history.load(snapshot, manifest, store, _ -> {});
       replayLog(replay, chain, plan);
       take(replay, store, wanted, visitor);
     }

@@ -19,7 +19,7 @@
 ///   pairs/<group>/<the same name>/000000 …, manifest        key, value …; a copy of the manifest
 ///   gaps/<group>-<slot>-<from>-<to>                         time range missing from the log; empty
 ///   unneeded/<group>-<time>                                 when archiving of the group ended; empty
-///   rehearsals/<node>                                       result of the node's last comparison
+///   rehearsals/<node>                                       written by release 08f59b2; not read
 ///
 /// records    = (record length (4) ‖ record)*                about 4 MB
 /// seal       = crc32c of the object's name
@@ -54,8 +54,7 @@
 /// transaction is applied in all partitions or in none.
 ///
 /// **Checks.** [ArchiveAuditor] checks that every promised time and every backup can be restored.
-/// Each node also rebuilds some partitions that it leads and compares them with the stored data
-/// ([ReplicaComparison]).
+/// [ReferenceReplicas] rebuilds partitions, which scrub compares with the stored data.
 ///
 /// Invariants:
 ///

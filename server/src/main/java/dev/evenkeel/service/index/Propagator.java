@@ -207,6 +207,16 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
     return true;
   }
 
+  /// Whether an index has every change up to a slot of a locally led partition. If not, its
+  /// propagation is scheduled.
+  public boolean hasDelivered(StorageReplica partition, long index, long slot) {
+    boolean hasAll = caughtUpSlot(new Pair(index, partition.group())) >= slot;
+    if (!hasAll) {
+      schedule(partition);
+    }
+    return hasAll;
+  }
+
   /// Returns the table slot up to which an index is known to have every change.
   long caughtUpSlot(Pair pair) {
     IndexFollower follower = follower(pair);

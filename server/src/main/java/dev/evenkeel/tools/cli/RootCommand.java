@@ -16,6 +16,7 @@ import dev.evenkeel.tools.cli.admin.MoveCommand;
 import dev.evenkeel.tools.cli.admin.NodesCommand;
 import dev.evenkeel.tools.cli.admin.PartitionsCommand;
 import dev.evenkeel.tools.cli.admin.SafeToStopCommand;
+import dev.evenkeel.tools.cli.admin.ScrubCommand;
 import dev.evenkeel.tools.cli.admin.SplitCommand;
 import dev.evenkeel.tools.cli.admin.StatusCommand;
 import dev.evenkeel.tools.cli.admin.TransferCommand;
@@ -124,6 +125,7 @@ public final class RootCommand implements Runnable {
     commands.put("safe-to-stop", () -> new SafeToStopCommand(context));
     commands.put("upgrade", () -> UpgradeCommand.line(context));
     commands.put("archive", () -> ArchiveCommand.line(context));
+    commands.put("scrub", () -> ScrubCommand.line(context));
     commands.put("drain", () -> new DrainCommand(context));
     commands.put("decommission", () -> new DecommissionCommand(context));
     commands.put("keys", () -> KeysCommand.line(launcher, context));

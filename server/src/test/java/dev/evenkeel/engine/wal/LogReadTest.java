@@ -130,7 +130,7 @@ class LogReadTest {
   @Test
   void segmentThatIsReadIsNotFreed() throws IOException {
     RecordLocator locator = new RecordLocator();
-    locator.open(new SegmentFormat.Identity(7, 1, 1 << 20));
+    locator.open(new SegmentFormat.Identity(7, 1, 1 << 20), SegmentFormat.BLOCK_BYTES);
     locator.recovered(1, 5, SlotOffsets.location(7, 4096));
     LogGroup group = LogRun.begin(11).handle(1);
     locator.adopt(group);

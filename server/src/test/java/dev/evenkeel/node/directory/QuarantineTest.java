@@ -1,11 +1,11 @@
 package dev.evenkeel.node.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class QuarantineTest {
   }
 
   private Quarantine quarantine(int nodes) {
-    return new Quarantine(home, nodes, _ -> {});
+    return new Quarantine(home, nodes);
   }
 
   private void assertQuarantined(String name, String content) {
@@ -58,10 +58,7 @@ class QuarantineTest {
 
   @Test
   void quarantinesDamagedDataOnNextStart() throws IOException {
-    assertThat(quarantine().markDamaged(damage))
-        .hasMessageContaining("log/7 at offset 9")
-        .hasMessageContaining("on the next start")
-        .hasMessageContaining("damaged-1");
+    quarantine().markDamaged(damage);
     assertThat(home.resolve("node")).as("not quarantined yet").hasContent("first");
     assertThat(quarantine().isMarked()).isTrue();
     quarantine().quarantineIfMarked();
@@ -109,16 +106,20 @@ class QuarantineTest {
   }
 
   @Test
-  void stopsEvenIfMarkerCannotBeWritten() throws IOException {
+  void remembersDamageEvenIfMarkerCannotBeWritten() throws IOException {
     Files.createDirectory(home.resolve("damaged.new"));
-    List<String> reasons = new ArrayList<>();
-    new Quarantine(home, 3, reasons::add).stop(damage);
-    assertThat(reasons).singleElement().asString().contains("log/7", "marker could not be written");
+    Quarantine quarantine = quarantine();
+
+    quarantine.onDamage(damage);
+
+    assertThat(quarantine.damage()).isSameAs(damage);
+    assertThatIOException().isThrownBy(quarantine::repair);
   }
 
   @Test
   void doesNotQuarantineWithoutPeers() throws IOException {
-    assertThat(quarantine(1).markDamaged(damage)).isSameAs(damage);
+    quarantine(1).markDamaged(damage);
+
     assertThat(quarantine(1).isMarked()).isFalse();
   }
 }

@@ -64,6 +64,7 @@ public final class StoreSamples {
           case "trim position" -> StoredKeys.trimPosition(7);
           case "split record" -> StoredKeys.splitRecord(7);
           case "replica state" -> StoredKeys.replicaState(7);
+          case "lost range" -> StoredKeys.all(0, Kind.LOST_RANGE).from();
           default -> throw Sample.unknown("the key of a " + name);
         };
     return new Decoded(kind(key)).writes(key, () -> built);
@@ -144,6 +145,7 @@ public final class StoreSamples {
         yield new Decoded(List.of(split.slot(), entry))
             .writes(value, () -> SplitRecord.encode(split.slot(), entry));
       }
+      case LOST_RANGE -> new Decoded(List.of(key, value));
       case REPLICA_STATE -> {
         byte[] ofGroup = Arrays.copyOfRange(key, key.length - Long.BYTES, key.length);
         yield new Decoded(new Sample("replica-state", ofGroup, value));

@@ -129,7 +129,11 @@ class GroupRecoveryTest {
   private void apply(Entry entry) throws IOException {
     Applier applier =
         new Applier(
-            store, new SpeculativeState(store), ReplicaState.first(PARENT, MEMBERS), _ -> {});
+            store,
+            new SpeculativeState(store),
+            ReplicaState.first(PARENT, MEMBERS),
+            _ -> {},
+            _ -> {});
     applier.choose(entry);
     applier.apply();
   }

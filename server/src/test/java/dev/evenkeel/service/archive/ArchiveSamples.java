@@ -4,7 +4,6 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.formats.Decoded;
-import dev.evenkeel.formats.Internals;
 import dev.evenkeel.formats.Sample;
 import dev.evenkeel.frontend.auth.KeySamples;
 import dev.evenkeel.platform.environment.ObjectStore;
@@ -15,6 +14,7 @@ import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -72,12 +72,8 @@ public final class ArchiveSamples {
         yield new Decoded(numbers)
             .writesText(name, () -> layout.unneeded() + ArchiveLayout.joined(numbers));
       }
-      case "regions/#/rehearsals/#" -> {
-        Object result = Internals.call(RestoreVerifier.Result.class, "decode", content);
-        yield new Decoded(result)
-            .writes(content, () -> (byte[]) Internals.call(result, "encode"))
-            .writesText(name, () -> layout.verifications() + path[3]);
-      }
+      // Release 08f59b2 kept the result of its last verification here. Nothing reads it any more.
+      case "regions/#/rehearsals/#" -> new Decoded(new String(content, StandardCharsets.UTF_8));
       default -> throw Sample.unknown("the object " + pattern);
     };
   }

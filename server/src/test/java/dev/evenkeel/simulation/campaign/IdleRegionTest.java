@@ -17,9 +17,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class IdleRegionTest {
   private static final int NODES = 3;
 
-  /// The other timers per second and node: ten checks of free disk space, two index polls, a ping
-  /// on each of two connections, and call timeouts.
-  private static final int OTHER_TIMERS = 18;
+  /// The other timers per second and node: ten checks of free disk space, two index polls, three
+  /// scrub polls, a ping on each of two connections, and call timeouts.
+  private static final int OTHER_TIMERS = 21;
 
   private final OneGroup group = new OneGroup(60 * OneGroup.SECOND);
 
@@ -31,6 +31,7 @@ class IdleRegionTest {
   @Test
   void anIdleNodeWakesUpForHeartbeats() {
     group.region.storage(StorageOptions.DEFAULT);
+    group.region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     becomeIdle();
     long before = timers();
     group.advance(10 * OneGroup.SECOND);

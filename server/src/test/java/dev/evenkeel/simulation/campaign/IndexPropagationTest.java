@@ -34,6 +34,7 @@ class IndexPropagationTest {
 
   @Test
   void indexLogsOnlyTheWritesThatAffectIt() {
+    region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     start(8);
     long before = indexSlots().sum();
 

@@ -7,6 +7,7 @@ import dev.evenkeel.simulation.fault.ClockJumps;
 import dev.evenkeel.simulation.fault.ColdStore;
 import dev.evenkeel.simulation.fault.CrashLoops;
 import dev.evenkeel.simulation.fault.DamagedLog;
+import dev.evenkeel.simulation.fault.DamagedStores;
 import dev.evenkeel.simulation.fault.DiskErrors;
 import dev.evenkeel.simulation.fault.Drains;
 import dev.evenkeel.simulation.fault.Fault;
@@ -157,7 +158,8 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
         new StoreTrouble(),
         new Drains(),
         new Moves(),
-        new PartialCuts());
+        new PartialCuts(),
+        new DamagedStores());
   }
 
   private boolean isChosen(Object fault, RandomGenerator random, int oneIn) {

@@ -316,9 +316,9 @@ class ReplicaBugsTest {
         new BugWithTest(
             new InjectedBug(
                 "an embedded node loses its promises to peers when reopened",
-                "node/topology/EmbeddedNode.java",
-                "number, true).forReopen();",
-                "number, true);"),
+                "replication/storagenode/NodeFile.java",
+                "return new NodeFile(region, identity, startCount, true, expected);",
+                "return this;"),
             StoreReopenerTest.class),
         new BugWithTest(
             new InjectedBug(

@@ -78,6 +78,8 @@ class TimelineTest {
     copy.stop();
     original.put("abandoned", 50);
     original.stop();
+    // Until the new timeline begins, the archive does differ from the copy's data.
+    copy.calls.region().expectFindings();
 
     startCopy();
     copy.put("kept", 80);

@@ -140,6 +140,7 @@ public final class ControlPlaneScenario {
     }
     witness.check();
     operator.checkArchive();
+    operator.scrub();
     assertThat(calls.ok("DescribeUpgrade", "{}").body())
         .as("the version of a new or upgraded region")
         .contains("\"clusterVersion\":" + Feature.NEWEST);

@@ -66,6 +66,7 @@ final class Operator {
     witness.checkBackup();
     tryOnce("VerifyArchive", "{}");
     tryOnce("SnapshotArchive", "{}");
+    tryOnce("StartScrub", "{}");
     ZonedNode node = anyNode();
     switch (random.nextInt(3)) {
       case 0 -> node.loseDisk();
@@ -84,6 +85,29 @@ final class Operator {
     assertThat(region.telemetry().probes().counts())
         .doesNotContainKeys(
             "archive.fault-audit", "archive.fault-timeline", "archive.fault-mismatch");
+  }
+
+  /// Scrubs everything until every check has been conclusive. Any finding fails the run.
+  void scrub() {
+    long deadline = calls.simulator.nowNanos() + 2 * Calls.TIMEOUT;
+    String request;
+    do {
+      calls.ok("StartScrub", "{}");
+      calls.until(
+          "DescribeScrub",
+          "{}",
+          response -> response.isOk() && requestOf(response).contains("\"running\":false"));
+      request = requestOf(calls.ok("DescribeScrub", "{}"));
+      assertThat(calls.simulator.nowNanos())
+          .as("scrub stays inconclusive: %s", request)
+          .isLessThan(deadline);
+    } while (!request.contains("\"notCompared\":0,")
+        || !request.contains("\"unverifiedFiles\":[]"));
+    tryOnce("RepairPartition", "{'Partition':'1','From':'archive'}");
+  }
+
+  private static String requestOf(ClientResponse status) {
+    return status.body().substring(status.body().indexOf("\"request\":"));
   }
 
   private void request(String operation, String progress) {

@@ -6,6 +6,7 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.FileObjectStore;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.io.IOException;
@@ -50,6 +51,7 @@ final class ArchiveAtScale {
             region -> {
               region.storage(StorageOptions.DEFAULT.withArchiveBacklog(region.storage().backlog()));
               region.archiveAll(archive);
+              region.scrubOptions(ZonedRegion.DAILY_SCRUB);
               region.archiveOptions(ArchiveOptions.DEFAULT);
             });
     for (int table = 0; table < tables; table++) {

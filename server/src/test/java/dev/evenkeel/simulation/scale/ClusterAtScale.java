@@ -58,6 +58,7 @@ final class ClusterAtScale {
             each -> {
               each.storage(StorageOptions.DEFAULT);
               each.mapServers(ZONES);
+              each.scrubOptions(ZonedRegion.DAILY_SCRUB);
               each.archiveOptions(ArchiveOptions.DEFAULT.recoverableTablesOnly());
             });
     region = calls.region();

@@ -38,6 +38,9 @@ public final class AdminOperations {
           Map.entry("/admin/v1/archive", SERVICE + ".DescribeArchive"),
           Map.entry("/admin/v1/archive-verify", SERVICE + ".VerifyArchive"),
           Map.entry("/admin/v1/archive-snapshot", SERVICE + ".SnapshotArchive"),
+          Map.entry("/admin/v1/scrub", SERVICE + ".DescribeScrub"),
+          Map.entry("/admin/v1/scrub-start", SERVICE + ".StartScrub"),
+          Map.entry("/admin/v1/scrub-repair", SERVICE + ".RepairPartition"),
           Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
 
   private AdminOperations() {}
@@ -64,9 +67,11 @@ public final class AdminOperations {
       Planner planner,
       Fleet fleet,
       Upgrades upgrades,
-      Archives archives) {
+      Archives archives,
+      ScrubOperations scrub) {
     List<Operation.Blocking> all = new ArrayList<>(FleetOperation.all(fleet, upgrades));
-    all.addAll(ArchiveOperation.all(archives));
+    all.addAll(ArchiveOperations.all(archives));
+    all.addAll(scrub.all());
     all.add(new DescribeUpgrade(upgrades));
     all.add(new ListPartitions(catalogue, router, replicaLookup));
     all.add(new SplitPartition(environment, catalogue, router, planner));

@@ -49,6 +49,7 @@ final class StatusScreen {
     more(problems.size() - PROBLEMS_MAX, "--json shows all");
     layout();
     archive();
+    scrub();
     lines.add("");
     List<AttributeValue> nodes = list("fleet");
     lines.addAll((nodes.size() > NODES_MAX ? byZone(nodes) : NodesCommand.table(nodes)).lines());
@@ -94,6 +95,31 @@ final class StatusScreen {
                 ? ""
                 : "; last verified " + rehearsed + ": no differences")
             + (problem.isEmpty() ? "" : "; needs attention"));
+  }
+
+  /// Adds scrub's status. Earlier releases do not report it.
+  private void scrub() {
+    Map<String, AttributeValue> scrub = Responses.members(status.get("scrub"));
+    String schedule = Responses.text(scrub.get("schedule"));
+    String verified = Responses.text(scrub.get("verified"));
+    int findings = Responses.elements(scrub.get("findings")).size();
+    if (schedule.equals("awaiting-finalization")) {
+      lines.add("  scrub starts after 'evenkeel upgrade finalize'");
+    } else if (!scrub.isEmpty()) {
+      lines.add(
+          "  scrub"
+              + (schedule.equals("off") ? " is off" : "")
+              + ": "
+              + (verified.isEmpty()
+                  ? "not all data is verified yet"
+                  : "oldest verification " + verified)
+              + (findings == 0
+                  ? ""
+                  : "; "
+                      + findings
+                      + (findings == 1 ? " finding" : " findings")
+                      + ": see 'evenkeel scrub --status'"));
+    }
   }
 
   private void more(int count, String hint) {

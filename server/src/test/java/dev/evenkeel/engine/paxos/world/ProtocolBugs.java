@@ -186,7 +186,7 @@ final class ProtocolBugs {
               "a base does not invalidate the store",
               "Participant",
               "    restoring = true;",
-              "    restoring = restoring || slot < 0;"),
+              "    restoring = restoring || stored < 0;"),
           bug(
               "sends a base beyond the log's truncation point",
               "Leader",
@@ -339,9 +339,9 @@ final class ProtocolBugs {
                   + "      endLease();\n    }"),
           bug(
               "keeps leading in a ballot that it has resigned",
-              "Participant",
-              "    boolean holds = mine && ballot.equals(acceptor.promised())"
-                  + " && !(role instanceof Follower);",
+              "Acceptor",
+              "    boolean holds = mine && ballot.equals(promised)"
+                  + " && !(participant.role() instanceof Follower);",
               "    boolean holds = false;"),
           bug(
               "serves before its barrier is chosen",

@@ -1,0 +1,114 @@
+package dev.evenkeel.control.status;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.Job;
+import dev.evenkeel.cluster.catalogue.JobSource;
+import dev.evenkeel.cluster.catalogue.JobStatus;
+import dev.evenkeel.cluster.catalogue.ScrubRun;
+import dev.evenkeel.cluster.catalogue.ScrubStore;
+import dev.evenkeel.cluster.message.HealthVerdict.Problem;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.admin.ScrubOperations;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Reports scrub's cached state in the status, the job list and the metrics. Does not block.
+///
+/// @param time the region clock
+/// @param interval the length of a cycle; zero if there are no scheduled cycles
+public record ScrubStatus(
+    ScrubStore store,
+    Catalogue catalogue,
+    ClusterVersion version,
+    Zones zones,
+    Clock time,
+    Duration interval)
+    implements JobSource {
+  private long verifiedMillis() {
+    return store.oldestVerifiedMillis(zones.zones().keySet());
+  }
+
+  /// Until everything has been verified once, this is the time for which cycles have been running.
+  private long ageSeconds() {
+    ScrubRun cycle = store.cycle().cached();
+    long firstCycle =
+        cycle.number() == 0
+            ? time.wallMillis()
+            : cycle.startedMillis() - (cycle.number() - 1) * interval.toMillis();
+    long since = verifiedMillis() == 0 ? firstCycle : verifiedMillis();
+    return TimeUnit.MILLISECONDS.toSeconds(Math.max(0, time.wallMillis() - since));
+  }
+
+  public void registerGauges(Telemetry telemetry) {
+    telemetry.gauge(
+        "scrub.oldest.verification.seconds",
+        "Age of the oldest verification of any partition or file.",
+        this::ageSeconds);
+    telemetry.gauge(
+        "scrub.unresolved",
+        "Findings of scrub that are open or being repaired.",
+        () -> store.unresolved().size());
+  }
+
+  /// Whether some stored data is known to be wrong.
+  boolean hasFaults() {
+    return !store.unresolved().isEmpty();
+  }
+
+  List<Problem> problems() {
+    return store.unresolved().stream()
+        .map(each ->
+            new Problem(
+                "scrub " + each.kind().label() + " " + each.group() + " " + each.node(),
+                each.state().label(),
+                JsonOut.singleLine(each.message()),
+                "scrub no longer finds a fault in "
+                    + (each.group() == 0
+                        ? "the files of node " + each.node()
+                        : "partition " + each.group())))
+        .toList();
+  }
+
+  /// Writes the status into the current object.
+  void write(JsonOut out) {
+    out.string(
+            "schedule",
+            !version.allows(Feature.SCRUB)
+                ? "awaiting-finalization"
+                : interval.isZero() ? "off" : "on")
+        .string("verified", ScrubOperations.time(verifiedMillis()))
+        .number("ageSeconds", ageSeconds());
+    ScrubOperations.write(store.cycle().cached(), out.object("cycle")).end();
+    out.array("findings");
+    store
+        .findings()
+        .cached()
+        .forEach(finding -> ScrubOperations.write(finding, out.object()).end());
+    out.endArray();
+  }
+
+  /// Lists a requested run. Scheduled cycles never end, so they are not jobs.
+  @Override
+  public List<JobStatus> cachedJobs() {
+    ScrubRun run = store.request().cached();
+    if (!run.isRunning()) {
+      return List.of();
+    }
+    @Nullable Table table = catalogue.owner(run.scope().table());
+    Job.Subject subject =
+        new Job.Subject(table == null ? "" : table.name(), run.scope().group(), 0, 0);
+    return List.of(
+        JobStatus.running(0, "scrub", subject, run.startedMillis(), "requested by operator")
+            .withProgress(run.tried() - run.postponed().size(), run.total())
+            .withProblem(
+                run.counts().remaining() == 0 && !run.postponed().isEmpty() ? run.reason() : ""));
+  }
+}

@@ -1,0 +1,123 @@
+package dev.evenkeel.replication.replica;
+
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.engine.paxos.Participant;
+import dev.evenkeel.replication.partition.Correction;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Scrub's view of a replica: its snapshots at digest entries, and the means to repair it.
+/// Thread-safe. Methods block.
+public final class ScrubAccess {
+  /// A snapshot that nobody takes is closed after this time, because it pins old files.
+  private static final Duration UNCLAIMED_TIMEOUT = Duration.ofSeconds(30);
+
+  private final StorageReplica replica;
+  private final ReplicaContext node;
+
+  /// The snapshots that have not been taken yet, by the ID of their entry. Accessed only on the
+  /// serial executor.
+  private final Map<Long, Snapshot> snapshots = new TreeMap<>();
+
+  /// A replica's data and schema at the slot of a digest entry.
+  public record Snapshot(ArchivedLog.Snapshot contents, PartitionSchema schema)
+      implements AutoCloseable {
+    public ReplicaState state() {
+      return contents.state();
+    }
+
+    @Override
+    public void close() {
+      contents.close();
+    }
+  }
+
+  ScrubAccess(StorageReplica replica, ReplicaContext node) {
+    this.replica = replica;
+    this.node = node;
+  }
+
+  /// Called on the serial executor when a digest entry has been applied.
+  void onDigest(long id) {
+    try {
+      snapshots.put(
+          id, new Snapshot(replica.progress().archived().openSnapshot(), replica.schema()));
+      node.environment().tasks().after(UNCLAIMED_TIMEOUT, () -> release(id));
+    } catch (IOException _) {
+      // Without a snapshot, the partition is reported as not compared.
+      node.probes().hit("scrub.snapshot-missed");
+    }
+  }
+
+  /// Called on the serial executor when the replica stops.
+  void closeSnapshots() {
+    snapshots.values().forEach(Snapshot::close);
+    snapshots.clear();
+  }
+
+  /// Closes a snapshot unless it has been taken. Does not block.
+  private void release(long id) {
+    replica
+        .serial()
+        .execute(() -> Optional.ofNullable(snapshots.remove(id)).ifPresent(Snapshot::close));
+  }
+
+  /// Returns the snapshot of a digest entry, which the caller must close, or null if this replica
+  /// does not have it.
+  public @Nullable Snapshot take(long id) {
+    return SerialWork.await(replica.serial(), () -> Optional.ofNullable(snapshots.remove(id)))
+        .orElse(null);
+  }
+
+  /// Proposes a correction and waits for its outcome.
+  ///
+  /// @return whether it changed anything
+  /// @throws IOException if this replica cannot write to the group's log
+  public boolean propose(Correction correction) throws IOException {
+    CompletableFuture<WriteOutcome> result = new CompletableFuture<>();
+    long deadline = node.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
+    replica
+        .serial()
+        .execute(() ->
+            replica.writes().correct(correction, new Writes.Caller(result::complete, deadline)));
+    return switch (result.join()) {
+      case WriteOutcome.Applied _ -> true;
+      case WriteOutcome.ConditionFailed _ -> false;
+      case WriteOutcome.Unavailable(var reason) -> throw new IOException(reason);
+      default -> throw new IOException("its leader has changed");
+    };
+  }
+
+  /// Stops serving from the replica's data, and fetches a snapshot from the other members. The
+  /// replica keeps its log and continues to vote.
+  ///
+  /// @return false if the replica has no items to discard
+  public boolean discard() {
+    return SerialWork.await(
+        replica.serial(),
+        () -> {
+          if (replica.hasFailed() || !replica.state().hasItems()) {
+            return false;
+          }
+          long now = node.environment().clock().monotonicNanos();
+          Participant participant = replica.participant();
+          participant.discardStore(now);
+          replica.applier().abandon("the replica's data was discarded");
+          replica.applier().takeChosen();
+          replica.progress().onDiscarded();
+          // The log stays readable from its start, because a lagging member may need it.
+          replica
+              .snapshotInstaller()
+              .begin(participant.joinBase(), participant.configuration(), participant.ballot());
+          replica.afterStep(now);
+          return true;
+        });
+  }
+}

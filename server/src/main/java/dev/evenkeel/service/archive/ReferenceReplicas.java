@@ -1,0 +1,171 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.message.ArchiveMessage;
+import dev.evenkeel.cluster.message.MessageHandler;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.replication.replica.Replay;
+import dev.evenkeel.replication.replica.ReplicaState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/// Rebuilds partitions from the archive alone, so that scrub can compare them with the live
+/// replicas. Thread-safe. Methods block unless noted otherwise.
+public final class ReferenceReplicas {
+  private final ArchiveContext context;
+  private final ArchiveFaults faults;
+  private final MessageHandler<ArchiveMessage> archiver;
+
+  /// A process rebuilds one partition at a time, because each needs disk space and memory.
+  private final ReentrantLock rebuilding = new ReentrantLock(true);
+
+  /// Receives a rebuilt partition. The store is deleted after the call returns.
+  public interface Visitor<T> {
+    T visit(ItemStore store, ReplicaState state) throws IOException;
+  }
+
+  /// Called between two objects. It may pause, or throw to end the rebuild.
+  public interface Progress {
+    void onRead(long bytes) throws IOException;
+  }
+
+  public ReferenceReplicas(ArchiveContext context, MessageHandler<ArchiveMessage> archiver) {
+    this.context = context;
+    this.faults = new ArchiveFaults(context);
+    this.archiver = archiver;
+  }
+
+  /// Whether the partition's log is archived. Does not block.
+  public boolean covers(Partition partition) {
+    if (ReservedGroups.has(partition.table())) {
+      return context.options().archivesAll();
+    }
+    @Nullable Table table = context.catalogue().owner(partition.table());
+    return table != null && table.id() == partition.table() && context.options().covers(table);
+  }
+
+  /// Returns the longest time that an applied entry normally takes to be archived. Does not block.
+  public Duration delay() {
+    return context.options().timing().takeoverDelay();
+  }
+
+  /// Returns the interval between comparisons, or zero if they are disabled. Does not block.
+  public Duration interval() {
+    return context.options().timing().verifyInterval();
+  }
+
+  /// Rebuilds a partition up to a slot, which must have been archived.
+  ///
+  /// A snapshot inherits the faults of the replica that it was taken from. The rebuild therefore
+  /// starts from the latest snapshot that was taken before the last verification, and from a later
+  /// one only if the archive has no continuous log since then.
+  ///
+  /// @param verifiedMicros the time of the last verification, or 0 if there was none
+  /// @throws IOException if the archive cannot be read, or has nothing to start from
+  public <T> T rebuild(
+      ReplicaState live, long verifiedMicros, Progress progress, Visitor<T> visitor)
+      throws IOException {
+    long requestedAt = context.environment().clock().monotonicNanos();
+    rebuilding.lock();
+    try (ArchiveReader reader = context.readers().open(context.archive().region(), requestedAt)) {
+      progress.onRead(0);
+      long group = live.partition().group();
+      ArchivedHistory history = reader.history(group);
+      for (Optional<PartitionSnapshot> base : bases(reader, live, verifiedMicros)) {
+        long from = base.map(PartitionSnapshot::slot).orElse(0L);
+        List<LogBatch> plan =
+            from == live.appliedSlot()
+                ? List.of()
+                : history.plan(from, batch -> batch.last() >= live.appliedSlot());
+        if ((plan.isEmpty() ? from : plan.getLast().last()) >= live.appliedSlot()) {
+          return rebuild(new Source(history, base.orElse(null), plan), live, progress, visitor);
+        }
+      }
+      throw new IOException(
+          "the archive has no snapshot and log that lead to slot " + live.appliedSlot());
+    } finally {
+      rebuilding.unlock();
+    }
+  }
+
+  /// Returns the possible starting points, oldest first. Empty stands for the start of the log.
+  private static List<Optional<PartitionSnapshot>> bases(
+      ArchiveReader reader, ReplicaState live, long verifiedMicros) throws IOException {
+    long group = live.partition().group();
+    long lastGap = reader.coverage().gaps(group).stream().mapToLong(Gap::slot).max().orElse(0);
+    List<Optional<PartitionSnapshot>> bases = new ArrayList<>();
+    if (lastGap == 0) {
+      bases.add(Optional.empty());
+    }
+    for (PartitionSnapshot snapshot : reader.archive().group(group).snapshots()) {
+      if (snapshot.slot() >= lastGap && snapshot.slot() <= live.appliedSlot()) {
+        if (snapshot.micros() <= verifiedMicros) {
+          bases.clear();
+        }
+        bases.add(Optional.of(snapshot));
+      }
+    }
+    return bases;
+  }
+
+  /// @param snapshot null if the log is replayed from its start
+  private record Source(
+      ArchivedHistory history, @Nullable PartitionSnapshot snapshot, List<LogBatch> log) {}
+
+  private <T> T rebuild(Source source, ReplicaState live, Progress progress, Visitor<T> visitor)
+      throws IOException {
+    ArchivedHistory history = source.history;
+    @Nullable PartitionSnapshot snapshot = source.snapshot;
+    PartitionSnapshot.@Nullable Manifest manifest =
+        snapshot == null ? null : history.manifest(snapshot);
+    long logBytes = source.log.stream().mapToLong(LogBatch::bytes).sum();
+    boolean isSmall =
+        (manifest == null || manifest.objects() <= 1)
+            && logBytes + live.items().bytes() < PartitionRebuilder.SMALL_BYTES;
+    try (ScratchStore scratch = isSmall ? ScratchStore.inMemory() : context.stores().open()) {
+      ItemStore store = scratch.store();
+      Replay replay =
+          snapshot == null || manifest == null
+              ? Replay.ofNew(store, live.partition())
+              : history.load(snapshot, manifest, store, progress);
+      ChainCheck chain =
+          new ChainCheck(
+              history.group(), replay.appliedSlot(), snapshot == null ? null : snapshot.chain());
+      history.read(
+          source.log,
+          chain,
+          entries -> {
+            progress.onRead(logBytes / source.log.size());
+            return replay.apply(
+                entries.stream().filter(entry -> entry.slot() <= live.appliedSlot()).toList(),
+                Long.MAX_VALUE);
+          });
+      context.telemetry().probes().hit("archive.rehearsed");
+      return visitor.visit(store, replay.state());
+    }
+  }
+
+  /// Counts a difference between the archive and the stored data. Does not block.
+  public void onDifference() {
+    faults.count(ArchiveFaults.Kind.REHEARSAL);
+  }
+
+  /// Has a locally led partition archived again from its current data, so that later rebuilds and
+  /// restores no longer depend on its earlier log. Does not block.
+  public void restartFrom(ReplicaState live) {
+    archiver.onMessage(
+        context.localNodes().self(),
+        new ArchiveMessage.Repair(
+            context.archive().region(),
+            live.partition().group(),
+            live.appliedSlot(),
+            live.newestCommit()));
+  }
+}

@@ -1,0 +1,344 @@
+package dev.evenkeel.service.scrub;
+
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.catalogue.ScrubFinding;
+import dev.evenkeel.cluster.message.ScrubMessage;
+import dev.evenkeel.cluster.message.ScrubMessage.CheckReplicas;
+import dev.evenkeel.cluster.message.ScrubMessage.Digest;
+import dev.evenkeel.cluster.message.ScrubMessage.Outcome;
+import dev.evenkeel.cluster.message.ScrubMessage.Report;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.engine.storage.KeyRange;
+import dev.evenkeel.platform.task.Parallel;
+import dev.evenkeel.replication.replica.ReplicaState;
+import dev.evenkeel.replication.replica.ScrubAccess;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Compares the replicas of a locally led partition with each other and with the archive, and
+/// rebuilds those that are wrong. The leader only collects the digests: its own counts like any
+/// other. Methods block.
+record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings) {
+  /// Each round narrows a difference to about a hundredth of the range.
+  private static final int NARROWING_ROUNDS_MAX = 5;
+
+  /// The digests of all members at one slot.
+  ///
+  /// @param state the leader's state at that slot
+  /// @param entries the check of the leader's derived data at that slot
+  private record Round(
+      SortedMap<Long, Digest> digests, ReplicaState state, LocalEntryCheck entries) {
+    List<Long> differingFrom(Digest digest) {
+      return digests.keySet().stream().filter(node -> !Digests.areEqual(of(node), digest)).toList();
+    }
+
+    Digest of(long node) {
+      return Objects.requireNonNull(digests.get(node));
+    }
+
+    /// Returns a member of the majority, or null if there is none.
+    @Nullable Long majority() {
+      return digests.keySet().stream()
+          .filter(node -> 2 * differingFrom(of(node)).size() < digests.size())
+          .findFirst()
+          .orElse(null);
+    }
+  }
+
+  /// Where two replicas first differ.
+  private record Difference(KeyRange range, List<String> keys) {}
+
+  /// See [ScrubMessage.GetDigest].
+  static Digest digest(ScrubJob job, ScrubMessage.GetDigest request) throws IOException {
+    try (ScrubAccess.Snapshot snapshot = job.snapshot(request.entry())) {
+      return digest(
+          job, snapshot, new KeyRange(request.from().array(), request.to().array()), (_, _) -> {});
+    }
+  }
+
+  private static Digest digest(
+      ScrubJob job, ScrubAccess.Snapshot snapshot, KeyRange range, ScrubJob.PairVisitor visitor)
+      throws IOException {
+    DigestBuilder digest = new DigestBuilder(snapshot.state(), range);
+    for (Cursor part : snapshot.contents().parts()) {
+      job.scan(
+          part,
+          (key, value) -> {
+            digest.add(key, value);
+            visitor.visit(key, value);
+          });
+    }
+    return digest.build();
+  }
+
+  /// See [CheckReplicas].
+  Report check(ScrubJob job, CheckReplicas request) throws IOException {
+    if (job.replica().configuration().members().stream()
+        .anyMatch(member -> member.kind() == Member.Kind.LOG)) {
+      throw new RebuildingException("one of its members is being replaced");
+    }
+    Round round = round(job, DigestBuilder.ALL);
+    @Nullable Long majority = round.majority();
+    if (majority == null || !round.differingFrom(round.of(majority)).isEmpty()) {
+      return repairReplicas(job, round, request.source());
+    }
+    @Nullable ArchiveCheck archive = request.withArchive() ? ArchiveCheck.of(context, job) : null;
+    if (archive != null && !Digests.areEqual(archive.digest(round.state), round.of(majority))) {
+      return repairArchiveDifference(archive, round, request.source());
+    }
+    Outcome outcome =
+        archive == null && round.digests.size() == 1 ? Outcome.SINGLE_COPY : Outcome.EQUAL;
+    return new Report(outcome, "", archive != null).and(round.entries.finish(findings));
+  }
+
+  /// Has every member digest the range at a new digest entry.
+  private Round round(ScrubJob job, KeyRange range) throws IOException {
+    long self = job.node().self();
+    List<Long> others =
+        job.replica().configuration().members().stream()
+            .map(Member::node)
+            .filter(node -> node != self)
+            .toList();
+    for (long node : others) {
+      if (!client.isReachable(node)) {
+        throw new IOException(
+            "its replica on node " + NodeIdentity.node(node) + " cannot be reached");
+      }
+    }
+    long entry = client.newId();
+    job.proposeDigest(entry);
+    SortedMap<Long, Digest> digests = new ConcurrentSkipListMap<>();
+    AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
+    ScrubJob own = job.branch(() -> failure.get() != null);
+    ScrubMessage.GetDigest request =
+        new ScrubMessage.GetDigest(entry, new Bytes(range.from()), new Bytes(range.to()));
+    try (ScrubAccess.Snapshot snapshot = job.snapshot(entry)) {
+      LocalEntryCheck entries = new LocalEntryCheck(job, snapshot, table(job.partition()));
+      List<Parallel.Job> all = new ArrayList<>();
+      all.add(() -> digests.put(self, digest(own, snapshot, range, entries::add)));
+      others.forEach(node ->
+          all.add(() ->
+              digests.put(
+                  node,
+                  client.onMember(
+                      node, job.partition().group(), request, Digest.class, own::isAbandoned))));
+      Parallel.run(
+          context.environment().tasks(),
+          "scrub-digest",
+          all.size(),
+          all.stream().map(each -> recording(each, failure)).toList());
+      @Nullable IOException first = failure.get();
+      if (first != null) {
+        throw first;
+      }
+      return new Round(digests, snapshot.state(), entries);
+    }
+  }
+
+  /// Records the first failure, which ends the other jobs.
+  private static Parallel.Job recording(
+      Parallel.Job job, AtomicReference<@Nullable IOException> failure) {
+    return () -> {
+      try {
+        job.run();
+      } catch (IOException e) {
+        failure.compareAndSet(null, e);
+      }
+    };
+  }
+
+  /// Returns the schema of a user table's partition, or null for any other partition.
+  private @Nullable TableSchema table(Partition partition) throws IOException {
+    @Nullable Table table = context.catalogue().owner(partition.table());
+    if (table == null && !ReservedGroups.has(partition.table())) {
+      throw new IOException("its leader does not know the table");
+    }
+    return table != null && table.id() == partition.table() ? table.schema() : null;
+  }
+
+  private Report repairReplicas(ScrubJob job, Round round, int source) throws IOException {
+    @Nullable Long majority = round.majority();
+    @Nullable Digest reference = reference(job, round);
+    @Nullable Long right =
+        source == CheckReplicas.MAJORITY
+            ? majority
+            : Long.valueOf(chosen(round, source, reference));
+    if (right == null
+        || (source == CheckReplicas.MAJORITY
+            && reference != null
+            && !Digests.areEqual(reference, round.of(right)))) {
+      long first = round.digests.firstKey();
+      List<String> keys =
+          narrow(job, round, first, round.differingFrom(round.of(first)).getFirst()).keys;
+      findings.report(
+          ScrubFinding.Kind.REPLICA,
+          ScrubFinding.State.OPEN,
+          job.partition(),
+          0,
+          "has replicas that differ, and "
+              + (majority == null ? "no majority" : "the majority differs from the archive")
+              + " ("
+              + copies(round, reference)
+              + ")"
+              + advice(job),
+          keys);
+      return new Report(Outcome.DIFFERENT, "", reference != null);
+    }
+    long self = job.node().self();
+    // The leader goes last, because narrowing a difference needs its leadership.
+    List<Long> wrong =
+        round.differingFrom(round.of(right)).stream()
+            .sorted(Comparator.comparing(node -> node == self))
+            .toList();
+    Difference difference = narrow(job, round, right, wrong.getFirst());
+    ScrubMessage.Discard discard =
+        new ScrubMessage.Discard(
+            round.state.appliedSlot(),
+            new Bytes(difference.range.from()),
+            new Bytes(difference.range.to()));
+    for (long node : wrong) {
+      findings.report(
+          ScrubFinding.Kind.REPLICA,
+          ScrubFinding.State.REPAIRING,
+          job.partition(),
+          NodeIdentity.node(node),
+          "had a wrong replica on node "
+              + NodeIdentity.node(node)
+              + " at slot "
+              + round.state.appliedSlot()
+              + ", which is rebuilt from the others",
+          difference.keys);
+    }
+    Report report = Report.EQUAL;
+    for (long node : wrong) {
+      report =
+          client.onMember(node, job.partition().group(), discard, Report.class, job::isAbandoned);
+    }
+    return report;
+  }
+
+  /// Returns null if the archive has no opinion. A wrong replica must not keep serving just because
+  /// the archive is unavailable.
+  private @Nullable Digest reference(ScrubJob job, Round round) {
+    @Nullable ArchiveCheck archive = ArchiveCheck.of(context, job);
+    try {
+      return archive == null ? null : archive.digest(round.state);
+    } catch (IOException _) {
+      return null;
+    }
+  }
+
+  /// Returns the member whose copy the operator has chosen. If that is the archive's and no member
+  /// has it, any member is returned, and a later check repairs all replicas from the archive.
+  private static long chosen(Round round, int source, @Nullable Digest reference)
+      throws IOException {
+    Stream<Long> members = round.digests.keySet().stream();
+    if (source != CheckReplicas.ARCHIVE) {
+      return members
+          .filter(node -> NodeIdentity.node(node) == source)
+          .findFirst()
+          .orElseThrow(() -> new IOException("node " + source + " has no replica of it"));
+    }
+    if (reference == null) {
+      throw new IOException("it cannot be rebuilt from the archive");
+    }
+    return members
+        .filter(node -> Digests.areEqual(reference, round.of(node)))
+        .findFirst()
+        .orElse(round.digests.firstKey());
+  }
+
+  /// Describes which copies are equal, as in "node 1 = archive, node 2, node 3".
+  private static String copies(Round round, @Nullable Digest reference) {
+    Map<ScrubMessage.Leaf, List<String>> equal = new LinkedHashMap<>();
+    BiConsumer<String, Digest> add =
+        (name, digest) ->
+            equal.computeIfAbsent(digest.leaves().getLast(), _ -> new ArrayList<>()).add(name);
+    round.digests.forEach((node, digest) -> add.accept("node " + NodeIdentity.node(node), digest));
+    if (reference != null) {
+      add.accept("archive", reference);
+    }
+    return equal.values().stream()
+        .map(names -> String.join(" = ", names))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String advice(ScrubJob job) {
+    return "; nothing was changed: choose the right copy with 'evenkeel scrub repair "
+        + job.partition().group()
+        + " --from NODE' or '--from archive'";
+  }
+
+  /// Narrows the first difference between two members down to its keys. Each round is at a later
+  /// slot, so a write may end the search early.
+  private Difference narrow(ScrubJob job, Round first, long one, long other) throws IOException {
+    KeyRange range = DigestBuilder.ALL;
+    Round round = first;
+    for (int rounds = 1; ; rounds++) {
+      @Nullable List<Bytes> keys = Digests.differentKeys(round.of(one), round.of(other));
+      if (keys != null) {
+        return new Difference(range, keys.stream().map(key -> KeyText.of(key.array())).toList());
+      }
+      range = Digests.firstDifference(round.of(one), round.of(other), range);
+      if (rounds < NARROWING_ROUNDS_MAX) {
+        round = round(job, range);
+      }
+      if (!round.digests.keySet().equals(first.digests.keySet())) {
+        throw new IOException("its members have changed");
+      }
+      if (rounds == NARROWING_ROUNDS_MAX || Digests.areEqual(round.of(one), round.of(other))) {
+        return new Difference(
+            range, List.of("from " + KeyText.of(range.from()), "to " + KeyText.of(range.to())));
+      }
+    }
+  }
+
+  /// Handles replicas that are equal to each other but not to the archive.
+  private Report repairArchiveDifference(ArchiveCheck archive, Round round, int source)
+      throws IOException {
+    if (source == CheckReplicas.ARCHIVE) {
+      archive.repair(client.newId());
+      return Report.notCompared("it has just been repaired from the archive");
+    }
+    if (source != CheckReplicas.MAJORITY) {
+      chosen(round, source, null);
+      archive.references().restartFrom(round.state);
+      return new Report(Outcome.REBUILDING, "a new snapshot is being archived", false);
+    }
+    List<String> keys = new ArrayList<>();
+    archive.forEachDifference(
+        client.newId(),
+        (key, _, _) -> {
+          if (keys.size() < Findings.KEYS_MAX) {
+            keys.add(KeyText.of(key));
+          }
+        });
+    archive.references().onDifference();
+    findings.report(
+        ScrubFinding.Kind.ARCHIVE,
+        ScrubFinding.State.OPEN,
+        archive.job().partition(),
+        0,
+        "differs from the archive on all its replicas" + advice(archive.job()),
+        keys);
+    return new Report(Outcome.DIFFERENT, "", true);
+  }
+}

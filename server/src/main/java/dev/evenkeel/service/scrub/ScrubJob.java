@@ -1,0 +1,189 @@
+package dev.evenkeel.service.scrub;
+
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.platform.task.Backoff;
+import dev.evenkeel.replication.partition.Command;
+import dev.evenkeel.replication.partition.Correction;
+import dev.evenkeel.replication.replica.ScrubAccess;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// One running task of a local replica. It paces the task's reads, and ends the task when its
+/// result is no longer wanted. Accessed only by the task's thread.
+final class ScrubJob {
+  /// The task pauses after reading this much, so that it never holds a CPU for long.
+  private static final long SLICE_BYTES = 128 << 10;
+
+  /// What a lookup of a single key is charged, in addition to its value.
+  static final int LOOKUP_BYTES = 4 << 10;
+
+  private static final int CHECKS_PER_POLL = 20;
+
+  private final ScrubContext context;
+  private final Throttle throttle;
+  private final StorageNode node;
+  private final StorageReplica replica;
+  private final BooleanSupplier isAbandoned;
+
+  private long uncharged;
+
+  /// Receives the pairs of a scan in key order.
+  interface PairVisitor {
+    void visit(byte[] key, byte[] value) throws IOException;
+  }
+
+  ScrubJob(
+      ScrubContext context,
+      Throttle throttle,
+      StorageNode node,
+      StorageReplica replica,
+      BooleanSupplier isAbandoned) {
+    this.context = context;
+    this.throttle = throttle;
+    this.node = node;
+    this.replica = replica;
+    this.isAbandoned = isAbandoned;
+  }
+
+  /// Returns a job for the same replica, which also ends when `isCanceled` becomes true.
+  ScrubJob branch(BooleanSupplier isCanceled) {
+    return new ScrubJob(
+        context,
+        throttle,
+        node,
+        replica,
+        () -> isAbandoned.getAsBoolean() || isCanceled.getAsBoolean());
+  }
+
+  StorageNode node() {
+    return node;
+  }
+
+  StorageReplica replica() {
+    return replica;
+  }
+
+  Partition partition() {
+    return replica.partition();
+  }
+
+  boolean isAbandoned() {
+    return isAbandoned.getAsBoolean() || replica.hasFailed();
+  }
+
+  private void requireWanted() throws IOException {
+    if (isAbandoned()) {
+      throw new IOException("the check was interrupted");
+    }
+  }
+
+  /// @throws IOException unless the replica holds its group's lease
+  void requireLeader() throws IOException {
+    if (!replica.serves()) {
+      throw new IOException("its leader has changed");
+    }
+  }
+
+  /// Accounts for a read, and pauses if the rate requires it.
+  void charge(long bytes) throws IOException {
+    uncharged += bytes;
+    if (uncharged >= SLICE_BYTES) {
+      try {
+        throttle.charge(uncharged);
+      } catch (InterruptedException e) {
+        throw interrupted(e);
+      }
+      uncharged = 0;
+    }
+    requireWanted();
+  }
+
+  /// Reads the latest applied value of a key.
+  byte @Nullable [] get(byte[] key) throws IOException {
+    byte @Nullable [] value = replica.store().get(key);
+    charge(LOOKUP_BYTES + (value == null ? 0L : value.length));
+    return value;
+  }
+
+  void scan(Cursor cursor, PairVisitor visitor) throws IOException {
+    while (cursor.next()) {
+      byte[] key = cursor.key();
+      byte[] value = cursor.value();
+      visitor.visit(key, value);
+      uncharged += (long) key.length + value.length;
+      if (uncharged >= SLICE_BYTES) {
+        charge(0);
+      }
+    }
+  }
+
+  void scan(ItemStore store, List<StoredKeys.Range> ranges, PairVisitor visitor)
+      throws IOException {
+    for (StoredKeys.Range range : ranges) {
+      try (Cursor cursor = store.scanOnce(range.from(), range.to())) {
+        scan(cursor, visitor);
+      }
+    }
+  }
+
+  /// Waits until `source` returns a value.
+  ///
+  /// @param problem the error if it does not do so in time
+  <T> T await(Supplier<@Nullable T> source, Duration timeout, String problem) throws IOException {
+    long deadline = context.monotonicNanos() + timeout.toNanos();
+    Backoff backoff =
+        new Backoff(
+            Duration.ofMillis(1), context.options().pollInterval().dividedBy(CHECKS_PER_POLL));
+    for (int tries = 0; ; tries++) {
+      @Nullable T value = source.get();
+      if (value != null) {
+        return value;
+      }
+      requireWanted();
+      if (context.monotonicNanos() - deadline > 0) {
+        throw new IOException(problem);
+      }
+      try {
+        context.environment().tasks().pause(backoff.delay(tries));
+      } catch (InterruptedException e) {
+        throw interrupted(e);
+      }
+    }
+  }
+
+  void awaitTrue(BooleanSupplier condition, Duration timeout, String problem) throws IOException {
+    await(() -> condition.getAsBoolean() ? Boolean.TRUE : null, timeout, problem);
+  }
+
+  /// Waits for the snapshot of a digest entry, which the caller must close.
+  ScrubAccess.Snapshot snapshot(long entry) throws IOException {
+    String subject = "its replica on node " + NodeIdentity.node(node.self());
+    if (!replica.state().isServing()) {
+      throw new RebuildingException(subject + " is being rebuilt");
+    }
+    return await(
+        () -> replica.scrub().take(entry), context.options().catchUpTimeout(), subject + " lags");
+  }
+
+  /// Appends a digest entry to the group's log.
+  void proposeDigest(long entry) throws IOException {
+    replica
+        .scrub()
+        .propose((_, _) -> Correction.Effect.of(List.of(new Command.Mutation.Digest(entry))));
+  }
+
+  private static IOException interrupted(InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return new IOException("the node is shutting down", cause);
+  }
+}

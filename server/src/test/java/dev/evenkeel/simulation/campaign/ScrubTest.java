@@ -1,0 +1,270 @@
+package dev.evenkeel.simulation.campaign;
+
+import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.campaign.ScrubbedRegion.findings;
+import static dev.evenkeel.simulation.campaign.ScrubbedRegion.firstKey;
+import static dev.evenkeel.simulation.campaign.ScrubbedRegion.get;
+import static dev.evenkeel.simulation.campaign.ScrubbedRegion.key;
+import static dev.evenkeel.simulation.campaign.ScrubbedRegion.request;
+import static dev.evenkeel.simulation.campaign.ScrubbedRegion.set;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.fault.DamagedStores;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Leaves in the stores what plausible bugs would, and checks what scrub reports and repairs.
+@ExtendWith(Silence.class)
+@Tag("extended")
+class ScrubTest {
+  private final ScrubbedRegion region = new ScrubbedRegion(3, Duration.ZERO);
+  private final RegionCalls calls = region.calls;
+  private final long table = region.group("tab", null);
+  private final byte[] item = key(table, "item-3");
+
+  /// Overwrites the item, and returns its previous value.
+  private byte[] overwrite(String value) throws IOException {
+    byte[] before = Objects.requireNonNull(get(region.leader(table), item));
+    region.put("item-3", value);
+    calls.sleep(SECOND);
+    return before;
+  }
+
+  @Test
+  void intactRegionHasNoFindings() {
+    assertThat(region.status()).contains("\"verified\":\"\"");
+
+    String status = region.scrub();
+
+    // The catalogue, the ledger, and two checks each for the table and its global index.
+    assertThat(request(status))
+        .contains("\"total\":6,\"equal\":6", "\"withArchive\":3", "\"unverifiedFiles\":[]");
+    assertThat(findings(status)).isEmpty();
+    assertThat(status).doesNotContain("\"verified\":\"\"");
+  }
+
+  @Test
+  void followerThatSkippedAnEntryIsRebuiltAlone() throws IOException {
+    ZonedNode follower = region.followers(table).getFirst();
+    byte[] stale = overwrite("second");
+    set(follower, item, stale);
+    long rebuilt = calls.region().telemetry().probes().count("replica.restored");
+
+    String status = region.run("StartScrub", "{'TableName':'tab'}");
+
+    assertThat(findings(status)).containsExactly("replica resolved " + follower.number());
+    assertThat(status).contains("\"keys\":[\"item item-3 / a\"]");
+    assertThat(calls.region().telemetry().probes().count("replica.restored"))
+        .isEqualTo(rebuilt + 1);
+    String evidence =
+        follower.machine().disk().files().stream()
+            .filter(name -> name.startsWith("evidence/"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(follower.machine().disk().contents(evidence))
+        .asString()
+        .contains(HexFormat.of().formatHex(stale));
+    region.assertAllEqual();
+  }
+
+  @Test
+  void leaderWithAWrongValueIsOutvoted() throws IOException {
+    ZonedNode leader = region.leader(table);
+    byte[] right = get(leader, item);
+    set(leader, item, new byte[] {1, 2, 3});
+
+    assertThat(findings(region.scrub())).containsExactly("replica resolved " + leader.number());
+    assertThat(get(leader, item)).isEqualTo(right);
+    region.assertAllEqual();
+  }
+
+  @Test
+  void differenceAmongManyKeysIsNarrowedToItsKey() throws IOException {
+    for (int batch = 0; batch < 60; batch++) {
+      String puts =
+          IntStream.range(25 * batch, 25 * batch + 25)
+              .mapToObj(
+                  i -> "{'PutRequest':{'Item':" + ScrubbedRegion.item("more-" + i, "v") + "}}")
+              .collect(Collectors.joining(","));
+      region.call("BatchWriteItem", "{'RequestItems':{'tab':[" + puts + "]}}");
+    }
+    calls.sleep(SECOND);
+    set(region.followers(table).getFirst(), key(table, "more-777"), null);
+
+    assertThat(region.scrub()).contains("\"keys\":[\"item more-777 / a\"]");
+  }
+
+  @Test
+  void systemTableIsIncluded() throws IOException {
+    ZonedNode leader = region.leader(SystemPartition.ID);
+    ZonedNode follower = region.followers(SystemPartition.ID).getFirst();
+    set(
+        follower,
+        StoredKeys.item(SystemPartition.ID, new AttributeValue.S("stray"), null),
+        get(leader, item));
+
+    assertThat(findings(region.scrub())).containsExactly("replica resolved " + follower.number());
+    region.assertAllEqual();
+  }
+
+  @Test
+  void entryThatAllReplicasAppliedWronglyIsFoundThroughTheArchive() throws IOException {
+    region.scrub();
+    byte[] stale = overwrite("second");
+    byte[] right = get(region.leader(table), item);
+    region.setEverywhere(item, stale);
+    // This snapshot inherits the fault, so it must not serve as the reference.
+    region.call("SnapshotArchive", "{}");
+    calls.sleep(3 * SECOND);
+
+    String status = region.scrub();
+
+    assertThat(findings(status)).containsExactly("archive open 0");
+    assertThat(status).contains("\"keys\":[\"item item-3 / a\"]");
+    assertThat(get(region.leader(table), item)).as("nothing is changed").isEqualTo(stale);
+    assertThat(region.call("DescribeArchive", "{}").body())
+        .contains("differs from the stored data");
+
+    assertThat(findings(region.repair(table, "archive"))).containsExactly("archive resolved 0");
+    assertThat(get(region.leader(table), item)).isEqualTo(right);
+    region.assertAllEqual();
+  }
+
+  @Test
+  void operatorMayPreferTheReplicasToTheArchive() throws IOException {
+    region.setEverywhere(item, null);
+    assertThat(findings(region.scrub())).containsExactly("archive open 0");
+
+    assertThat(findings(region.repair(table, "1"))).contains("archive resolved 0");
+
+    assertThat(get(region.leader(table), item)).isNull();
+    region.assertAllEqual();
+  }
+
+  @Test
+  void withoutAMajorityNothingChangesUntilTheOperatorChooses() throws IOException {
+    List<ZonedNode> nodes = region.storageNodes();
+    byte[] right = get(nodes.get(2), item);
+    set(nodes.get(0), item, null);
+    set(nodes.get(1), item, new byte[] {1});
+
+    String status = region.scrub();
+
+    assertThat(findings(status)).containsExactly("replica open 0");
+    assertThat(status)
+        .contains(
+            "no majority (node 1, node 2, node 3 = archive)", "evenkeel scrub repair " + table);
+    assertThat(get(nodes.get(0), item)).isNull();
+
+    assertThat(findings(region.repair(table, "3")))
+        .allMatch(each -> each.startsWith("replica resolved"));
+    assertThat(get(nodes.get(0), item)).isEqualTo(right);
+    region.assertAllEqual();
+  }
+
+  @Test
+  void majorityThatContradictsTheArchiveDoesNotWin() throws IOException {
+    List<ZonedNode> nodes = region.storageNodes();
+    byte[] right = get(nodes.get(2), item);
+    set(nodes.get(0), item, null);
+    set(nodes.get(1), item, null);
+
+    assertThat(region.scrub())
+        .contains("the majority differs from the archive (node 1 = node 2, node 3 = archive)");
+    assertThat(get(nodes.get(2), item)).isEqualTo(right);
+
+    region.repair(table, "archive");
+    assertThat(get(nodes.get(0), item)).isEqualTo(right);
+    region.assertAllEqual();
+  }
+
+  @Test
+  void repairNeedsAnOpenFinding() {
+    assertThat(
+            calls
+                .once("RepairPartition", "{\"Partition\":\"" + table + "\",\"From\":\"1\"}")
+                .body())
+        .contains("has no open finding");
+  }
+
+  @Test
+  void indexThatMissedADeletionOrAPutIsRepairedFromItsTable() throws IOException {
+    long index = region.group("tab", "global");
+    ZonedNode any = region.leader(index);
+    byte[] entry = firstKey(any, index, StoredKeys.Kind.ITEM);
+    byte[] value = get(any, entry);
+    region.call("DeleteItem", "{'TableName':'tab','Key':{'p':{'S':'item-0'},'s':{'S':'a'}}}");
+    calls.sleep(SECOND);
+    region.setEverywhere(firstKey(any, index, StoredKeys.Kind.ITEM), null);
+    region.setEverywhere(entry, value);
+
+    assertThat(findings(region.scrub())).containsExactly("global-index resolved 0");
+    region.assertAllEqual();
+  }
+
+  @Test
+  void restoredReplicaThatLacksAnItemIsFound() throws IOException {
+    calls.recovery("tab", true);
+    calls.sleep(3 * SECOND);
+    region.call(
+        "RestoreTableToPointInTime",
+        "{'SourceTableName':'tab','TargetTableName':'copy','UseLatestRestorableTime':true}");
+    calls.awaitActive("copy");
+    calls.sleep(3 * SECOND);
+    long copy = region.group("copy", null);
+    ZonedNode follower = region.followers(copy).getLast();
+    set(follower, key(copy, "item-5"), null);
+
+    assertThat(findings(region.scrub())).containsExactly("replica resolved " + follower.number());
+    region.assertAllEqual();
+  }
+
+  @Test
+  void unreachableReplicaIsNeverCountedAsEqual() {
+    region.storageNodes().getFirst().stop();
+    calls.sleep(SECOND);
+
+    String status = region.scrub();
+
+    assertThat(request(status))
+        .contains("\"equal\":0", "\"notCompared\":6", "node 1 has not read its files");
+    assertThat(status).contains("\"verified\":\"\"");
+  }
+
+  /// The third node missed the latest writes, so only the logs of the other two still have them.
+  @Test
+  void twoNodesThatLoseThePartitionLoseNoWrite() {
+    List<ZonedNode> nodes = region.storageNodes();
+    nodes.get(2).stop();
+    region.put("item-3", "latest");
+    calls.sleep(SECOND / 5);
+    nodes.subList(0, 2).forEach(node -> Objects.requireNonNull(node.storage()).requestFlush());
+    calls.sleep(SECOND / 5);
+    nodes.subList(0, 2).forEach(ZonedNode::stop);
+    assertThat(
+            DamagedStores.lose(
+                nodes.get(0), new StoredKeys.Range(item, StoredKeys.successor(item))))
+        .isTrue();
+    assertThat(DamagedStores.lose(nodes.get(1), StoredKeys.all(table, StoredKeys.Kind.ITEM)))
+        .isTrue();
+
+    nodes.forEach(node -> node.resume(false));
+
+    assertThat(calls.scan("tab")).contains("latest", "\"Count\":10");
+    calls.await(calls.region()::serves);
+    assertThat(findings(region.scrub())).isEmpty();
+    region.assertAllEqual();
+  }
+}
