@@ -24,7 +24,8 @@ public final class BenchSuite {
   private static final String COMMIT = "--commit=";
 
   /// Parts that run only on request, because they take long or build another commit.
-  private static final Set<String> EXTRA = Set.of("emptied", "against", "tables", "partitions");
+  private static final Set<String> EXTRA =
+      Set.of("emptied", "against", "tables", "partitions", "scrub");
 
   private final Plan plan;
   private final Set<String> chosen;
@@ -56,6 +57,7 @@ public final class BenchSuite {
     parts.put("archiving", _ -> Archiving.measure(plan));
     parts.put("tables", _ -> ManyTables.measure(plan));
     parts.put("partitions", _ -> ManyPartitions.measure(plan));
+    parts.put("scrub", _ -> ScrubCost.measure(plan));
     parts.put("against", _ -> CommitComparison.measure(plan, commit));
   }
 

@@ -13,6 +13,7 @@
 /// - [Routers]: the cost of a separate router process
 /// - [EmptyRouteCache]: the impact of clearing a router's route cache
 /// - [Backups]: restoring a table against writing it
+/// - [ScrubCost]: the CPU time, memory and latency cost of scrub
 /// - [CommitComparison]: GetItem in this checkout against another commit
 ///
 /// The main metric is the **CPU time of the server process** per operation. It is read from `/proc`
