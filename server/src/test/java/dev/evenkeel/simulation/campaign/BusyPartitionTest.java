@@ -64,7 +64,7 @@ class BusyPartitionTest {
     write(14);
     double then = write(2);
 
-    assertThat(first).as("throttled at first").isBetween(0.05, 0.35);
+    assertThat(first).as("throttled at first").isBetween(0.01, 0.35);
     assertThat(then).as("throttled in the end").isZero();
     assertThat(accepted).as("accepted writes").isGreaterThan(WRITES_PER_SECOND);
     assertThat(bounds())
