@@ -16,6 +16,7 @@ final class ScrubCost {
   private static final int ROUNDS = 5;
   private static final double RATE = 2_000;
   private static final Duration ROUND = Duration.ofSeconds(10);
+  private static final Duration IDLE_ROUND = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofMillis(250);
 
   /// Longer than the time for which a replica continues a check that was replaced.
@@ -89,9 +90,9 @@ final class ScrubCost {
       List<Double> added = new ArrayList<>();
       for (int round = 0; round < ROUNDS; round++) {
         long before = on.process().cpuNanos() - off.process().cpuNanos();
-        LockSupport.parkNanos(ROUND.toNanos());
+        LockSupport.parkNanos(IDLE_ROUND.toNanos());
         long after = on.process().cpuNanos() - off.process().cpuNanos();
-        added.add(100.0 * (after - before) / ROUND.toNanos());
+        added.add(100.0 * (after - before) / IDLE_ROUND.toNanos());
       }
       double percent = Median.of(added, Double::doubleValue);
       return new Figure(

@@ -151,6 +151,23 @@ public record ScrubRun(
         isInconclusive ? report.reason() : reason);
   }
 
+  /// Returns the run without a check whose partition no longer exists.
+  ///
+  /// @param isScopeDeleted whether the table that the run was requested for has been deleted; the
+  ///   check then counts as not compared
+  public ScrubRun without(Check check, boolean isScopeDeleted) {
+    ScrubMessage.Report deleted = ScrubMessage.Report.notCompared("the table has been deleted");
+    return new ScrubRun(
+        number,
+        scope,
+        startedMillis,
+        endedMillis,
+        next,
+        isScopeDeleted ? counts.plus(deleted) : counts,
+        postponed.stream().filter(each -> !each.equals(check)).toList(),
+        isScopeDeleted ? deleted.reason() : reason);
+  }
+
   /// @param remaining the number of checks from `check` on
   public ScrubRun at(Check check, long remaining) {
     Counts left =

@@ -6,6 +6,7 @@ import dev.evenkeel.engine.storage.Batch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// The payload of one log entry: a list of mutations to the ordered store. The package
@@ -121,10 +122,12 @@ public record Command(
     return out.array();
   }
 
-  /// Whether an encoded command holds a [Mutation.Digest].
-  public static boolean isDigest(byte[] encoded) {
+  /// Returns the ID of the [Mutation.Digest] in an encoded command, if it holds one.
+  public static OptionalLong digestId(byte[] encoded) {
     int kindAt = HEADER_BYTES + PartitionStats.NONE.encodedBytes();
-    return encoded.length == kindAt + 1 + Long.BYTES && encoded[kindAt] == DIGEST;
+    return encoded.length == kindAt + 1 + Long.BYTES && encoded[kindAt] == DIGEST
+        ? OptionalLong.of(ByteBuffer.wrap(encoded).getLong(kindAt + 1))
+        : OptionalLong.empty();
   }
 
   /// Returns the commit time of an encoded command without decoding the rest.

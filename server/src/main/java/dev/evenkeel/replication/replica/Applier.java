@@ -386,11 +386,8 @@ final class Applier implements ChosenEntry.Observer {
     }
     // Publish the state last, so that a thread that sees the slot as applied also sees its schema.
     state = next;
-    if (entries.getLast().value() instanceof Value.Command(var bytes)
-        && Command.isDigest(bytes)
-        && Command.decode(ByteBuffer.wrap(bytes)).mutations().getFirst()
-            instanceof Command.Mutation.Digest(long id)) {
-      digestListener.accept(id);
+    if (entries.getLast().value() instanceof Value.Command(var bytes)) {
+      Command.digestId(bytes).ifPresent(digestListener);
     }
   }
 

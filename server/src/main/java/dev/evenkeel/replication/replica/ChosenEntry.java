@@ -37,7 +37,8 @@ final class ChosenEntry {
   /// Whether the entry must be applied in its own batch, because it reads from the store.
   static boolean needsOwnBatch(Entry entry) {
     return entry.value() instanceof Value.Split
-        || (entry.value() instanceof Value.Command(var bytes) && Command.isDigest(bytes));
+        || (entry.value() instanceof Value.Command(var bytes)
+            && Command.digestId(bytes).isPresent());
   }
 
   /// Applies one entry.

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.scrub;
 
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.catalogue.ScrubRun;
 import dev.evenkeel.cluster.catalogue.ScrubRun.Check;
@@ -134,6 +135,11 @@ final class ScrubCoordinator {
     if (!before.isRunning()) {
       return false;
     }
+    if (before.total() == 0 && !remaining.isEmpty()) {
+      // Store the plan's size first, because the first checks may take a long time.
+      store(before, before.at(remaining.getFirst(), remaining.size()));
+      return true;
+    }
     List<Check> due = takeDue(before);
     boolean isRetry = due.isEmpty() && context.monotonicNanos() - retryAt >= 0;
     if (isRetry) {
@@ -150,7 +156,10 @@ final class ScrubCoordinator {
     ScrubRun after = before;
     boolean hasProgressed = !isRetry && !due.isEmpty();
     for (Map.Entry<Check, Report> result : runAll(before, due).entrySet()) {
-      after = after.after(result.getKey(), result.getValue());
+      after =
+          plan.partitions(result.getKey()).isEmpty()
+              ? after.without(result.getKey(), isDeleted(before.scope()))
+              : after.after(result.getKey(), result.getValue());
       hasProgressed |= !result.getValue().outcome().isInconclusive();
       if (result.getValue().outcome() == Outcome.REBUILDING) {
         progressedAt = context.monotonicNanos();
@@ -159,6 +168,12 @@ final class ScrubCoordinator {
     after = after.at(remaining.isEmpty() ? Check.END : remaining.getFirst(), remaining.size());
     store(before, isFinished(after) ? finish(after) : after);
     return hasProgressed;
+  }
+
+  private boolean isDeleted(ScrubRun.Scope scope) {
+    return !scope.isAll()
+        && !ReservedGroups.has(scope.table())
+        && context.catalogue().owner(scope.table()) == null;
   }
 
   private ScrubRun current() {
@@ -268,8 +283,9 @@ final class ScrubCoordinator {
               report.withArchive());
       all = all == null ? report : all.and(report);
     }
+    // A check without partitions resolves their findings, but is not counted.
     Report result = Objects.requireNonNullElse(all, Report.EQUAL);
-    Objects.requireNonNull(counters.get(result.outcome())).increment();
+    Objects.requireNonNull(counters.get(result.outcome())).add(all == null ? 0 : 1);
     context
         .telemetry()
         .probes()
