@@ -393,6 +393,8 @@ final class Link<M> implements Network.ConnectionListener {
   /// so nothing overtakes the new link.
   void retire() {
     retired = true;
+    // The peer no longer relays over this link, so calls in its tunnels would only time out.
+    messenger.tunnels().carrierEnded(this);
     messenger.environment().tasks().after(RETIRED_FOR, this::end);
   }
 

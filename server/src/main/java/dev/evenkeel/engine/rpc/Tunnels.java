@@ -77,7 +77,7 @@ final class Tunnels<M> {
     }
   }
 
-  /// Closes the tunnels that ran over a direct link that has ended.
+  /// Closes the tunnels that ran over a direct link that has ended or been replaced.
   void carrierEnded(Link<M> carrier) {
     for (Tunnel tunnel : open.values()) {
       if (tunnel.carrier.equals(carrier)) {

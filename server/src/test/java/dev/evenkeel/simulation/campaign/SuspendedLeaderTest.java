@@ -50,7 +50,8 @@ class SuspendedLeaderTest {
     }
   }
 
-  @RepeatedTest(SEEDS)
+  /// In about one seed in twenty, the reads use a tunnel whose carrier is then replaced.
+  @RepeatedTest(40)
   void pausedLeaderServesNoStaleReads(RepetitionInfo seed) {
     Simulator simulator = new Simulator(seed.getCurrentRepetition());
     ZonedRegion region = region(simulator);
