@@ -222,6 +222,86 @@ public final class SettingKeys {
           value -> Duration.ofDays(value.integer(365)),
           "Minimum days between scrub cycles that compare the archive with the stored data; 0 disables the comparison (default: {default}).");
 
+  public static final SettingKey<Double> AVAILABILITY_TARGET =
+      define(
+          Kind.VALUE,
+          "availability-target",
+          "PERCENT",
+          "99.99",
+          MonitoringSettings::target,
+          "Percentage of requests that should succeed; sets the error budget (default: {default}).");
+
+  public static final SettingKey<Duration> LATENCY_TARGET =
+      define(
+          Kind.VALUE,
+          "latency-target",
+          "TIME",
+          "500ms",
+          MonitoringSettings::latency,
+          "Latency that 99 of 100 requests should meet, such as 20ms or 1s (default: {default}).");
+
+  public static final SettingKey<Duration> AVAILABILITY_DAYS =
+      define(
+          Kind.VALUE,
+          "availability-days",
+          "N",
+          "35",
+          value -> Duration.ofDays(value.integer(400)),
+          "Days of availability history to keep; 0 stores none (default: {default}).");
+
+  public static final SettingKey<Integer> METRICS_TABLES_MAX =
+      define(
+          Kind.VALUE,
+          "metrics-tables-max",
+          "N",
+          "100",
+          value -> value.integer(10_000),
+          "Maximum number of tables with their own label in metrics (default: {default}).");
+
+  public static final SettingKey<URI> OTLP_ENDPOINT =
+      optional(
+          "otlp-endpoint",
+          "URL",
+          MonitoringSettings::url,
+          "Also export metrics to this OpenTelemetry collector, by OTLP over HTTP.");
+
+  public static final SettingKey<Boolean> NO_CANARY =
+      toggle("no-canary", "Do not run a canary in each zone of a multi-node cluster.");
+
+  public static final SettingKey<URI> CLIENT_URL =
+      optional(
+          "client-url",
+          "URL",
+          MonitoringSettings::endpoint,
+          "URL at which canaries reach this process (default: derived from --bind and --port).");
+
+  public static final SettingKey<List<URI>> LOAD_BALANCER =
+      define(
+          Kind.LIST,
+          "load-balancer",
+          "URL",
+          "",
+          MonitoringSettings.list(MonitoringSettings::endpoint),
+          "Load balancers (comma-separated) that the cluster's canaries also probe.");
+
+  public static final SettingKey<URI> ALARM_WEBHOOK =
+      optional(
+          "alarm-webhook", "URL", MonitoringSettings::url, "Post each alarm to this URL as JSON.");
+
+  public static final SettingKey<List<URI>> ALERTMANAGER =
+      define(
+          Kind.LIST,
+          "alertmanager",
+          "URL",
+          "",
+          MonitoringSettings.list(MonitoringSettings::url),
+          "Send alarms to these Prometheus Alertmanager instances (comma-separated).");
+
+  public static final SettingKey<Boolean> NO_MITIGATION =
+      toggle(
+          "no-mitigation",
+          "Do not move leadership away from a node that clients' failures point to.");
+
   public static final SettingKey<Path> CERT =
       optional("cert", "FILE", SettingValue::path, "TLS certificate (PEM) for client connections.");
 

@@ -63,7 +63,7 @@ public record SettingValue(String source, String value) {
   }
 
   /// Parses a whole number of seconds, minutes, hours or days, such as `24h`. Zero needs no unit.
-  Duration duration() throws CommandException {
+  public Duration duration() throws CommandException {
     Matcher duration =
         DURATION.matcher(value.equals("0") ? "0s" : value.strip().toLowerCase(Locale.ROOT));
     if (!duration.matches()) {

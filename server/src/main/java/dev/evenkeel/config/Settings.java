@@ -51,7 +51,8 @@ public record Settings(
     boolean keepsVersion,
     int tablesMax,
     Duration scrubInterval,
-    long scrubbedPerSecond) {
+    long scrubbedPerSecond,
+    MonitoringSettings monitoring) {
   /// The archive's subdirectory within the data directory of a single-process cluster.
   private static final String ARCHIVE = "archive";
 

@@ -1,6 +1,8 @@
 package dev.evenkeel.config;
 
 import static dev.evenkeel.config.SettingKeys.ADVERTISE;
+import static dev.evenkeel.config.SettingKeys.ALARM_WEBHOOK;
+import static dev.evenkeel.config.SettingKeys.ALERTMANAGER;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_BACKLOG_MAX;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_COMPARED;
@@ -8,9 +10,12 @@ import static dev.evenkeel.config.SettingKeys.ARCHIVE_ENDPOINT;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_FULL;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_INTERVAL;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_MAX;
+import static dev.evenkeel.config.SettingKeys.AVAILABILITY_DAYS;
+import static dev.evenkeel.config.SettingKeys.AVAILABILITY_TARGET;
 import static dev.evenkeel.config.SettingKeys.BIND;
 import static dev.evenkeel.config.SettingKeys.CAPACITY;
 import static dev.evenkeel.config.SettingKeys.CERT;
+import static dev.evenkeel.config.SettingKeys.CLIENT_URL;
 import static dev.evenkeel.config.SettingKeys.CONFIG;
 import static dev.evenkeel.config.SettingKeys.COPY_MAX;
 import static dev.evenkeel.config.SettingKeys.CORS_ORIGIN;
@@ -21,12 +26,18 @@ import static dev.evenkeel.config.SettingKeys.IN_MEMORY;
 import static dev.evenkeel.config.SettingKeys.JOIN;
 import static dev.evenkeel.config.SettingKeys.KEEP_VERSION;
 import static dev.evenkeel.config.SettingKeys.KEY;
+import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
 import static dev.evenkeel.config.SettingKeys.LISTEN;
+import static dev.evenkeel.config.SettingKeys.LOAD_BALANCER;
+import static dev.evenkeel.config.SettingKeys.METRICS_TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.NODE;
 import static dev.evenkeel.config.SettingKeys.NODES;
 import static dev.evenkeel.config.SettingKeys.NODE_CA;
 import static dev.evenkeel.config.SettingKeys.NODE_CERT;
 import static dev.evenkeel.config.SettingKeys.NODE_KEY;
+import static dev.evenkeel.config.SettingKeys.NO_CANARY;
+import static dev.evenkeel.config.SettingKeys.NO_MITIGATION;
+import static dev.evenkeel.config.SettingKeys.OTLP_ENDPOINT;
 import static dev.evenkeel.config.SettingKeys.PARTITIONS;
 import static dev.evenkeel.config.SettingKeys.PARTITION_MAX;
 import static dev.evenkeel.config.SettingKeys.PORT;
@@ -120,7 +131,23 @@ public final class SettingsReader {
         get(KEEP_VERSION),
         get(TABLES_MAX),
         get(SCRUB_INTERVAL),
-        get(SCRUB_MAX));
+        get(SCRUB_MAX),
+        monitoring());
+  }
+
+  private MonitoringSettings monitoring() throws CommandException {
+    return new MonitoringSettings(
+        get(AVAILABILITY_TARGET),
+        get(LATENCY_TARGET),
+        get(AVAILABILITY_DAYS),
+        get(METRICS_TABLES_MAX),
+        !get(NO_CANARY),
+        isSet(CLIENT_URL) ? get(CLIENT_URL) : null,
+        get(LOAD_BALANCER),
+        !get(NO_MITIGATION),
+        isSet(ALARM_WEBHOOK) ? get(ALARM_WEBHOOK) : null,
+        get(ALERTMANAGER),
+        isSet(OTLP_ENDPOINT) ? get(OTLP_ENDPOINT) : null);
   }
 
   /// @throws CommandException if a value is invalid; the message names its source

@@ -4,6 +4,8 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.health.VerdictService;
+import dev.evenkeel.control.monitor.Monitoring;
+import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
@@ -45,6 +47,7 @@ public final class Database implements AutoCloseable {
   private final Upgrades upgrades;
   private final Catalogue catalogue;
   private final LimitWarnings limits;
+  private final Monitoring monitoring;
 
   /// Settings for a database.
   ///
@@ -73,7 +76,8 @@ public final class Database implements AutoCloseable {
       Affiliation affiliation,
       int tablesMax,
       ScrubOptions scrub,
-      List<NodeRepair> repairs) {}
+      List<NodeRepair> repairs,
+      MonitoringOptions monitoring) {}
 
   Database(
       Lifecycle lifecycle,
@@ -87,7 +91,9 @@ public final class Database implements AutoCloseable {
       Readiness readiness,
       Upgrades upgrades,
       Catalogue catalogue,
-      LimitWarnings limits) {
+      LimitWarnings limits,
+      Monitoring monitoring) {
+    this.monitoring = monitoring;
     this.limits = limits;
     this.upgrades = upgrades;
     this.catalogue = catalogue;
@@ -144,6 +150,10 @@ public final class Database implements AutoCloseable {
 
   public Readiness readiness() {
     return readiness;
+  }
+
+  public Monitoring monitoring() {
+    return monitoring;
   }
 
   Upgrades upgrades() {

@@ -240,6 +240,8 @@ final class Node implements Launcher.Running {
           BackgroundTask.every("access-key-archiver", KEY_RELOAD_INTERVAL, archived::save));
     }
     @Nullable EndpointTls certificates = tls;
+    new MonitoringWiring(settings, environment, address(), certificates)
+        .start(database, accessKeys, runner, telemetry);
     if (certificates != null) {
       runner.start(
           BackgroundTask.every(
@@ -354,7 +356,8 @@ final class Node implements Launcher.Running {
         settings.tablesMax(),
         new ScrubOptions(
             settings.scrubInterval(), settings.scrubbedPerSecond(), ScrubOptions.POLL_INTERVAL),
-        opened.repairs());
+        opened.repairs(),
+        MonitoringWiring.options(settings));
   }
 
   private HttpOptions httpOptions(InetSocketAddress bind) {

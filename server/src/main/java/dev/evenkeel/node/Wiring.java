@@ -16,6 +16,7 @@ import dev.evenkeel.cluster.message.KeyUsage;
 import dev.evenkeel.cluster.message.UpgradeMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.autoadmin.table.Bootstrap;
 import dev.evenkeel.control.autoadmin.table.CapacityDecision;
@@ -24,6 +25,7 @@ import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.status.ArchiveAdmin;
 import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.LimitWarnings;
@@ -38,6 +40,7 @@ import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.ErrorMembers;
+import dev.evenkeel.frontend.api.MeteredDispatcher;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Operations;
 import dev.evenkeel.frontend.api.StaleCatalogueRetry;
@@ -229,7 +232,11 @@ final class Wiring {
     Archives archives =
         new ArchiveAdmin(
             archiving == null ? null : archiving.records(), startupState.version, archive);
-    Dispatcher dispatcher = operations(items, transactions, fleet, upgrades, archives, admission);
+    Monitoring monitoring =
+        startMonitoring(
+            admission, fleet, new OperationalRules(region, scrub::problems, archive::problems));
+    Dispatcher dispatcher =
+        operations(items, transactions, fleet, upgrades, archives, admission, monitoring);
     return new Database(
         lifecycle,
         nodes,
@@ -242,7 +249,8 @@ final class Wiring {
         new Readiness(environment, catalogue, router),
         upgrades,
         catalogue,
-        new LimitWarnings(catalogue, options.tablesMax()));
+        new LimitWarnings(catalogue, options.tablesMax()),
+        monitoring);
   }
 
   /// Starts tracking catalogue changes made by other processes and the region's node list.
@@ -314,7 +322,8 @@ final class Wiring {
       RegionFleet fleet,
       Upgrades upgrades,
       Archives archives,
-      TableAdmission admission) {
+      TableAdmission admission,
+      Monitoring monitoring) {
     Tasks tasks = environment.tasks();
     TableService tables =
         TableService.settled(
@@ -345,14 +354,16 @@ final class Wiring {
             upgrades,
             archives,
             new ScrubOperations(
-                scrubs, catalogue, startupState.version, zones, nodes.peers().time())));
+                scrubs, catalogue, startupState.version, zones, nodes.peers().time()),
+            monitoring.operations()));
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
     if (isMultiProcess) {
       all.replaceAll(each -> new StaleCatalogueRetry(each, tasks, refresher));
       control.replaceAll(each -> StaleCatalogueRetry.ofControlPlane(each, tasks, refresher));
     }
     all.addAll(control);
-    return new Operations(all, ErrorMembers::write, Wiring::unexpected);
+    return new MeteredDispatcher(
+        new Operations(all, ErrorMembers::write, Wiring::unexpected), admission.meters());
   }
 
   private LongFunction<List<KeyUsage>> hotKeys(TableAdmission admission) {
@@ -394,6 +405,25 @@ final class Wiring {
               archiving == null ? null : archiving.references());
       Scrub.start(context, options.repairs(), fleet.verdicts()::fresh, runner, lifecycle);
     }
+  }
+
+  private Monitoring startMonitoring(
+      TableAdmission admission, RegionFleet fleet, OperationalRules rules) {
+    Monitoring monitoring =
+        new Monitoring(
+            new Monitoring.Setup(
+                environment,
+                options.monitoring(),
+                region,
+                replicas,
+                router,
+                system,
+                startupState.version,
+                arns,
+                admission.meters(),
+                isMultiProcess));
+    monitoring.start(runner, options.telemetry(), () -> rules.evaluate(fleet.verdicts().recent()));
+    return lifecycle.add(monitoring);
   }
 
   private long owner(long number) {

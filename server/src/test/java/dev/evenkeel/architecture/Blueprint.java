@@ -46,6 +46,7 @@ final class Blueprint {
     allowOnly("data.model");
     allowOnly("data.codec", "data.model");
     allowOnly("data.expression", "data.codec", "data.model");
+    allowOnly("data.monitoring", "data.codec", "data.model", "platform.telemetry");
     allowOnly("data.partiql", "data.expression", "data.codec", "data.model");
 
     // The protocol is pure: it has no clock, thread, disk or socket.
@@ -54,7 +55,7 @@ final class Blueprint {
     allowOnly("engine.wal", "platform.environment", "platform.telemetry");
     allow("engine.rpc");
 
-    allow("cluster.message", "engine.paxos", "engine.rpc", "data.expression");
+    allow("cluster.message", "engine.paxos", "engine.rpc", "data.expression", "data.monitoring");
     allow("cluster.admission", "cluster.message");
     allow("cluster.routing", "cluster.message");
     allow("cluster.memds", "cluster.routing");
@@ -114,7 +115,10 @@ final class Blueprint {
         "control.health",
         "frontend.api.admin",
         "service.archive");
-    allow("control.status", "control.fleet", "frontend.http", "service.index");
+    allow("control.availability", "frontend.api");
+    allow("control.alarm", "control.availability", "control.membership");
+    allow("control.monitor", "control.alarm", "frontend.api.admin");
+    allow("control.status", "control.fleet", "control.alarm", "frontend.http", "service.index");
 
     allow("config", "platform.text");
 
@@ -122,9 +126,11 @@ final class Blueprint {
     allow("tools.client", "platform.pem");
     allow("tools.transfer", "tools.client");
     allow("tools.bench", "tools.client");
+    allow("tools.canary", "tools.client", "data.monitoring");
+    allow("tools.push", "tools.client", "data.monitoring");
     allow("tools.cli.shell", "tools.transfer", "config");
     allow("tools.cli.item", "tools.cli.shell");
-    allow("tools.cli.admin", "tools.cli.shell");
+    allow("tools.cli.admin", "tools.cli.shell", "tools.canary", "tools.push");
     allow("tools.cli.server", "tools.cli.admin", "frontend.auth");
     allow("tools.cli", "tools.cli.server", "tools.cli.item", "tools.bench");
 
@@ -138,7 +144,13 @@ final class Blueprint {
     LIBRARIES.put("software.amazon.awssdk", Set.of("platform.runtime"));
     LIBRARIES.put(
         "tools.jackson",
-        Set.of("frontend.api", "frontend.auth", "tools.bench", "tools.client", "tools.transfer"));
+        Set.of(
+            "frontend.api",
+            "frontend.auth",
+            "tools.bench",
+            "tools.client",
+            "tools.push",
+            "tools.transfer"));
     LIBRARIES.put("picocli", Set.of("tools.cli", "tools.bench"));
     LIBRARIES.put("io.micrometer", Set.of("platform.telemetry", "frontend.http", "node"));
     LIBRARIES.put("io.prometheus", Set.of("platform.telemetry"));

@@ -46,7 +46,19 @@ class SettingsReaderTest {
                 false,
                 2_500,
                 Duration.ofDays(1),
-                64L << 20));
+                64L << 20,
+                new MonitoringSettings(
+                    99.99 / 100,
+                    Duration.ofMillis(500),
+                    Duration.ofDays(35),
+                    100,
+                    true,
+                    null,
+                    List.of(),
+                    true,
+                    null,
+                    List.of(),
+                    null)));
   }
 
   @Test

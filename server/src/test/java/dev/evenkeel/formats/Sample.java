@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeMessageCodec;
+import dev.evenkeel.control.availability.WindowRecord;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.data.codec.WireWriter;
@@ -59,6 +60,10 @@ public record Sample(String format, byte[] key, byte[] bytes) {
       case "stored" -> StoreSamples.pair(key, bytes);
       case "snapshot-pairs" -> StoreSamples.snapshot(bytes);
       case "system-record" -> SystemRecordSamples.record(BinaryItem.parse(bytes));
+      case "availability-record" -> {
+        WindowRecord record = WindowRecord.decode(bytes);
+        yield versioned(record, record::encode);
+      }
       case "archive" -> ArchiveSamples.object(name(), bytes);
       case "file" -> FileSamples.file(name(), bytes);
       case "token" -> TokenSamples.token(name(), new String(bytes, UTF_8));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.MeteredDispatcher;
 import dev.evenkeel.frontend.api.Operations;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
 import dev.evenkeel.platform.runtime.RealEnvironment;
@@ -33,7 +34,7 @@ class AdminRoutesTest extends NodeCommands {
                   throw new AssertionError(bug);
                 });
         Database database = DatabaseBuilder.open(environment, MemoryItemStore.create(), options)) {
-      assertThat(((Operations) database.dispatcher()).targets())
+      assertThat(((Operations) ((MeteredDispatcher) database.dispatcher()).operations()).targets())
           .filteredOn(target -> target.startsWith("Evenkeel"))
           .containsExactlyInAnyOrderElementsOf(AdminOperations.PATHS.values());
     }

@@ -1,8 +1,11 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.alarm.BudgetRules;
+import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.LocalExchange;
 import dev.evenkeel.engine.rpc.LocalMessenger;
@@ -43,6 +46,7 @@ public final class DatabaseBuilder {
   private ScrubOptions scrub =
       new ScrubOptions(Duration.ofDays(1), Long.MAX_VALUE, ScrubOptions.POLL_INTERVAL);
   private ArchiveWiring.@Nullable Options archive;
+  private MonitoringOptions monitoring = monitoring(Duration.ZERO, null);
 
   public DatabaseBuilder(
       String region,
@@ -96,6 +100,17 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  /// Returns the default targets, with the given length of history.
+  public static MonitoringOptions monitoring(Duration history, @Nullable AlarmReceiver webhook) {
+    return new MonitoringOptions(
+        new BudgetRules(0.9999, Duration.ofMillis(500)), history, 100, true, webhook, List.of());
+  }
+
+  public DatabaseBuilder withMonitoring(MonitoringOptions options) {
+    monitoring = options;
+    return this;
+  }
+
   public DatabaseBuilder withCapacity(CapacityMode mode) {
     capacity = mode;
     return this;
@@ -122,7 +137,8 @@ public final class DatabaseBuilder {
         affiliation,
         Limits.TABLES_MAX,
         scrub,
-        List.of());
+        List.of(),
+        monitoring);
   }
 
   /// Opens a single-zone region on one disk, recovering the state of any previous run. Blocks.

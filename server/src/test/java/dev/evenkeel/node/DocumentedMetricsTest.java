@@ -1,11 +1,15 @@
 package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.tools.cli.server.Launcher;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Target;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -15,7 +19,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -25,22 +29,24 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Verifies that the documented metric names match `/metrics` and that the documented alerts fire.
 class DocumentedMetricsTest {
   private static final Path DOCUMENTS = Path.of("../docs");
-  private static final Path PAGE = DOCUMENTS.resolve("operate/monitoring.md");
+  private static final Path RULES = Path.of("../monitoring/alerts.yml");
+  private static final Path RULE_TESTS = RULES.resolveSibling("alerts-test.yml");
   private static final String PREFIX = "evenkeel_";
   private static final Pattern FAMILY = Pattern.compile("# TYPE (\\S+) (\\S+)");
   private static final Pattern FULL_NAME = Pattern.compile("\\bevenkeel_[a-z_]+\\b");
   private static final Pattern QUOTED = Pattern.compile("`([a-z]+(?:_[a-z]+)+)[`{]");
-  private static final Pattern ALERTS = Pattern.compile("(?s)```yaml\n(groups:\n.*?)```");
+
+  /// These exist only while an alarm fires or a canary runs; see `ObservedNodeTest`.
+  private static final Set<String> CONDITIONAL =
+      Set.of("evenkeel_alarm_firing", "evenkeel_canary_success_ratio");
+
   private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
 
   private static Set<String> exported = Set.of();
-
-  @TempDir private Path directory;
 
   /// Sends a failing request before scraping, because some metrics appear only after a request or
   /// an error.
@@ -51,13 +57,12 @@ class DocumentedMetricsTest {
     try (node;
         HttpClient client = HttpClient.newHttpClient()) {
       URI endpoint = URI.create("http://127.0.0.1:" + node.address().getPort());
-      HttpRequest wrong =
-          HttpRequest.newBuilder(endpoint)
-              .header("Content-Type", "application/x-amz-json-1.0")
-              .header("X-Amz-Target", "DynamoDB_20120810.DescribeTable")
-              .POST(HttpRequest.BodyPublishers.ofString("{}"))
-              .build();
-      assertThat(client.send(wrong, BodyHandlers.ofString()).statusCode()).isEqualTo(400);
+      DynamoClient api =
+          new DynamoClient(new Target(endpoint, "local", null), Duration.ofSeconds(10));
+      api.call("CreateTable", ObservedNodeTest.TABLE);
+      api.call("PutItem", ObservedNodeTest.PUT);
+      assertThatThrownBy(() -> api.call("GetItem", ObservedNodeTest.INVALID_GET))
+          .isInstanceOf(ClientException.class);
       HttpRequest metrics = HttpRequest.newBuilder(endpoint.resolve("/metrics")).build();
       exported =
           FAMILY
@@ -94,9 +99,10 @@ class DocumentedMetricsTest {
   void everyDocumentedMetricIsExported() throws IOException {
     Set<String> named =
         FULL_NAME
-            .matcher(documents())
+            .matcher(documents() + Files.readString(RULES))
             .results()
             .map(MatchResult::group)
+            .filter(name -> !CONDITIONAL.contains(name))
             .collect(Collectors.toCollection(TreeSet::new));
     assertThat(named).isNotEmpty();
     assertThat(exported).containsAll(named);
@@ -112,27 +118,23 @@ class DocumentedMetricsTest {
   /// `alerts-test.yml` defines the input series and the alerts that they should trigger.
   @Test
   void everyAlertFires() throws Exception {
-    String rules =
-        ALERTS.matcher(Files.readString(PAGE)).results().findFirst().orElseThrow().group(1);
-    String tests =
-        Files.readString(
-            Path.of(Objects.requireNonNull(getClass().getResource("/alerts-test.yml")).toURI()));
+    String rules = Files.readString(RULES);
+    String tests = Files.readString(RULE_TESTS);
     assertThat(ALERT.matcher(rules).results())
         .isNotEmpty()
         .allSatisfy(alert -> assertThat(tests).contains("alertname: " + alert.group(1) + "\n"));
 
     assumeTrue(isInstalled(), "no promtool on this machine (Debian: apt install prometheus)");
-    Files.writeString(directory.resolve("alerts.yml"), rules);
-    Path file = Files.writeString(directory.resolve("alerts-test.yml"), tests);
+
     Process promtool =
-        new ProcessBuilder("promtool", "test", "rules", file.toString())
+        new ProcessBuilder("promtool", "test", "rules", RULE_TESTS.toString())
             .redirectErrorStream(true)
             .start();
     String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(promtool.waitFor()).as(output).isZero();
   }
 
-  private static boolean isInstalled() {
+  static boolean isInstalled() {
     return Stream.of(System.getenv("PATH").split(File.pathSeparator))
         .anyMatch(entry -> Files.isExecutable(Path.of(entry, "promtool")));
   }

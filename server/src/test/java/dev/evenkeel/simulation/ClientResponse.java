@@ -1,7 +1,12 @@
 package dev.evenkeel.simulation;
 
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.SyntaxException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +31,19 @@ public record ClientResponse(Kind kind, String error, String body) {
 
   public boolean isOk() {
     return kind == Kind.OK;
+  }
+
+  public boolean isServerError() {
+    return error.equals("InternalServerError") || error.equals("ServiceUnavailable");
+  }
+
+  /// Returns the members of the body.
+  public Map<String, AttributeValue> json() {
+    try {
+      return Responses.members(JsonText.parse(body));
+    } catch (SyntaxException e) {
+      throw new AssertionError(body, e);
+    }
   }
 
   public boolean isConditionFailed() {

@@ -13,11 +13,13 @@ import dev.evenkeel.engine.rpc.Hello;
 import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.RpcLimits;
 import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.archive.ScratchStore;
@@ -60,7 +62,8 @@ public final class ZonedNode {
   private long offUntilNanos;
 
   /// A request that is waiting for its response.
-  private final class Request {
+  private final class Request extends MeteredRequest implements Caller {
+    private final long startNanos = region.simulator().nowNanos();
     private final String operation;
     private final Consumer<ClientResponse> reply;
 
@@ -69,10 +72,17 @@ public final class ZonedNode {
       this.reply = reply;
     }
 
-    void respond(Response response) {
+    @Override
+    public MeteredRequest metered() {
+      return this;
+    }
+
+    @Override
+    public void accept(Response response) {
       if (!inFlight.remove(this)) {
         throw new AssertionError(operation + " was answered twice");
       }
+      count(region.simulator().nowNanos() - startNanos, response.status(), response.error());
       String body = new String(response.body(), 0, response.length(), UTF_8);
       ClientResponse.Kind kind =
           response.status() == 200 ? ClientResponse.Kind.OK : ClientResponse.Kind.ERROR;
@@ -199,24 +209,28 @@ public final class ZonedNode {
       membership.connect(zones, messenger, region.nodes());
     }
     try {
-      return Database.over(
-          environment,
-          List.of(opened),
-          zones,
-          new DatabaseBuilder(
-                  ZonedRegion.NAME,
-                  new TableOperations.Endpoint(() -> "localhost", () -> false),
-                  region.telemetry(),
-                  region.log(),
-                  region.storage(),
-                  Duration.ZERO,
-                  region.partitions(),
-                  region.partitionBytesMax())
-              .withCapacity(region.capacity())
-              .withScrub(region.scrub())
-              .withAffiliation(affiliation)
-              .withArchive(region.archive(), region.archived(), ScratchStore::inMemory)
-              .options());
+      Database database =
+          Database.over(
+              environment,
+              List.of(opened),
+              zones,
+              new DatabaseBuilder(
+                      ZonedRegion.NAME,
+                      new TableOperations.Endpoint(() -> "localhost", () -> false),
+                      region.telemetry(),
+                      region.log(),
+                      region.storage(),
+                      Duration.ZERO,
+                      region.partitions(),
+                      region.partitionBytesMax())
+                  .withCapacity(region.capacity())
+                  .withScrub(region.scrub())
+                  .withMonitoring(region.monitoring())
+                  .withAffiliation(affiliation)
+                  .withArchive(region.archive(), region.archived(), ScratchStore::inMemory)
+                  .options());
+      region.opened(this, environment, database);
+      return database;
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -246,7 +260,7 @@ public final class ZonedNode {
     machine.run(
         region.random().nextLong(ROUND_TRIP_NANOS_MAX),
         operation,
-        () -> database.dispatcher().dispatch(operation, body.getBytes(UTF_8), request::respond));
+        () -> database.dispatcher().dispatch(operation, body.getBytes(UTF_8), request));
   }
 
   /// Requests a fresh health verdict, as `GET /status` does.
@@ -271,6 +285,12 @@ public final class ZonedNode {
     stopping = true;
     int incarnation = machine.incarnations();
     machine.fork("hand over", () -> handOver(database, incarnation));
+  }
+
+  /// Like [#restartGracefully()], but the node does not start before the given time has passed.
+  public void restartGracefully(long downNanos) {
+    offUntilNanos = region.simulator().nowNanos() + downNanos;
+    restartGracefully();
   }
 
   private void handOver(Database database, int incarnation) {

@@ -2,12 +2,15 @@ package dev.evenkeel.simulation;
 
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.Database;
+import dev.evenkeel.node.DatabaseBuilder;
+import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.platform.telemetry.Probes;
@@ -117,6 +120,8 @@ public final class ZonedRegion implements FaultTarget {
   private StorageOptions storage = STORAGE;
   private int partitions = 1;
   private ScrubOptions scrub = SCRUB;
+  private MonitoringOptions monitoring = DatabaseBuilder.monitoring(Duration.ZERO, null);
+  private final List<OpenListener> openListeners = new ArrayList<>();
   private int joined;
   private int mapServers = Integer.MAX_VALUE;
   private long partitionBytesMax;
@@ -289,6 +294,28 @@ public final class ZonedRegion implements FaultTarget {
   /// Permits scrub findings, which otherwise fail the run.
   public void expectFindings() {
     scrubFindsNothing.disable();
+  }
+
+  MonitoringOptions monitoring() {
+    return monitoring;
+  }
+
+  /// Takes effect when a node next starts. By default, no availability history is stored.
+  public void monitoring(MonitoringOptions options) {
+    monitoring = options;
+  }
+
+  /// Runs in a node's process once its database is open.
+  public interface OpenListener {
+    void onOpen(ZonedNode node, Environment environment, Database database);
+  }
+
+  public void whenOpened(OpenListener listener) {
+    openListeners.add(listener);
+  }
+
+  void opened(ZonedNode node, Environment environment, Database database) {
+    openListeners.forEach(listener -> listener.onOpen(node, environment, database));
   }
 
   ScrubOptions scrub() {

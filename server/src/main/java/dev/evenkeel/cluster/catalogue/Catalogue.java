@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import java.util.ArrayList;
@@ -247,8 +248,14 @@ public final class Catalogue {
     return byName.tailMap(name, false).values().stream();
   }
 
+  /// Returns the number of tables, without the internal ones.
   public int tableCount() {
-    return byName.size();
+    return byName.size()
+        - (int)
+            Stream.of(InternalTable.values())
+                .map(each -> find(each.tableName()))
+                .filter(table -> table != null && table.isInternal())
+                .count();
   }
 
   /// Returns all tables, or about `count` of them if there are more. The result is stable while the

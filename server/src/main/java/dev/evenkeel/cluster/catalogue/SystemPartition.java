@@ -145,13 +145,14 @@ public final class SystemPartition implements SystemTable {
 
   @Override
   public boolean putIf(BinaryItem item, @Nullable BinaryItem expected) {
-    return write(SystemTable.key(item), isAsExpected(expected), new ItemWrite.Change.Put(item));
+    return write(
+        SystemTable.key(item), isAsExpected(expected, KEY), new ItemWrite.Change.Put(item));
   }
 
   @Override
   public boolean deleteIf(BinaryItem expected) {
     return write(
-        SystemTable.key(expected), isAsExpected(expected), ItemWrite.Change.Delete.INSTANCE);
+        SystemTable.key(expected), isAsExpected(expected, KEY), ItemWrite.Change.Delete.INSTANCE);
   }
 
   private boolean write(String key, Condition condition, ItemWrite.Change change) {
@@ -194,10 +195,11 @@ public final class SystemPartition implements SystemTable {
   /// by a table that is deleted and created again.
   ///
   /// @param expected null if there must be no such item
-  private static Condition isAsExpected(@Nullable BinaryItem expected) {
+  /// @param required an attribute that every item has
+  public static Condition isAsExpected(@Nullable BinaryItem expected, String required) {
     if (expected == null) {
       return new Condition.Predicate(
-          new Operand.Call(Function.ATTRIBUTE_NOT_EXISTS, List.of(Path.of(KEY))));
+          new Operand.Call(Function.ATTRIBUTE_NOT_EXISTS, List.of(Path.of(required))));
     }
     List<Condition> terms = new ArrayList<>();
     expected.toMap().forEach((name, value) -> terms.add(isEqual(name, value)));

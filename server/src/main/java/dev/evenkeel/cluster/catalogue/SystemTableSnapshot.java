@@ -17,9 +17,11 @@ public final class SystemTableSnapshot implements SystemTable {
     items.forEach(item -> this.items.put(SystemTable.key(item), item));
   }
 
-  /// Returns the tables in the snapshot.
+  /// Returns the tables in the snapshot, without the internal ones.
   public List<Table> tables() {
-    return tables(key -> key.startsWith(TableItem.PREFIX));
+    return tables(key -> key.startsWith(TableItem.PREFIX)).stream()
+        .filter(table -> !table.isInternal())
+        .toList();
   }
 
   /// Decodes the table records with matching keys.

@@ -15,4 +15,5 @@ public sealed interface NodeMessage
         MonitoringMessage,
         UpgradeMessage,
         ArchiveMessage,
-        ScrubMessage {}
+        ScrubMessage,
+        AvailabilityMessage {}

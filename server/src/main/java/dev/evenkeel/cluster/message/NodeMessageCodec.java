@@ -21,6 +21,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       case UpgradeMessage upgrade -> UpgradeMessageCodec.encode(upgrade, out);
       case ArchiveMessage archive -> ArchiveMessageCodec.encode(archive, out);
       case ScrubMessage scrub -> ScrubMessageCodec.encode(scrub, out);
+      case AvailabilityMessage availability -> AvailabilityMessageCodec.encode(availability, out);
     }
   }
 
@@ -87,6 +88,13 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           ScrubMessageCodec.DIGEST,
           ScrubMessageCodec.REPORT ->
           ScrubMessageCodec.decode(kind, in);
+      case AvailabilityMessageCodec.REPORT_COUNTS,
+          AvailabilityMessageCodec.RECEIVED,
+          AvailabilityMessageCodec.GET_VIEW,
+          AvailabilityMessageCodec.CURRENT_VIEW,
+          AvailabilityMessageCodec.SHARE_ALARMS,
+          AvailabilityMessageCodec.AVOID_LEADERSHIP ->
+          AvailabilityMessageCodec.decode(kind, in);
       default -> throw MessageFields.unknownKind(kind);
     };
   }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// @param admits whether the node is a global admission control server
 /// @param archiveReport null if the node does not archive
 /// @param version [#VERSION], or 0 if the node has not reported yet
-/// @param lossy whether the node's network is losing packets, so that other nodes should lead
+/// @param lossy whether other nodes should lead, because the node's network is losing packets or
+///   clients' failures point to it
 public record NodeReport(
     String zone,
     int replicas,

@@ -32,7 +32,7 @@ public record ArchiveStatus(LocalNodes nodes, @Nullable Supplier<ArchiveReport> 
     return all().values().stream().anyMatch(ArchiveReport::isFull);
   }
 
-  List<Problem> problems() {
+  public List<Problem> problems() {
     String problem = problem();
     return problem.isEmpty()
         ? List.of()

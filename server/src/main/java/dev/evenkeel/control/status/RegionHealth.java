@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.message.HealthVerdict.State;
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.health.HealthProblems;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -27,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 /// The health report of this process: the region's verdict, followed by the problems that only this
 /// process can see, such as its own broken connections.
 public final class RegionHealth {
-  /// The clock offset above which a problem is reported.
-  private static final Duration CLOCK_OFFSET_MAX = Duration.ofSeconds(10);
 
   private final Zones zones;
   private final LocalNodes nodes;
@@ -155,7 +154,7 @@ public final class RegionHealth {
               "node " + number + " no longer has slow log writes"));
     }
     Duration ahead = nodes.peers().clockAhead(identity);
-    if (ahead.abs().compareTo(CLOCK_OFFSET_MAX) > 0) {
+    if (ahead.abs().compareTo(OperationalRules.CLOCK_OFFSET_MAX) > 0) {
       problems.add(
           new Problem(
               "clock of node " + number,

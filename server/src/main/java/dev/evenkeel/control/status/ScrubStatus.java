@@ -63,7 +63,7 @@ public record ScrubStatus(
     return !store.unresolved().isEmpty();
   }
 
-  List<Problem> problems() {
+  public List<Problem> problems() {
     return store.unresolved().stream()
         .map(each ->
             new Problem(

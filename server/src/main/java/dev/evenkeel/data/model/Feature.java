@@ -16,7 +16,8 @@ public enum Feature {
   UNBOUNDED_RECORDS(3, "tables and backups with this many partitions"),
   LEDGER_SPLITS(3, "a transaction ledger that has been split"),
   ARCHIVE_JOURNAL(3, "archive journals, timelines and audits"),
-  SCRUB(3, "scrub");
+  SCRUB(3, "scrub"),
+  AVAILABILITY(3, "availability history, canaries and stored alarms");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

@@ -87,6 +87,11 @@ public record Table(
     return identity.arn();
   }
 
+  /// Whether this is an [InternalTable].
+  public boolean isInternal() {
+    return identity.uuid.startsWith(InternalTable.UUID_PREFIX) && InternalTable.isName(name());
+  }
+
   /// Returns the ARN of one of this table's indexes.
   public String indexArn(String index) {
     return arn() + "/index/" + index;

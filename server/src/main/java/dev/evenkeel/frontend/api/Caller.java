@@ -1,7 +1,9 @@
 package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import dev.evenkeel.platform.telemetry.MeteredRequest;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Receives the response to one request. Thread-safe.
 @FunctionalInterface
@@ -9,6 +11,11 @@ public interface Caller extends Consumer<Response> {
   /// Returns the memory budget for the response.
   default ResponseBudget budget() {
     return ResponseBudget.UNBOUNDED;
+  }
+
+  /// Returns the meters in which the caller will count the request, or null if it counts nothing.
+  default @Nullable MeteredRequest metered() {
+    return null;
   }
 
   /// Whether the client appears to have disconnected. Long-running work may then end early, but

@@ -16,6 +16,11 @@ public interface Dispatcher {
   /// @param body the decoded body; the callee takes ownership
   void dispatch(String operation, byte[] body, Caller reply);
 
+  /// Responds to an authenticated request that cannot be run.
+  default void reject(String operation, ApiException error, Caller reply) {
+    reply.accept(error(error));
+  }
+
   /// Builds the response for an error.
   Response error(ApiException error);
 }

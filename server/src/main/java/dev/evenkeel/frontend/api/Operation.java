@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.frontend.api.wire.Members;
-import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Tasks;
 
@@ -50,21 +49,21 @@ public interface Operation {
     /// Runs one request on a virtual thread.
     Response run(Members members);
 
-    /// Runs one request with a memory budget for the response.
-    default Response run(Members members, ResponseBudget budget) {
+    /// Runs one request and returns the response, without passing it to the caller.
+    default Response run(Members members, Caller caller) {
       return run(members);
     }
   }
 
-  /// A blocking operation whose response may be large, so it collects only as much data as the
-  /// budget allows.
-  interface Budgeted extends Blocking {
+  /// A blocking operation that needs its caller, for the memory budget of a large response or to
+  /// name the tables for which the request is counted.
+  interface WithCaller extends Blocking {
     @Override
-    Response run(Members members, ResponseBudget budget);
+    Response run(Members members, Caller caller);
 
     @Override
     default Response run(Members members) {
-      return run(members, ResponseBudget.UNBOUNDED);
+      return run(members, _ -> {});
     }
   }
 
@@ -94,7 +93,7 @@ public interface Operation {
       @Override
       public void run(Members members, Reply reply) {
         tasks.fork(
-            operation.name(), () -> reply.complete(() -> operation.run(members, reply.budget())));
+            operation.name(), () -> reply.complete(() -> operation.run(members, reply.caller())));
       }
     };
   }

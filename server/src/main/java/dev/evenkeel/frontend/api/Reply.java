@@ -49,6 +49,10 @@ public final class Reply {
     return caller.budget();
   }
 
+  public Caller caller() {
+    return caller;
+  }
+
   public void send(Response response) {
     caller.accept(response);
   }

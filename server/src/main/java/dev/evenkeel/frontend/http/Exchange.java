@@ -5,6 +5,7 @@ import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.frontend.api.wire.ResponseBuffer;
+import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.platform.telemetry.OperationMeter;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One request and its response. It is owned by the connection's event loop until it is dispatched,
 /// then by the thread that responds (exactly once), and then by the loop again.
-final class Exchange implements Caller, ResponseBudget {
+final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   private static final System.Logger LOG = System.getLogger(Exchange.class.getName());
 
   /// Read-only operations detect a memory shortage earlier and return a retryable error instead.
@@ -112,6 +113,11 @@ final class Exchange implements Caller, ResponseBudget {
     } else {
       connection.loop().service().offloadExecutor().execute(() -> complete(compressed(toSend)));
     }
+  }
+
+  @Override
+  public MeteredRequest metered() {
+    return this;
   }
 
   @Override
@@ -224,7 +230,9 @@ final class Exchange implements Caller, ResponseBudget {
   void finish() {
     connection.loop().service().bodies().release(bodyBytesReserved);
     if (meter != null && response != null) {
-      meter.finished(connection.loop().nanos() - startNanos, response.error());
+      long nanos = connection.loop().nanos() - startNanos;
+      meter.finished(nanos, response.error());
+      count(nanos, response.status(), response.error());
     }
   }
 

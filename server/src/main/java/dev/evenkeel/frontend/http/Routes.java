@@ -128,14 +128,14 @@ final class Routes {
             body,
             coding,
             inflated -> loop.execute(() -> dispatchInflated(exchange, operation, inflated)),
-            error -> fail(exchange, error));
+            error -> dispatcher().reject(operation, error, exchange));
   }
 
   private void dispatchInflated(Exchange exchange, String operation, byte[] body) {
     if (exchange.holdBody(body.length)) {
       dispatch(exchange, operation, body);
     } else {
-      fail(exchange, RequestDecompressor.busy());
+      dispatcher().reject(operation, RequestDecompressor.busy(), exchange);
     }
   }
 

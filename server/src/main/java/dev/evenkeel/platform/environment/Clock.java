@@ -9,6 +9,11 @@ public interface Clock {
   /// clock may have paused in the meantime.
   long monotonicNanos();
 
+  /// Returns [#monotonicNanos] in milliseconds.
+  default long monotonicMillis() {
+    return Math.floorDiv(monotonicNanos(), 1_000_000L);
+  }
+
   /// Returns the wall-clock time in microseconds since the Unix epoch. May jump.
   long wallMicros();
 

@@ -90,6 +90,11 @@ final class CertificateFiles<C extends CertificateFiles.Loaded> {
     warnOfExpiry();
   }
 
+  /// Describes the certificates that expire soon or have expired. Thread-safe.
+  List<String> expiring() {
+    return ExpiryWarnings.all(current.all(), Instant.now());
+  }
+
   private void warnOfExpiry() {
     for (String warning : expiry.due(current.all(), Instant.now())) {
       LOGGER.log(System.Logger.Level.WARNING, "TLS connections " + purpose + ": " + warning);

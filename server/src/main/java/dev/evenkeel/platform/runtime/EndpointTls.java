@@ -2,6 +2,7 @@ package dev.evenkeel.platform.runtime;
 
 import dev.evenkeel.platform.environment.ConnectionFailure;
 import dev.evenkeel.platform.pem.OwnCertificate;
+import dev.evenkeel.platform.pem.PinnedCertificate;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -54,6 +55,16 @@ public final class EndpointTls implements Supplier<SslContext> {
   /// Reloads changed files and logs any problem that would make clients reject the certificate.
   public void poll() {
     files.poll();
+  }
+
+  /// Describes the certificates that expire soon or have expired.
+  public List<String> expiring() {
+    return files.expiring();
+  }
+
+  /// Returns the hash of the current certificate; see [PinnedCertificate].
+  public String certificateHash() {
+    return PinnedCertificate.hash(files.current().own());
   }
 
   /// Returns the host name or address that local clients must use to match the certificate, given

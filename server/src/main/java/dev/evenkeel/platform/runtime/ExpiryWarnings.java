@@ -16,13 +16,17 @@ final class ExpiryWarnings {
   /// Returns the warnings that the previous call did not already cover.
   List<String> due(List<X509Certificate> certificates, Instant now) {
     List<String> before = reported;
-    reported =
-        certificates.stream()
-            .filter(each -> each.getNotAfter().toInstant().isBefore(now.plus(NOTICE)))
-            .map(each -> warning(each, now))
-            .distinct()
-            .toList();
+    reported = all(certificates, now);
     return reported.stream().filter(warning -> !before.contains(warning)).toList();
+  }
+
+  /// Returns a warning for each certificate that expires soon or has expired.
+  static List<String> all(List<X509Certificate> certificates, Instant now) {
+    return certificates.stream()
+        .filter(each -> each.getNotAfter().toInstant().isBefore(now.plus(NOTICE)))
+        .map(each -> warning(each, now))
+        .distinct()
+        .toList();
   }
 
   private static String warning(X509Certificate certificate, Instant now) {

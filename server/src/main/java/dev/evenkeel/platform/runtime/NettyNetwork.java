@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,10 @@ final class NettyNetwork implements Network, AutoCloseable {
 
   /// Schedules the next poll of the certificate files. It runs on its own thread, because file I/O
   /// may be slow.
+  List<String> expiringCertificates() {
+    return certificates == null ? List.of() : certificates.expiring();
+  }
+
   private void scheduleCertificatePoll(CertificateFiles<NodeCertificates> files) {
     group.schedule(
         () ->

@@ -8,6 +8,7 @@ import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Tasks;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +110,11 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   @Override
   public Network network() {
     return network;
+  }
+
+  /// Describes the node certificates that expire soon or have expired.
+  public List<String> expiringCertificates() {
+    return sockets == null ? List.of() : sockets.expiringCertificates();
   }
 
   @Override

@@ -27,7 +27,13 @@ public final class BackgroundTask {
 
   /// @param what the operation that failed, for the log
   /// @param isDeferred whether the task schedules the retry itself
-  record Failure(String what, Exception cause, boolean isDeferred) {}
+  record Failure(String what, Exception cause, boolean isDeferred) {
+    String message() {
+      return what
+          + ", will retry: "
+          + Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    }
+  }
 
   private final String name;
 

@@ -7,7 +7,9 @@ import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,10 @@ public final class TaskRunner implements AutoCloseable {
   private final Telemetry telemetry;
   private final BooleanSupplier isSystemLeader;
   private final List<BackgroundTask> started = new CopyOnWriteArrayList<>();
+
+  /// The latest failure of each task whose last run failed, by task name.
+  private final SortedMap<String, String> failing = new ConcurrentSkipListMap<>();
+
   private volatile boolean isClosed;
 
   /// Creates a runner for tasks that do not depend on the system leader.
@@ -60,6 +66,11 @@ public final class TaskRunner implements AutoCloseable {
     }
     task.attach(tasks);
     tasks.fork(task.name(), new Loop(task));
+  }
+
+  /// Returns the latest failure of each task whose last run failed, by task name.
+  public SortedMap<String, String> failing() {
+    return new TreeMap<>(failing);
   }
 
   /// Stops all tasks. Does not wait for runs that are in progress.
@@ -135,6 +146,7 @@ public final class TaskRunner implements AutoCloseable {
       if (failingSince == null) {
         failingSince = clock.monotonicNanos();
       }
+      failing.put(task.name(), failures.getFirst().message());
       boolean isLasting = failingNanos() >= QUIET_PERIOD.toNanos();
       for (BackgroundTask.Failure failure : failures) {
         if (isLasting || !(failure.cause() instanceof ApiException)) {
@@ -148,11 +160,7 @@ public final class TaskRunner implements AutoCloseable {
     }
 
     private void log(BackgroundTask.Failure failure) {
-      Exception cause = failure.cause();
-      String message =
-          failure.what()
-              + ", will retry: "
-              + Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+      String message = failure.message();
       if (logged == null) {
         logged = new LogThrottle();
       }
@@ -162,6 +170,7 @@ public final class TaskRunner implements AutoCloseable {
     }
 
     private void reset() {
+      failing.remove(task.name());
       failingSince = null;
       logged = null;
     }

@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
 
@@ -46,9 +47,20 @@ final class Exposition {
   }
 
   String scrape() {
+    registerNewMeters();
+    return registry.scrape();
+  }
+
+  List<Metric> metrics() {
+    registerNewMeters();
+    return registry.getPrometheusRegistry().scrape().stream()
+        .flatMap(snapshot -> MetricConversion.fromSnapshot(snapshot).stream())
+        .toList();
+  }
+
+  private void registerNewMeters() {
     telemetry.counters().forEach(this::register);
     telemetry.gauges().keySet().forEach(this::register);
-    return registry.scrape();
   }
 
   /// Binds the GC metrics. They are never closed, because the registry lives as long as the

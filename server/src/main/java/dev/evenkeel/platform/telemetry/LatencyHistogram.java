@@ -1,5 +1,7 @@
 package dev.evenkeel.platform.telemetry;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Counts durations in fixed buckets from 20 µs to 10 s in a 1-2-5 series, plus an overflow bucket.
@@ -25,8 +27,10 @@ public final class LatencyHistogram {
     10_000_000_000L
   };
 
+  public static final int BUCKETS = BOUNDS_NANOS.length + 1;
+
   /// One bucket per inclusive upper bound, followed by the overflow bucket.
-  private final LongAdder[] buckets = new LongAdder[BOUNDS_NANOS.length + 1];
+  private final LongAdder[] buckets = new LongAdder[BUCKETS];
 
   private final LongAdder sumNanos = new LongAdder();
 
@@ -63,8 +67,18 @@ public final class LatencyHistogram {
     return counts;
   }
 
+  /// Returns the bucket counts and resets them. A concurrent duration is returned by this call or
+  /// by the next one.
+  List<Long> drainCounts() {
+    return Arrays.stream(buckets).map(LongAdder::sumThenReset).toList();
+  }
+
+  long drainSumNanos() {
+    return sumNanos.sumThenReset();
+  }
+
   /// Returns the inclusive upper bounds of the buckets. The last one is infinite.
-  static double[] boundsSeconds() {
+  public static double[] boundsSeconds() {
     double[] bounds = new double[BOUNDS_NANOS.length + 1];
     for (int bucket = 0; bucket < BOUNDS_NANOS.length; bucket++) {
       bounds[bucket] = BOUNDS_NANOS[bucket] / 1e9;
@@ -75,7 +89,7 @@ public final class LatencyHistogram {
 
   /// Returns the first bucket whose bound is at least `nanos`. Most durations fall in the first few
   /// buckets, so a linear search is as fast as a binary search and has better branch prediction.
-  private static int bucket(long nanos) {
+  static int bucket(long nanos) {
     int bucket = 0;
     while (bucket < BOUNDS_NANOS.length && nanos > BOUNDS_NANOS[bucket]) {
       bucket++;

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The metrics of a process, or one node's view of them. Counters and histograms are shared by all
@@ -18,11 +20,12 @@ public final class Telemetry {
   private final ConcurrentSkipListMap<String, OperationMeter> operations;
   private final ReentrantLock lock;
 
-  /// This map and the next two are guarded by `lock`.
+  /// This map and the next three are guarded by `lock`.
   private final Map<MeterName, Counter> counters;
 
   private final Map<MeterName, DoubleSupplier> gauges;
   private final Map<MeterName, LatencyHistogram> histograms;
+  private final Map<String, Supplier<List<Metric>>> collectors;
 
   /// Alternating label keys and values, prepended to each gauge's own labels.
   private final List<String> gaugeLabels;
@@ -38,6 +41,7 @@ public final class Telemetry {
     counters = new LinkedHashMap<>();
     gauges = new LinkedHashMap<>();
     histograms = new LinkedHashMap<>();
+    collectors = new LinkedHashMap<>();
     gaugeLabels = List.of();
   }
 
@@ -48,6 +52,7 @@ public final class Telemetry {
     counters = process.counters;
     gauges = process.gauges;
     histograms = process.histograms;
+    collectors = process.collectors;
     this.gaugeLabels = gaugeLabels;
   }
 
@@ -113,18 +118,44 @@ public final class Telemetry {
     }
   }
 
+  /// Registers a source of metrics whose series come and go. It must limit their number itself.
+  ///
+  /// @param name identifies the source; a source with the same name is replaced
+  /// @param collector called on each scrape, from any thread; must not block
+  public void collect(String name, Supplier<List<Metric>> collector) {
+    lock.lock();
+    try {
+      collectors.put(name, collector);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// Renders all metrics in the Prometheus text format (version 0.0.4). This takes milliseconds, or
   /// hundreds of milliseconds the first time, so do not call it on an event loop.
   public String scrape() {
+    return expose(Exposition::scrape);
+  }
+
+  /// Returns the current values of all metrics. Takes as long as [#scrape].
+  public List<Metric> metrics() {
+    return expose(Exposition::metrics);
+  }
+
+  private <T> T expose(Function<Exposition, T> format) {
     lock.lock();
     try {
       if (exposition == null) {
         exposition = new Exposition(this);
       }
-      return exposition.scrape();
+      return format.apply(exposition);
     } finally {
       lock.unlock();
     }
+  }
+
+  Map<String, Supplier<List<Metric>>> collectors() {
+    return collectors;
   }
 
   Map<String, OperationMeter> operations() {

@@ -13,6 +13,8 @@
 ///   fields, so nothing is looked up by name during a request. Each storage node gets its own view:
 ///   counters and histograms are summed across the nodes of a process, while gauges get a `node`
 ///   label.
+/// - [RequestMeters] counts requests per table for availability. A background task drains the
+///   meters into immutable [Tally] values.
 /// - [Probes] counts named events, such as `wal.torn-tail-truncated`. A simulation campaign fails
 ///   if an expected event never occurred. Operators see the same events as `evenkeel_events_total`.
 /// - [JsonLines] formats a log record as one line of JSON, and [Logs] installs it for the whole
@@ -20,8 +22,9 @@
 ///
 /// Metric names are lowercase, dotted and unprefixed: `wal.syncs` is exposed as
 /// `evenkeel_wal_syncs_total`. Label values come only from fixed sets (operations, error names,
-/// states) and never from client input, which bounds the number of series. Durations are recorded
-/// in nanoseconds and exposed in seconds.
+/// states) and never from client input, which bounds the number of series. A source that is
+/// registered with [Telemetry#collect] limits its series itself. Durations are recorded in
+/// nanoseconds and exposed in seconds.
 ///
 /// Threading: recording is thread-safe and never blocks. This package reads no clock; callers pass
 /// in the durations they measure.

@@ -41,7 +41,7 @@ public record ReplicaContext(
     /// Whether the node's log is so slow that other nodes should lead.
     boolean isSlow();
 
-    /// Whether the node's network is losing packets, so that other nodes should lead.
+    /// Whether other nodes should lead; see [NodeReport#lossy].
     boolean isLossy();
 
     /// Ticks the replica until it is idle.

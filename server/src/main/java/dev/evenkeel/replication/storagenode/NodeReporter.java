@@ -46,6 +46,11 @@ final class NodeReporter {
   private volatile long summedAt;
   private volatile boolean slow;
   private volatile boolean lossy;
+
+  /// Until when an alarm keeps this node from leading, on the monotonic clock.
+  private volatile long avoidUntil;
+
+  private volatile boolean avoids;
   private volatile Supplier<@Nullable ArchiveReport> archiveReportSource = () -> null;
 
   /// @param keepsMap whether the node keeps the partition map
@@ -64,6 +69,7 @@ final class NodeReporter {
     this.admits = options.admits();
     this.slowNanos = options.protocol().lease().dividedBy(SLOW_DIVISOR).toNanos();
     this.summedAt = clock.monotonicNanos() - SUM_INTERVAL_NANOS;
+    this.avoidUntil = summedAt;
   }
 
   NodeReport report() {
@@ -91,7 +97,7 @@ final class NodeReporter {
         admits,
         archiveReportSource.get(),
         NodeReport.VERSION,
-        lossy);
+        avoidsLeadership());
   }
 
   /// See [Peers#setArchiveReportSource].
@@ -113,12 +119,14 @@ final class NodeReporter {
   /// Checks whether other nodes should lead because this node's log is slow or its network is
   /// losing packets. Neither counts as a failure: the node keeps its replicas and serves requests.
   ///
-  /// @return whether either condition has changed
+  /// @return whether this, or the effect of [#avoidLeadership], has changed
   boolean poll() {
     long delay = log.syncNanos(clock.monotonicNanos());
     boolean before = slow;
     slow = delay > (before ? slowNanos / RECOVERY_DIVISOR : slowNanos);
-    return checkPacketLoss() || slow != before;
+    boolean avoided = avoids;
+    avoids = avoidUntil - clock.monotonicNanos() > 0;
+    return checkPacketLoss() || slow != before || avoids != avoided;
   }
 
   private boolean checkPacketLoss() {
@@ -142,6 +150,14 @@ final class NodeReporter {
 
   boolean isLossy() {
     return lossy;
+  }
+
+  void avoidLeadership(Duration duration) {
+    avoidUntil = clock.monotonicNanos() + duration.toNanos();
+  }
+
+  boolean avoidsLeadership() {
+    return lossy || avoids;
   }
 
   boolean isSlow() {

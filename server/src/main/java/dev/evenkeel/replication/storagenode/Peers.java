@@ -148,6 +148,11 @@ public final class Peers {
     }
   }
 
+  /// Makes this node transfer its leadership to other nodes, and take none back for a while.
+  public void avoidLeadership(Duration duration) {
+    reporter.avoidLeadership(duration);
+  }
+
   /// Merges the access keys known to different nodes.
   @FunctionalInterface
   public interface KeyExchange {

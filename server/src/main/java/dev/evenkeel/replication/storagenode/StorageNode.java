@@ -133,7 +133,7 @@ public final class StorageNode implements AutoCloseable {
 
               @Override
               public boolean isLossy() {
-                return StorageNode.this.reporter.isLossy();
+                return StorageNode.this.reporter.avoidsLeadership();
               }
 
               @Override

@@ -74,6 +74,6 @@ public record ArchiveOptions(boolean archivesAll, Timing timing, long snapshotBy
 
   /// Whether the given table's log is archived.
   public boolean covers(Table table) {
-    return archivesAll || table.settings().recovery() != null;
+    return (archivesAll && !table.isInternal()) || table.settings().recovery() != null;
   }
 }

@@ -8,11 +8,29 @@ public final class ClientException extends Exception {
   public static final String UNREACHABLE = "";
 
   private final String code;
+  private final int status;
+  private final boolean isTimeout;
 
   /// @param code DynamoDB's error code, such as `ResourceNotFoundException`, or [#UNREACHABLE]
   public ClientException(String code, String message) {
+    this(code, message, 0, false);
+  }
+
+  /// @param status the HTTP status, or 0 if there was no response
+  public ClientException(String code, String message, int status, boolean isTimeout) {
     super(message, null, false, false);
     this.code = code;
+    this.status = status;
+    this.isTimeout = isTimeout;
+  }
+
+  /// Returns the HTTP status, or 0 if there was no response.
+  public int status() {
+    return status;
+  }
+
+  public boolean isTimeout() {
+    return isTimeout;
   }
 
   /// Returns DynamoDB's error code, or [#UNREACHABLE].

@@ -21,7 +21,7 @@ public final class Connections {
       throws IOException {
     HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();
     trust.configure(connection);
-    connection.setConnectTimeout(CONNECT_MILLIS);
+    connection.setConnectTimeout((int) Math.min(CONNECT_MILLIS, readTimeout.toMillis()));
     connection.setReadTimeout((int) readTimeout.toMillis());
     connection.setInstanceFollowRedirects(false);
     return connection;

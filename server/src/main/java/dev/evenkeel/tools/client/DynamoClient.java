@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -38,12 +39,19 @@ public final class DynamoClient {
 
   private final Target target;
   private final Duration retryTimeout;
+  private final Duration readTimeout;
   private final Signer signer;
   private boolean hasResponded;
 
   /// @param retryTimeout how long to retry a call; connection failures are not retried until the
   ///   server has responded at least once
   public DynamoClient(Target target, Duration retryTimeout) {
+    this(target, retryTimeout, READ_TIMEOUT);
+  }
+
+  /// @param readTimeout how long to wait for each response
+  public DynamoClient(Target target, Duration retryTimeout, Duration readTimeout) {
+    this.readTimeout = readTimeout;
     this.target = target;
     this.retryTimeout = retryTimeout;
     this.signer =
@@ -129,7 +137,7 @@ public final class DynamoClient {
 
   private HttpURLConnection open(String operation, byte[] body) throws IOException {
     HttpURLConnection connection =
-        Connections.open(target.endpoint().resolve("/"), target.trust(), READ_TIMEOUT);
+        Connections.open(target.endpoint().resolve("/"), target.trust(), readTimeout);
     connection.setRequestMethod("POST");
     connection.setDoOutput(true);
     // Otherwise the JDK silently resends a request whose connection is lost.
@@ -157,7 +165,9 @@ public final class DynamoClient {
         };
     return new ClientException(
         ClientException.UNREACHABLE,
-        "cannot reach a server at " + target.endpoint() + " (" + reason + ")");
+        "cannot reach a server at " + target.endpoint() + " (" + reason + ")",
+        0,
+        e instanceof SocketTimeoutException);
   }
 
   /// Converts an error response to a failure.
@@ -179,7 +189,9 @@ public final class DynamoClient {
             code.isEmpty() ? ClientException.UNREACHABLE : code,
             code.isEmpty()
                 ? target.endpoint() + " returned HTTP " + status + "; is this a DynamoDB endpoint?"
-                : reason);
+                : reason,
+            status,
+            false);
     if (THROTTLES.contains(code)) {
       throw new TransientFailure(failure, true);
     }

@@ -165,6 +165,27 @@ public final class JsonText {
     return text.toByteArray();
   }
 
+  /// Builds an object from alternating names and values. A value is a string, a whole number, a
+  /// Boolean, a list of values or an attribute value.
+  public static AttributeValue.M object(Object... namesAndValues) {
+    SequencedMap<String, AttributeValue> members = new LinkedHashMap<>();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      members.put((String) namesAndValues[i], value(namesAndValues[i + 1]));
+    }
+    return new AttributeValue.M(members);
+  }
+
+  private static AttributeValue value(Object value) {
+    return switch (value) {
+      case String text -> new AttributeValue.S(text);
+      case Number number -> AttributeValue.N.of(number.longValue());
+      case Boolean bool -> new AttributeValue.Bool(bool);
+      case List<?> elements ->
+          new AttributeValue.L(elements.stream().map(JsonText::value).toList());
+      default -> (AttributeValue) value;
+    };
+  }
+
   /// Returns a generator that writes UTF-8.
   public static JsonGenerator generator(OutputStream out) {
     return FACTORY.createGenerator(ObjectWriteContext.empty(), out, JsonEncoding.UTF8);

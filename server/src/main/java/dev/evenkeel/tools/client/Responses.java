@@ -19,6 +19,16 @@ public final class Responses {
     return value instanceof AttributeValue.L(var elements) ? elements : List.of();
   }
 
+  /// Returns the members of each object in an array, or an empty list if it is missing.
+  public static List<Map<String, AttributeValue>> objects(@Nullable AttributeValue value) {
+    return elements(value).stream().map(Responses::members).toList();
+  }
+
+  /// Returns a Boolean value, or false if it is missing.
+  public static boolean isTrue(@Nullable AttributeValue value) {
+    return value instanceof AttributeValue.Bool(var bool) && bool;
+  }
+
   /// Returns a string value, or an empty string if it is missing.
   public static String text(@Nullable AttributeValue value) {
     return value instanceof AttributeValue.S(var text) ? text : "";

@@ -31,6 +31,10 @@ public record Target(URI endpoint, String region, @Nullable Credentials credenti
   String host() {
     int port = endpoint.getPort();
     int defaultPort = "https".equals(endpoint.getScheme()) ? 443 : 80;
+    if (endpoint.getHost() == null) {
+      // URI does not parse host names with an underscore, which containers may have.
+      return endpoint.getRawAuthority();
+    }
     return port < 0 || port == defaultPort ? endpoint.getHost() : endpoint.getHost() + ":" + port;
   }
 }

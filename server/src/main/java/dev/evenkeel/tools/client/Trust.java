@@ -2,6 +2,7 @@ package dev.evenkeel.tools.client;
 
 import dev.evenkeel.platform.pem.Authorities;
 import dev.evenkeel.platform.pem.PemCertificates;
+import dev.evenkeel.platform.pem.PinnedCertificate;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// Determines which TLS server certificates the client trusts.
@@ -43,6 +45,17 @@ public final class Trust {
   /// @throws IOException if the file is unusable
   public static Trust only(Path certificate) throws IOException {
     return new Trust(sockets(certificate, ""), true);
+  }
+
+  /// Trusts only the server whose certificate has the given hash; see [PinnedCertificate].
+  public static Trust pinned(String hash) {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[] {new PinnedCertificate(hash)}, null);
+      return new Trust(context.getSocketFactory(), true);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK supports TLS", e);
+    }
   }
 
   private static SSLSocketFactory sockets(Path file, String errorPrefix) throws IOException {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.node.DatabaseBuilder;
+import dev.evenkeel.simulation.Canaries;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -95,6 +97,8 @@ public final class ControlPlaneScenario {
     if (formats == null && seed % 3 == 0) {
       region.archiveAll(region.archive());
     }
+    region.monitoring(DatabaseBuilder.monitoring(Duration.ofDays(35), null));
+    new Canaries(region);
     region.start();
     for (int i = 0; i < ROUTERS; i++) {
       routers.add(region.join("", version));
@@ -141,6 +145,7 @@ public final class ControlPlaneScenario {
     witness.check();
     operator.checkArchive();
     operator.scrub();
+    operator.checkAvailability();
     assertThat(calls.ok("DescribeUpgrade", "{}").body())
         .as("the version of a new or upgraded region")
         .contains("\"clusterVersion\":" + Feature.NEWEST);

@@ -106,6 +106,33 @@ final class Operator {
     tryOnce("RepairPartition", "{'Partition':'1','From':'archive'}");
   }
 
+  /// Reports a failed call through any process, and checks that every process shows it once.
+  void checkAvailability() {
+    ZonedNode first = calls.anyProcess();
+    String report =
+        "{'Id':'report','Observations':[{'Kind':'call','Operation':'GetItem','Table':'%s','Error':'Timeout','Micros':1}]}"
+            .formatted(Witness.TABLE);
+    calls.until(() -> first, "ReportObservations", report, ClientResponse::isOk);
+    calls.once(first, "ReportObservations", report);
+    calls.ok("SilenceAlarm", "{'Alarm':'CanarySilent','Seconds':600}");
+    for (ZonedNode process : region.nodes()) {
+      calls.until(
+          () -> process,
+          "DescribeAvailability",
+          Calls.named(Witness.TABLE),
+          response ->
+              response
+                  .body()
+                  .contains("\"source\":\"client\",\"access\":\"read\",\"requests\":1,"));
+      calls.until(
+          () -> process,
+          "ListAlarms",
+          "{}",
+          response -> response.body().contains("\"alarm\":\"CanarySilent\""));
+    }
+    calls.ok("DescribeCanaries", "{}");
+  }
+
   private static String requestOf(ClientResponse status) {
     return status.body().substring(status.body().indexOf("\"request\":"));
   }

@@ -41,6 +41,11 @@ public final class AdminOperations {
           Map.entry("/admin/v1/scrub", SERVICE + ".DescribeScrub"),
           Map.entry("/admin/v1/scrub-start", SERVICE + ".StartScrub"),
           Map.entry("/admin/v1/scrub-repair", SERVICE + ".RepairPartition"),
+          Map.entry("/admin/v1/availability", SERVICE + ".DescribeAvailability"),
+          Map.entry("/admin/v1/canaries", SERVICE + ".DescribeCanaries"),
+          Map.entry("/admin/v1/observations", SERVICE + ".ReportObservations"),
+          Map.entry("/admin/v1/alarms", SERVICE + ".ListAlarms"),
+          Map.entry("/admin/v1/alarm-silence", SERVICE + ".SilenceAlarm"),
           Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
 
   private AdminOperations() {}
@@ -68,10 +73,12 @@ public final class AdminOperations {
       Fleet fleet,
       Upgrades upgrades,
       Archives archives,
-      ScrubOperations scrub) {
+      ScrubOperations scrub,
+      List<JsonOperation> monitoring) {
     List<Operation.Blocking> all = new ArrayList<>(FleetOperation.all(fleet, upgrades));
     all.addAll(ArchiveOperations.all(archives));
     all.addAll(scrub.all());
+    all.addAll(monitoring);
     all.add(new DescribeUpgrade(upgrades));
     all.add(new ListPartitions(catalogue, router, replicaLookup));
     all.add(new SplitPartition(environment, catalogue, router, planner));

@@ -10,7 +10,7 @@ import java.util.function.Function;
 /// An admin operation that is defined by a function.
 ///
 /// @param action performs it and returns the response; blocks
-record JsonOperation(String name, Structure input, Function<Members, JsonOut> action)
+public record JsonOperation(String name, Structure input, Function<Members, JsonOut> action)
     implements Operation.Blocking {
   @Override
   public String service() {

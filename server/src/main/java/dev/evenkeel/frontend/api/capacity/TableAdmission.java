@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,6 +26,7 @@ public final class TableAdmission {
   private final Supplier<NodeLimits> node;
   private final CapacityMetrics metrics;
   private final HotTables hot;
+  private final RequestMeters meters = new RequestMeters();
 
   /// Counts requests to tables that have the throttle tag.
   private final AtomicLong taggedRequests = new AtomicLong();
@@ -121,6 +123,11 @@ public final class TableAdmission {
     return partitionError;
   }
 
+  /// Returns the meters of the requests that this process serves.
+  public RequestMeters meters() {
+    return meters;
+  }
+
   /// Returns the hot key tracker.
   public HotTables hot() {
     return hot;
@@ -167,6 +174,7 @@ public final class TableAdmission {
 
   private void settle(Resource resource, long taken, long consumed) {
     metrics.consumed(resource.writes(), consumed);
+    meters.of(resource.table().name(), resource.writes()).consumed(consumed);
     if (enforces) {
       buckets.correct(resource.meter(), consumed - taken);
     } else if (!resource.capacity().onDemand()) {

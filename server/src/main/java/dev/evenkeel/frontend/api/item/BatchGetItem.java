@@ -9,6 +9,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.ItemJsonReader;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source:
 /// [BatchGetItem](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_BatchGetItem.html)
-final class BatchGetItem implements Operation.Budgeted {
+final class BatchGetItem implements Operation.WithCaller {
   private static final Structure.Builder KEYS_INPUT = Structure.of("KeysAndAttributes");
   private static final Member<List<WrittenKey>> KEYS =
       KEYS_INPUT.required(
@@ -99,7 +100,9 @@ final class BatchGetItem implements Operation.Budgeted {
       TableRequests of, List<BinaryItem> unprocessed, ConsumedCapacity consumed) {}
 
   @Override
-  public Response run(Members in, ResponseBudget budget) {
+  public Response run(Members in, Caller caller) {
+    ResponseBudget budget = caller.budget();
+    in.need(REQUEST_ITEMS).keySet().forEach(table -> service.count(caller, table, false));
     List<TableRequests> tables = tables(in.need(REQUEST_ITEMS));
     ParallelReads reads =
         new ParallelReads(service.router().forBatch(), budget, Limits.BATCH_BYTES_MAX);

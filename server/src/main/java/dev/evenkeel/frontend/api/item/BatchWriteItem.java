@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source:
 /// [BatchWriteItem](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_BatchWriteItem.html)
-final class BatchWriteItem implements Operation.Blocking {
+final class BatchWriteItem implements Operation.WithCaller {
   private static final Structure.Builder PUT_INPUT = Structure.of("PutRequest");
   private static final Member<BinaryItem> ITEM = PUT_INPUT.required("Item", ItemShapes.ITEM);
   private static final Structure.Builder DELETE_INPUT = Structure.of("DeleteRequest");
@@ -76,7 +77,8 @@ final class BatchWriteItem implements Operation.Blocking {
       String tableName, @Nullable BinaryItem item, @Nullable BinaryItem key, ItemWrite write) {}
 
   @Override
-  public Response run(Members in) {
+  public Response run(Members in, Caller caller) {
+    in.need(REQUEST_ITEMS).keySet().forEach(table -> service.count(caller, table, true));
     List<Request> requests = requests(in.need(REQUEST_ITEMS));
     List<WriteOutcome.Part> parts =
         service.router().writeEach(requests.stream().map(Request::write).toList());

@@ -64,6 +64,7 @@ final class DeleteItem implements Operation {
 
   @Override
   public void run(Members in, Reply reply) {
+    service.count(reply.caller(), in.need(TABLE_NAME), true);
     ConditionParameters parameters = new ConditionParameters(service.expressions(), in, CONDITION);
     parameters.checkCombination();
     BinaryItem key = in.need(KEY);

@@ -66,6 +66,7 @@ public final class GetItem implements Operation {
 
   @Override
   public void run(Members in, Reply reply) {
+    service.count(reply.caller(), in.need(TABLE_NAME), false);
     ProjectionParameters parameters =
         new ProjectionParameters(service.expressions(), in, PROJECTION);
     parameters.checkCombination();

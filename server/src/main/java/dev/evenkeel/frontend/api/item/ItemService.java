@@ -10,8 +10,11 @@ import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.platform.telemetry.MeteredRequest;
+import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.service.transaction.Coordinator;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +116,20 @@ public final class ItemService {
   ///   items
   TableSchema table(String nameOrArn) {
     return catalogue.table(nameOrArn).schema();
+  }
+
+  /// Counts the request for a table that it names, if that table exists.
+  public void count(Caller caller, String nameOrArn, boolean isWrite) {
+    @Nullable MeteredRequest request = caller.metered();
+    @Nullable Table table = catalogue.find(nameOrArn);
+    if (request != null && table != null) {
+      RequestMeters meters = admission.meters();
+      // Canaries report their own requests.
+      request.setRegion(table.isInternal() ? null : meters.region(isWrite));
+      if (!table.isInternal()) {
+        request.addTable(meters.of(table.name(), isWrite));
+      }
+    }
   }
 
   /// Sends a write to the leader and returns the response to the caller.

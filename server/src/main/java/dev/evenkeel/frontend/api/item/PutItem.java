@@ -65,6 +65,7 @@ final class PutItem implements Operation {
 
   @Override
   public void run(Members in, Reply reply) {
+    service.count(reply.caller(), in.need(TABLE_NAME), true);
     ConditionParameters parameters = new ConditionParameters(service.expressions(), in, CONDITION);
     parameters.checkCombination();
     BinaryItem item = in.need(ITEM);

@@ -98,6 +98,7 @@ public final class Query implements Operation {
 
   @Override
   public void run(Members in, Reply reply) {
+    service.count(reply.caller(), in.need(TABLE_NAME), false);
     SearchParameters parameters = new SearchParameters(service.expressions(), in, SEARCH);
     parameters.requireKeys();
     Selection selection = parameters.selection(in.get(SELECT), in.has(INDEX_NAME));

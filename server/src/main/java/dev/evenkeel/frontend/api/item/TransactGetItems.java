@@ -5,6 +5,7 @@ import dev.evenkeel.data.expression.Projection;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source:
 /// [TransactGetItems](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_TransactGetItems.html)
-public final class TransactGetItems implements Operation.Budgeted {
+public final class TransactGetItems implements Operation.WithCaller {
   private static final Structure.Builder GET_INPUT = Structure.of("Get");
   private static final Member<BinaryItem> KEY = GET_INPUT.required("Key", ItemShapes.KEY);
   private static final Member<String> TABLE_NAME =
@@ -66,10 +67,12 @@ public final class TransactGetItems implements Operation.Budgeted {
   }
 
   @Override
-  public Response run(Members in, ResponseBudget budget) {
+  public Response run(Members in, Caller caller) {
+    ResponseBudget budget = caller.budget();
     List<Members> gets = in.need(TRANSACT_ITEMS).stream().map(item -> item.need(GET)).toList();
     List<@Nullable Projection> projections = new ArrayList<>();
     for (Members get : gets) {
+      service.count(caller, get.need(TABLE_NAME), false);
       projections.add(projection(get));
     }
     return response(in, gets, projections, transactions.read(items(gets, projections)), budget);

@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -24,7 +25,7 @@ import java.util.SequencedMap;
 ///
 /// Source:
 /// [TransactWriteItems](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_TransactWriteItems.html)
-final class TransactWriteItems implements Operation.Blocking {
+final class TransactWriteItems implements Operation.WithCaller {
   private static final Structure.Builder ITEM_INPUT = Structure.of("TransactWriteItem");
   private static final Member<Members> CONDITION_CHECK =
       ITEM_INPUT.optional("ConditionCheck", TransactActions.Check.SHAPE);
@@ -66,8 +67,9 @@ final class TransactWriteItems implements Operation.Blocking {
   }
 
   @Override
-  public Response run(Members in) {
+  public Response run(Members in, Caller caller) {
     List<TransactActions.ParsedAction> parsed = parse(in.need(TRANSACT_ITEMS));
+    parsed.forEach(each -> service.count(caller, each.tableName(), true));
     List<TransactionAction> actions = new ArrayList<>();
     TransactionKeys keys = new TransactionKeys();
     for (TransactActions.ParsedAction each : parsed) {

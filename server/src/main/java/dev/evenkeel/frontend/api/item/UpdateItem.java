@@ -68,6 +68,7 @@ final class UpdateItem implements Operation {
 
   @Override
   public void run(Members in, Reply reply) {
+    service.count(reply.caller(), in.need(TABLE_NAME), true);
     ConditionParameters parameters = new ConditionParameters(service.expressions(), in, CONDITION);
     parameters.checkCombination(UPDATE_EXPRESSION, ATTRIBUTE_UPDATES);
     BinaryItem key = in.need(KEY);

@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.partiql.BoundStatement;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.item.AdmittedRouter;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source:
 /// [BatchExecuteStatement](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_BatchExecuteStatement.html)
-final class BatchExecuteStatement implements Operation.Budgeted {
+final class BatchExecuteStatement implements Operation.WithCaller {
   private static final Structure.Builder REQUEST_INPUT = Structure.of("BatchStatementRequest");
   private static final Member<String> STATEMENT =
       REQUEST_INPUT.required("Statement", StatementShapes.STATEMENT);
@@ -102,10 +103,16 @@ final class BatchExecuteStatement implements Operation.Budgeted {
       @Nullable String tableName, @Nullable BinaryItem item, @Nullable ApiException problem) {}
 
   @Override
-  public Response run(Members in, ResponseBudget budget) {
+  public Response run(Members in, Caller caller) {
+    ResponseBudget budget = caller.budget();
     List<Entry> entries = new ArrayList<>();
     in.need(STATEMENTS).forEach(each -> entries.add(entry(each)));
     rejectMixedBatch(entries);
+    for (Entry entry : entries) {
+      if (entry instanceof Entry.Bound(var statement, _)) {
+        preparation.count(caller, statement);
+      }
+    }
     List<Running> running = new ArrayList<>();
     AdmittedRouter router = service.router().forBatch();
     ParallelReads reads = new ParallelReads(router, budget, Long.MAX_VALUE);

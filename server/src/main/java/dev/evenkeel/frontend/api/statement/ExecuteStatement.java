@@ -73,9 +73,9 @@ final class ExecuteStatement implements Operation {
   @Override
   public void run(Members in, Reply reply) {
     List<AttributeValue> parameters = in.get(PARAMETERS, List.of());
-    PreparedStatement prepared =
-        preparation.prepare(
-            BoundStatement.of(in.need(STATEMENT), parameters), in.get(CONSISTENT_READ, false));
+    BoundStatement statement = BoundStatement.of(in.need(STATEMENT), parameters);
+    preparation.count(reply.caller(), statement);
+    PreparedStatement prepared = preparation.prepare(statement, in.get(CONSISTENT_READ, false));
     switch (prepared) {
       case PreparedStatement.Write write -> {
         rejectToken(in);

@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.partiql.BoundStatement;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.item.AdmittedTransactions;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source:
 /// [ExecuteTransaction](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_ExecuteTransaction.html)
-public final class ExecuteTransaction implements Operation.Budgeted {
+public final class ExecuteTransaction implements Operation.WithCaller {
   private static final Structure.Builder STATEMENT_INPUT = Structure.of("ParameterizedStatement");
   private static final Member<String> STATEMENT =
       STATEMENT_INPUT.required("Statement", StatementShapes.STATEMENT);
@@ -81,7 +82,8 @@ public final class ExecuteTransaction implements Operation.Budgeted {
   }
 
   @Override
-  public Response run(Members in, ResponseBudget budget) {
+  public Response run(Members in, Caller caller) {
+    ResponseBudget budget = caller.budget();
     List<Members> requests = in.need(STATEMENTS);
     List<BoundStatement> statements = new ArrayList<>();
     for (int i = 0; i < requests.size(); i++) {
@@ -97,6 +99,7 @@ public final class ExecuteTransaction implements Operation.Budgeted {
       throw ApiException.validation(
           "A transaction must contain either only reads, or only writes and EXISTS checks");
     }
+    statements.forEach(statement -> preparation.count(caller, statement));
     return reads > 0 ? read(in, statements, budget) : write(in, requests, statements);
   }
 

@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.partiql.BoundStatement;
 import dev.evenkeel.data.partiql.BoundStatement.Returning;
 import dev.evenkeel.data.partiql.ReadPlan;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.item.GlobalRange;
 import dev.evenkeel.frontend.api.item.ItemKeys;
 import dev.evenkeel.frontend.api.item.ItemService;
@@ -75,6 +76,11 @@ final class StatementPreparation {
           throw ApiException.validation(
               "EXISTS can only be used in ExecuteTransaction write requests.");
     };
+  }
+
+  /// Counts the request for the statement's table.
+  void count(Caller caller, BoundStatement statement) {
+    service.count(caller, statement.table(), !(statement instanceof BoundStatement.Select));
   }
 
   private Table tableEntry(String tableName) {

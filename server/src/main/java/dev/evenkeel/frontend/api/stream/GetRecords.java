@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.StreamSettings.View;
 import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -28,7 +29,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Reads records from a shard.
-final class GetRecords implements Operation.Budgeted {
+final class GetRecords implements Operation.WithCaller {
   private static final Structure.Builder INPUT = Structure.of("GetRecordsInput");
   private static final Member<String> ITERATOR =
       INPUT.required("ShardIterator", Shape.string(1, Limits.SHARD_ITERATOR_CHARS_MAX));
@@ -64,7 +65,8 @@ final class GetRecords implements Operation.Budgeted {
   }
 
   @Override
-  public Response run(Members request, ResponseBudget budget) {
+  public Response run(Members request, Caller caller) {
+    ResponseBudget budget = caller.budget();
     int limit = StreamShapes.limit(request, LIMIT, Limits.GET_RECORDS_MAX);
     StreamReader.Records read =
         streams.records(request.need(ITERATOR), limit, budget.reservePage(StreamReader.BYTES_MAX));

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.DerivedState;
+import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.ResourcePolicy;
@@ -225,6 +226,9 @@ final class CreateTable implements Operation.Blocking {
   }
 
   private void checkNew(String name) {
+    if (InternalTable.isName(name)) {
+      throw ApiException.validation("The table name is reserved for internal use: " + name);
+    }
     if (catalogue.find(name) != null) {
       throw exists(name);
     }

@@ -47,6 +47,7 @@ final class ListTables implements Operation.Blocking {
     List<String> after =
         catalogue
             .tablesAfter(start == null ? "" : start)
+            .filter(table -> !table.isInternal())
             .map(Table::name)
             .limit(limit + 1L)
             .toList();

@@ -1,4 +1,4 @@
-# What promtool makes of the alert rules in docs/operate/monitoring.md: each fires for its reason, and none in a quiet region.
+# Tests for `promtool test rules`: each alert fires for its reason, and none fires in a quiet region.
 rule_files:
   - alerts.yml
 
@@ -132,3 +132,41 @@ tests:
         alertname: EvenkeelTaskFails
         exp_alerts:
           - exp_labels: {instance: b, task: rebalancer}
+
+  # 1% of the server's writes fail from minute 60 to 90. Retried attempts and one stray canary failure raise nothing.
+  - interval: 1m
+    input_series:
+      - series: 'evenkeel_availability_requests_total{source="server", access="write", instance="a"}'
+        values: '0+60000x180'
+      - series: 'evenkeel_availability_failures_total{source="server", access="write", instance="a"}'
+        values: '0x60 600+600x29 18000x90'
+      - series: 'evenkeel_availability_requests_total{source="attempt", access="write", instance="a"}'
+        values: '0+60000x180'
+      - series: 'evenkeel_availability_failures_total{source="attempt", access="write", instance="a"}'
+        values: '0+6000x180'
+      - series: 'evenkeel_availability_requests_total{source="canary", access="write", instance="a"}'
+        values: '0+10x180'
+      - series: 'evenkeel_availability_failures_total{source="canary", access="write", instance="a"}'
+        values: '0x20 1x160'
+      - series: 'evenkeel_alarms_evaluating{instance="a"}'
+        values: '1x100 0x80'
+      - series: 'evenkeel_alarm_firing{alarm="DiskFull", subject="node 1", severity="page", instance="a"}'
+        values: '_x100 1x80'
+    alert_rule_test:
+      - {eval_time: 59m, alertname: EvenkeelBurnsBudget}
+      - {eval_time: 59m, alertname: EvenkeelBurnsBudgetSlowly}
+      - {eval_time: 59m, alertname: EvenkeelAlarmsAreNotEvaluated}
+      - {eval_time: 59m, alertname: EvenkeelAlarm}
+      - eval_time: 70m
+        alertname: EvenkeelBurnsBudget
+        exp_alerts: [{exp_labels: {source: server, access: write, severity: page}}]
+      - {eval_time: 125m, alertname: EvenkeelBurnsBudget}
+      - eval_time: 125m
+        alertname: EvenkeelBurnsBudgetSlowly
+        exp_alerts: [{exp_labels: {source: server, access: write, severity: ticket}}]
+      - eval_time: 125m
+        alertname: EvenkeelAlarmsAreNotEvaluated
+        exp_alerts: [{exp_labels: {}}]
+      - eval_time: 125m
+        alertname: EvenkeelAlarm
+        exp_alerts: [{exp_labels: {alarm: DiskFull, subject: node 1, severity: page}}]

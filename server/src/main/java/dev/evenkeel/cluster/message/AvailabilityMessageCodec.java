@@ -1,0 +1,71 @@
+package dev.evenkeel.cluster.message;
+
+import dev.evenkeel.data.codec.WireReader;
+import dev.evenkeel.data.codec.WireWriter;
+import dev.evenkeel.data.monitoring.MonitoringCodec;
+import dev.evenkeel.engine.rpc.MessageInput;
+import dev.evenkeel.engine.rpc.MessageOutput;
+import java.io.IOException;
+import java.time.Duration;
+
+/// Encodes the [AvailabilityMessage] family. [MonitoringCodec] describes the bodies.
+final class AvailabilityMessageCodec {
+  static final int REPORT_COUNTS = 58;
+  static final int RECEIVED = 59;
+  static final int GET_VIEW = 60;
+  static final int CURRENT_VIEW = 61;
+  static final int SHARE_ALARMS = 62;
+  static final int AVOID_LEADERSHIP = 63;
+
+  private AvailabilityMessageCodec() {}
+
+  static void encode(AvailabilityMessage message, MessageOutput out) {
+    WireWriter body = MonitoringCodec.writer();
+    int kind =
+        switch (message) {
+          case AvailabilityMessage.ReportCounts(var report) -> {
+            MonitoringCodec.write(report, body);
+            yield REPORT_COUNTS;
+          }
+          case AvailabilityMessage.Received(var ids) -> {
+            MonitoringCodec.writeAll(ids, body, (id, to) -> to.int64(id));
+            yield RECEIVED;
+          }
+          case AvailabilityMessage.GetView(var tables) -> {
+            MonitoringCodec.writeAll(tables, body, (table, to) -> to.text(table));
+            yield GET_VIEW;
+          }
+          case AvailabilityMessage.CurrentView(var view) -> {
+            MonitoringCodec.write(view, body);
+            yield CURRENT_VIEW;
+          }
+          case AvailabilityMessage.ShareAlarms(var alarms, boolean isEvaluating) -> {
+            MonitoringCodec.write(alarms, body);
+            body.bool(isEvaluating);
+            yield SHARE_ALARMS;
+          }
+          case AvailabilityMessage.AvoidLeadership(var duration) -> {
+            body.int64(duration.toMillis());
+            yield AVOID_LEADERSHIP;
+          }
+        };
+    MessageFields.kind(kind, body.finish(), out);
+  }
+
+  static AvailabilityMessage decode(int kind, MessageInput message) throws IOException {
+    WireReader in = new WireReader(MessageFields.of(message).body);
+    return switch (kind) {
+      case REPORT_COUNTS -> new AvailabilityMessage.ReportCounts(MonitoringCodec.report(in));
+      case RECEIVED ->
+          new AvailabilityMessage.Received(MonitoringCodec.readAll(in, WireReader::int64));
+      case GET_VIEW ->
+          new AvailabilityMessage.GetView(MonitoringCodec.readAll(in, WireReader::text));
+      case CURRENT_VIEW -> new AvailabilityMessage.CurrentView(MonitoringCodec.view(in));
+      case SHARE_ALARMS ->
+          new AvailabilityMessage.ShareAlarms(MonitoringCodec.alarms(in), in.bool());
+      case AVOID_LEADERSHIP ->
+          new AvailabilityMessage.AvoidLeadership(Duration.ofMillis(in.int64()));
+      default -> throw MessageFields.unknownKind(kind);
+    };
+  }
+}

@@ -1,0 +1,117 @@
+package dev.evenkeel.control.alarm;
+
+import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.cluster.message.HealthVerdict.Problem;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.data.monitoring.AlarmKind;
+import dev.evenkeel.data.monitoring.Symptom;
+import dev.evenkeel.engine.paxos.PeerDisks;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The rules that turn the cluster's health into symptoms. Performs no I/O.
+///
+/// @param scrub returns the unresolved findings of scrub
+/// @param archive returns the problems of the archive
+public record OperationalRules(
+    RegionView region, Supplier<List<Problem>> scrub, Supplier<List<Problem>> archive) {
+  /// The clock offset above which a problem is reported.
+  public static final Duration CLOCK_OFFSET_MAX = Duration.ofSeconds(10);
+
+  /// @param isKnown whether the region's health could be determined
+  /// @param outage describes an outage; null if all partitions are available
+  public record Findings(List<Symptom> symptoms, boolean isKnown, @Nullable String outage) {}
+
+  public Findings evaluate(HealthVerdict verdict) {
+    List<Symptom> symptoms = new ArrayList<>();
+    boolean isKnown = verdict.state() != HealthVerdict.State.UNKNOWN;
+    @Nullable String outage = null;
+    if (!isKnown || verdict.state() == HealthVerdict.State.FAILING) {
+      String observer =
+          isKnown ? "" : "on node " + NodeIdentity.node(region.localNodes().self()) + ", ";
+      outage = causeOfLoss("no quorum can be formed; check 'evenkeel status'");
+      symptoms.add(
+          new Symptom(
+              AlarmKind.REGION_UNAVAILABLE,
+              Symptom.REGION,
+              observer + first(verdict.problems()),
+              outage));
+    } else if (!verdict.problems().isEmpty()) {
+      symptoms.add(
+          new Symptom(
+              AlarmKind.UNDER_REPLICATED,
+              Symptom.REGION,
+              first(verdict.problems()),
+              causeOfLoss("replicas are being rebuilt; check 'evenkeel jobs'")));
+    }
+    add(
+        AlarmKind.SCRUB_FINDING,
+        scrub.get(),
+        "a faulty disk or a bug; check 'evenkeel scrub --status'",
+        symptoms);
+    add(
+        AlarmKind.ARCHIVE_PROBLEM,
+        archive.get(),
+        "the archive is full, unreachable or damaged; check 'evenkeel archive status'",
+        symptoms);
+    region.peers().stable().forEach((node, status) -> addOfNode(node, status.disks(), symptoms));
+    return new Findings(symptoms, isKnown, outage);
+  }
+
+  private String causeOfLoss(String otherwise) {
+    SortedSet<Integer> missing = new TreeSet<>(region.zones().zones().keySet());
+    region.connected().stream()
+        .filter(node ->
+            node == region.localNodes().self() || region.localNodes().first().isReachable(node))
+        .forEach(node -> missing.remove(NodeIdentity.node(node)));
+    String numbers = missing.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    return switch (missing.size()) {
+      case 0 -> otherwise;
+      case 1 -> "node " + numbers + " is unreachable";
+      default -> "nodes " + numbers + " are unreachable";
+    };
+  }
+
+  private static void add(
+      AlarmKind kind, List<Problem> problems, String cause, List<Symptom> symptoms) {
+    if (!problems.isEmpty()) {
+      symptoms.add(new Symptom(kind, Symptom.REGION, first(problems), cause));
+    }
+  }
+
+  private static String first(List<Problem> problems) {
+    return problems.getFirst().message();
+  }
+
+  private void addOfNode(long identity, PeerDisks.State disks, List<Symptom> symptoms) {
+    String node = "node " + NodeIdentity.node(identity);
+    if (disks.full() || disks.stalled()) {
+      symptoms.add(
+          new Symptom(
+              AlarmKind.DISK_FULL,
+              node,
+              node + " rejects writes",
+              disks.full() ? "its disk is full" : "its disk is full or has failed"));
+    }
+    Duration offset = region.peers().clockAhead(identity).abs();
+    if (offset.compareTo(CLOCK_OFFSET_MAX) > 0) {
+      symptoms.add(
+          new Symptom(
+              AlarmKind.CLOCK_SKEW,
+              node,
+              "the clock of "
+                  + node
+                  + " differs from the other nodes by "
+                  + offset.toSeconds()
+                  + " s",
+              "its time synchronization is not running"));
+    }
+  }
+}

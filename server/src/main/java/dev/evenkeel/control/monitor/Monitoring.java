@@ -1,0 +1,272 @@
+package dev.evenkeel.control.monitor;
+
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.SystemTable;
+import dev.evenkeel.cluster.message.AvailabilityMessage;
+import dev.evenkeel.cluster.message.MessageHandler;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.alarm.AlarmBook;
+import dev.evenkeel.control.alarm.AlarmDelivery;
+import dev.evenkeel.control.alarm.OperationalRules;
+import dev.evenkeel.control.availability.History;
+import dev.evenkeel.control.availability.InternalTables;
+import dev.evenkeel.control.availability.LiveReports;
+import dev.evenkeel.control.availability.TableMetrics;
+import dev.evenkeel.control.membership.RegionReplicas;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.monitoring.AlarmKind;
+import dev.evenkeel.data.monitoring.AlarmReceiver;
+import dev.evenkeel.data.monitoring.ClientEndpoint;
+import dev.evenkeel.data.monitoring.Symptom;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.admin.JsonOperation;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.Metric;
+import dev.evenkeel.platform.telemetry.RequestMeters;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Assembles and starts availability measurement and alarms in one process.
+public final class Monitoring implements AutoCloseable {
+  /// How long a stopping single-process region waits for its last counts to be stored.
+  private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
+
+  private final Setup setup;
+  private final RegionView region;
+  private final Monitors monitors;
+  private final LiveReports live;
+  private final History history;
+  private final HistoryKeeper keeper;
+  private final AlarmBook book;
+  private final TableMetrics metrics;
+  private final CanaryTable canaryTable;
+  private final Reporter reporter;
+  private final Monitor monitor;
+  private final BackgroundTask reporting;
+
+  /// @param meters the meters of the requests that this process serves
+  public record Setup(
+      Environment environment,
+      MonitoringOptions options,
+      RegionView region,
+      RegionReplicas replicas,
+      RequestRouter router,
+      SystemTable items,
+      ClusterVersion version,
+      Arns arns,
+      RequestMeters meters,
+      boolean isMultiProcess) {}
+
+  public Monitoring(Setup setup) {
+    this.setup = setup;
+    this.region = setup.region;
+    Clock time = region.peers().time();
+    InternalTables tables = new InternalTables(region.catalogue(), setup.arns, time);
+    this.monitors = new Monitors(region.localNodes(), region.zones(), this::respondLocally);
+    this.live = new LiveReports(time);
+    this.history =
+        new History(tables, setup.router, setup.environment.tasks(), setup.options.retention());
+    this.keeper = new HistoryKeeper(region, setup.version, history, live, setup.isMultiProcess);
+    this.book = new AlarmBook(setup.items);
+    this.metrics = new TableMetrics(setup.options.tableLabelsMax());
+    this.canaryTable = new CanaryTable(tables, region.zones(), setup.replicas);
+    this.reporter =
+        new Reporter(
+            region,
+            monitors,
+            setup.meters,
+            metrics,
+            setup.environment.entropy().stream("availability"));
+    this.monitor = new Monitor(region, monitors, setup.options, live, keeper, book);
+    this.reporting = task("availability-reporter", reporter::report);
+  }
+
+  private AvailabilityMessage respondLocally(AvailabilityMessage request) {
+    return monitor.respond(region.localNodes().self(), request);
+  }
+
+  private static BackgroundTask task(String name, BackgroundTask.Body body) {
+    return BackgroundTask.every(name, MonitoringOptions.INTERVAL, body);
+  }
+
+  /// Starts the tasks. Those that may wait for a quorum are separate from those that must not.
+  ///
+  /// @param health returns the operational symptoms; may block for a few seconds
+  public void start(
+      TaskRunner runner, Telemetry telemetry, Supplier<OperationalRules.Findings> health) {
+    region.localNodes().first().dispatcher().register(AvailabilityMessage.class, new Handler());
+    telemetry.collect("availability", this::collect);
+    watch(runner);
+    runner.start(reporting);
+    runner.start(task("alarm-sharing", monitor::share));
+    runner.start(
+        task(
+            "alarm-evaluation",
+            () -> {
+              if (monitor.isMonitor()) {
+                monitor.evaluate(health.get());
+              }
+            }));
+    runner.start(task("alarm-store", this::storeAlarms));
+    runner.start(
+        task(
+            "availability-writer",
+            () -> keeper.store(monitor.isEvaluating() || !setup.isMultiProcess)));
+    runner.start(task("availability-reader", () -> keeper.load(monitor.watched())));
+    runner.start(task("canary-table", this::maintainCanaryTable));
+    AlarmDelivery delivery = new AlarmDelivery(book, monitor::isEvaluating, region.peers().time());
+    Optional.ofNullable(setup.options.webhook()).map(delivery::toWebhook).ifPresent(runner::start);
+    List<AlarmReceiver> alertmanagers = setup.options.alertmanagers();
+    for (int i = 0; i < alertmanagers.size(); i++) {
+      runner.start(delivery.toAlertmanager(i + 1, alertmanagers.get(i)));
+    }
+  }
+
+  private void storeAlarms() {
+    if (monitor.isMonitor() && setup.version.allows(Feature.AVAILABILITY)) {
+      book.store();
+    }
+  }
+
+  private void maintainCanaryTable() {
+    if (monitor.isEvaluating()
+        && !live.canaries().isEmpty()
+        && setup.version.allows(Feature.AVAILABILITY)) {
+      canaryTable.maintain();
+    }
+  }
+
+  private final class Handler implements MessageHandler<AvailabilityMessage> {
+    @Override
+    public void onRequest(long from, AvailabilityMessage request, Consumer<NodeMessage> respond) {
+      // A report of many tables takes too long for a transport thread.
+      setup
+          .environment
+          .tasks()
+          .fork("monitor-request", () -> respond.accept(monitor.respond(from, request)));
+    }
+  }
+
+  private List<Metric> collect() {
+    reporter.drainMeters();
+    SortedMap<String, Long> bytes = new TreeMap<>();
+    for (StorageReplica replica : region.localNodes().replicas()) {
+      @Nullable Table table = region.catalogue().owner(replica.partition().table());
+      if (table != null
+          && !table.isInternal()
+          && table.id() == replica.partition().table()
+          && replica.serves()
+          && !replica.state().isSplit()) {
+        bytes.merge(table.name(), replica.state().items().bytes(), Long::sum);
+      }
+    }
+    return Stream.concat(
+            metrics.collect(bytes).stream(), MonitorMetrics.of(monitor.view(List.of())).stream())
+        .toList();
+  }
+
+  /// Returns the admin operations, which block.
+  public List<JsonOperation> operations() {
+    Clock time = region.peers().time();
+    List<JsonOperation> all = new ArrayList<>(new AlarmOperations(monitors, time).all());
+    all.addAll(
+        new AvailabilityOperations(
+                region,
+                monitors,
+                history,
+                keeper,
+                canaryTable,
+                setup.version,
+                setup.options.rules())
+            .all());
+    all.add(new ReportObservations(reporter, region.catalogue(), time).operation());
+    return all;
+  }
+
+  /// Reports the runner's tasks that keep failing.
+  public void watch(TaskRunner runner) {
+    addCheck(process ->
+        runner.failing().entrySet().stream()
+            .map(each ->
+                new Symptom(
+                    AlarmKind.TASK_FAILING,
+                    process + " " + each.getKey(),
+                    "the task " + each.getKey() + " keeps failing on " + process,
+                    each.getValue()))
+            .toList());
+  }
+
+  /// Adds a source of symptoms that only this process can detect.
+  ///
+  /// @param check receives this process's name, such as `node 2`
+  public void addCheck(Function<String, List<Symptom>> check) {
+    reporter.addCheck(() -> check.apply(reporter.name()));
+  }
+
+  /// Announces the endpoint of this process to canaries.
+  public void announce(Supplier<@Nullable ClientEndpoint> endpoint) {
+    reporter.setEndpoint(endpoint);
+  }
+
+  /// Whether this process should run its zone's canary: it is the first reachable node of the zone,
+  /// in a cluster of several nodes.
+  public boolean runsCanary() {
+    long self = region.localNodes().self();
+    Zones zones = region.zones();
+    return setup.isMultiProcess
+        && zones.zones().size() > 1
+        && monitors.candidates().stream()
+            .filter(node -> zones.of(node).equals(zones.of(self)))
+            .findFirst()
+            .equals(Optional.of(self));
+  }
+
+  /// Sends the last counts, so that a planned stop leaves no window incomplete.
+  @Override
+  public void close() {
+    reporting.stop();
+    reporter.reportLast();
+    if (setup.isMultiProcess) {
+      return;
+    }
+    Tasks tasks = setup.environment.tasks();
+    CompletableFuture<Boolean> done = new CompletableFuture<>();
+    Tasks.Timer timer = tasks.after(CLOSE_TIMEOUT, () -> done.complete(false));
+    tasks.fork("availability-flush", () -> done.complete(flush()));
+    done.join();
+    timer.cancel();
+  }
+
+  private boolean flush() {
+    try {
+      keeper.store(true);
+      storeAlarms();
+      return true;
+    } catch (IOException | ApiException _) {
+      // The report will show the window as incomplete.
+      return false;
+    }
+  }
+}

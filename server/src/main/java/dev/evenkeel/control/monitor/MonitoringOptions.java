@@ -1,0 +1,25 @@
+package dev.evenkeel.control.monitor;
+
+import dev.evenkeel.control.alarm.BudgetRules;
+import dev.evenkeel.data.monitoring.AlarmReceiver;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The settings for availability measurement and alarms.
+///
+/// @param rules the targets for availability and latency
+/// @param retention how long the history is kept; zero to store none
+/// @param tableLabelsMax the number of tables that get their own label in metrics
+/// @param mitigates whether leadership is moved away from a node that failures point to
+/// @param webhook null if there is none
+public record MonitoringOptions(
+    BudgetRules rules,
+    Duration retention,
+    int tableLabelsMax,
+    boolean mitigates,
+    @Nullable AlarmReceiver webhook,
+    List<AlarmReceiver> alertmanagers) {
+  /// The interval between reports, and between evaluations.
+  static final Duration INTERVAL = Duration.ofSeconds(5);
+}

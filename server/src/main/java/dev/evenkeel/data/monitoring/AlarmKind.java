@@ -1,0 +1,53 @@
+package dev.evenkeel.data.monitoring;
+
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The alarms that the cluster can raise. Each has a section in `docs/operate/alarms.md`.
+public enum AlarmKind {
+  REGION_UNAVAILABLE("RegionUnavailable", true, 25),
+  ERROR_BUDGET_BURN("ErrorBudgetBurn", true, 0),
+  ERROR_BUDGET_SLOW_BURN("ErrorBudgetSlowBurn", false, 0),
+  /// Pending for longer than one burst of slow requests stays in the windows that the rule reads.
+  HIGH_LATENCY("HighLatency", true, 660),
+  CANARY_FAILING("CanaryFailing", true, 20),
+  CANARY_SILENT("CanarySilent", false, 0),
+  SCRUB_FINDING("ScrubFinding", true, 0),
+  ARCHIVE_PROBLEM("ArchiveProblem", false, 300),
+  UNDER_REPLICATED("UnderReplicated", false, 600),
+  DISK_FULL("DiskFull", true, 60),
+  DISK_SPACE_LOW("DiskSpaceLow", false, 300),
+  CLOCK_SKEW("ClockSkew", false, 300),
+  CERTIFICATE_EXPIRING("CertificateExpiring", false, 0),
+  TASK_FAILING("TaskFailing", false, 600);
+
+  private final String label;
+  private final boolean pages;
+  private final int pendingSeconds;
+
+  AlarmKind(String label, boolean pages, int pendingSeconds) {
+    this.label = label;
+    this.pages = pages;
+    this.pendingSeconds = pendingSeconds;
+  }
+
+  /// Returns null for an alarm of a later release.
+  public static @Nullable AlarmKind named(String label) {
+    return Stream.of(values()).filter(each -> each.label.equals(label)).findFirst().orElse(null);
+  }
+
+  public String label() {
+    return label;
+  }
+
+  /// Whether the alarm needs attention immediately.
+  public boolean pages() {
+    return pages;
+  }
+
+  /// Returns how long a symptom must last before the alarm is raised.
+  public Duration pending() {
+    return Duration.ofSeconds(pendingSeconds);
+  }
+}

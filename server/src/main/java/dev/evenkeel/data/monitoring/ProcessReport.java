@@ -1,0 +1,17 @@
+package dev.evenkeel.data.monitoring;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a process sends to the monitors every few seconds.
+///
+/// @param run random for each start of the process
+/// @param endpoint null if the process does not accept requests
+/// @param symptoms the problems that only this process can detect
+public record ProcessReport(
+    long run,
+    @Nullable ClientEndpoint endpoint,
+    List<WindowSegment> segments,
+    List<PathCounts> paths,
+    List<CanaryStatus> canaries,
+    List<Symptom> symptoms) {}

@@ -1,0 +1,231 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.MonitoringSettings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.control.alarm.BudgetRules;
+import dev.evenkeel.control.monitor.Monitoring;
+import dev.evenkeel.control.monitor.MonitoringOptions;
+import dev.evenkeel.data.monitoring.AlarmKind;
+import dev.evenkeel.data.monitoring.AlarmReceiver;
+import dev.evenkeel.data.monitoring.ClientEndpoint;
+import dev.evenkeel.data.monitoring.Symptom;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.platform.runtime.EndpointTls;
+import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.tools.canary.Canary;
+import dev.evenkeel.tools.canary.HttpTransport;
+import dev.evenkeel.tools.canary.Transport;
+import dev.evenkeel.tools.client.Credentials;
+import dev.evenkeel.tools.client.Target;
+import dev.evenkeel.tools.client.Trust;
+import dev.evenkeel.tools.push.Alertmanager;
+import dev.evenkeel.tools.push.OtlpExporter;
+import dev.evenkeel.tools.push.Webhook;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Connects [Monitoring] to the real process: its endpoint, certificates, disk, canary and
+/// receivers.
+///
+/// @param address the address that the client endpoint listens on
+/// @param tls null without TLS
+record MonitoringWiring(
+    Settings settings,
+    RealEnvironment environment,
+    InetSocketAddress address,
+    @Nullable EndpointTls tls) {
+  private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(30);
+  private static final int FREE_PERCENT_MIN = 10;
+
+  static MonitoringOptions options(Settings settings) {
+    MonitoringSettings own = settings.monitoring();
+    return new MonitoringOptions(
+        new BudgetRules(own.target(), own.latencyTarget()),
+        own.retention(),
+        own.tableLabelsMax(),
+        own.mitigates(),
+        own.webhook() == null ? null : new Webhook(own.webhook(), settings.region()),
+        own.alertmanagers().stream()
+            .<AlarmReceiver>map(url -> new Alertmanager(url, settings.region()))
+            .toList());
+  }
+
+  void start(Database database, AccessKeys keys, TaskRunner runner, Telemetry telemetry) {
+    Monitoring monitoring = database.monitoring();
+    int node = NodeIdentity.node(database.nodes().self());
+    monitoring.announce(() -> new ClientEndpoint(node, url(), isShared(), certificate()));
+    monitoring.watch(runner);
+    monitoring.addCheck(this::certificates);
+    if (settings.usesDisk()) {
+      monitoring.addCheck(this::diskSpace);
+    }
+    MemberSettings member = settings.member();
+    if (member != null && settings.monitoring().runsCanary()) {
+      Canary canary =
+          canary(Objects.requireNonNull(member.nodes().get(member.number())).zone(), keys);
+      runner.start(
+          BackgroundTask.every(
+              "canary",
+              Canary.INTERVAL,
+              () -> {
+                if (monitoring.runsCanary()) {
+                  canary.run();
+                }
+              }));
+    }
+    @Nullable URI collector = settings.monitoring().otlpEndpoint();
+    if (collector != null) {
+      OtlpExporter exporter =
+          new OtlpExporter(
+              collector,
+              List.of(
+                  "service.name",
+                  "evenkeel",
+                  "service.instance.id",
+                  settings.region() + "-" + node,
+                  "cloud.region",
+                  settings.region()),
+              Instant.now());
+      runner.start(
+          BackgroundTask.every(
+              "otlp-exporter",
+              EXPORT_INTERVAL,
+              () -> exporter.export(telemetry.metrics(), Instant.now())));
+    }
+  }
+
+  /// The canary trusts the certificate that a node announces over the connections between nodes, so
+  /// it needs no CA.
+  private Canary canary(String zone, AccessKeys keys) {
+    Map<String, Trust> trusted = new ConcurrentHashMap<>();
+    Transport transport =
+        new HttpTransport(endpoint ->
+            new Target(
+                URI.create(endpoint.url()),
+                settings.region(),
+                keys.list().stream()
+                    .findFirst()
+                    .map(key -> new Credentials(key.id(), key.secret(), null))
+                    .orElse(null),
+                trusted.computeIfAbsent(endpoint.certificate(), MonitoringWiring::trust)));
+    return new Canary(
+        new Canary.Setup(
+            "zone-" + zone,
+            zone,
+            UUID.randomUUID().toString(),
+            () ->
+                Stream.concat(
+                        Stream.of(new Transport.Endpoint(url(), certificate())),
+                        settings.monitoring().loadBalancers().stream()
+                            .map(url -> new Transport.Endpoint(url.toString(), "")))
+                    .toList(),
+            transport,
+            environment.clock(),
+            probe -> environment.tasks().fork("canary-probe", probe)));
+  }
+
+  private static Trust trust(String certificate) {
+    try {
+      return certificate.isEmpty() ? Trust.of(System.getenv()) : Trust.pinned(certificate);
+    } catch (IOException _) {
+      // The probes will fail if the endpoint needs the bundle.
+      return Trust.DEFAULT;
+    }
+  }
+
+  private String certificate() {
+    return tls == null ? "" : tls.certificateHash();
+  }
+
+  /// Returns the host at which other nodes connect to this one; empty if there is none.
+  private String peerHost() {
+    MemberSettings member = settings.member();
+    return member == null ? "" : Objects.requireNonNull(member.nodes().get(member.number())).host();
+  }
+
+  private String host() {
+    if (address.getAddress().isAnyLocalAddress()) {
+      return peerHost().isEmpty() ? "127.0.0.1" : peerHost();
+    }
+    return address.getAddress().getHostAddress();
+  }
+
+  private String url() {
+    @Nullable URI configured = settings.monitoring().clientUrl();
+    if (configured != null) {
+      return configured.toString();
+    }
+    String host = host().contains(":") && !host().startsWith("[") ? "[" + host() + "]" : host();
+    return (tls == null ? "http://" : "https://") + host + ":" + address.getPort();
+  }
+
+  /// A loopback URL is shared only if the whole cluster is on this machine.
+  private boolean isShared() {
+    MemberSettings member = settings.member();
+    if (member == null || settings.monitoring().clientUrl() != null || !isLoopback(host())) {
+      return true;
+    }
+    return member.isRouterOnly()
+        ? member.joins().stream()
+            .map(InetSocketAddress::getHostString)
+            .allMatch(MonitoringWiring::isLoopback)
+        : isLoopback(peerHost());
+  }
+
+  private static boolean isLoopback(String host) {
+    return host.matches("localhost|127\\.[0-9.]+|\\[?[0:]+:1]?");
+  }
+
+  private List<Symptom> certificates(String process) {
+    return Stream.concat(
+            environment.expiringCertificates().stream(),
+            tls == null ? Stream.empty() : tls.expiring().stream())
+        .limit(1)
+        .map(warning ->
+            new Symptom(
+                AlarmKind.CERTIFICATE_EXPIRING,
+                process,
+                warning,
+                "the certificate has not been renewed"))
+        .toList();
+  }
+
+  private List<Symptom> diskSpace(String process) {
+    try {
+      FileStore disk = Files.getFileStore(settings.dataDirectory());
+      long percent = 100 * disk.getUsableSpace() / Math.max(1, disk.getTotalSpace());
+      return percent >= FREE_PERCENT_MIN
+          ? List.of()
+          : List.of(
+              new Symptom(
+                  AlarmKind.DISK_SPACE_LOW,
+                  process,
+                  "the disk of " + process + " has " + percent + "% free space",
+                  "its data has grown, or other files use the disk"));
+    } catch (IOException e) {
+      return List.of(
+          new Symptom(
+              AlarmKind.DISK_SPACE_LOW,
+              process,
+              "the free space of " + process + " is unknown",
+              e.toString()));
+    }
+  }
+}

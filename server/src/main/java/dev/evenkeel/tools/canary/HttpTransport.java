@@ -1,0 +1,39 @@
+package dev.evenkeel.tools.canary;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Target;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Function;
+
+/// The [Transport] of real processes.
+///
+/// @param targets returns the credentials and the trusted certificates for an endpoint
+public record HttpTransport(Function<Transport.Endpoint, Target> targets) implements Transport {
+  /// Longer than a leader election, and shorter than the interval between probes.
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+  /// Uses the same credentials and trusted certificates for every endpoint.
+  public static HttpTransport like(Target target) {
+    return new HttpTransport(endpoint ->
+        new Target(
+            URI.create(endpoint.url()), target.region(), target.credentials(), target.trust()));
+  }
+
+  @Override
+  public Map<String, AttributeValue> call(
+      Endpoint endpoint, String operation, AttributeValue.M request)
+      throws ClientException, InterruptedException {
+    try {
+      return new DynamoClient(targets.apply(endpoint), Duration.ZERO, TIMEOUT)
+          .callOnce(operation, request.values());
+    } catch (IllegalArgumentException e) {
+      // An endpoint that another process has announced must not stop this one.
+      throw new ClientException(
+          ClientException.UNREACHABLE, "invalid URL " + endpoint.url() + ": " + e.getMessage());
+    }
+  }
+}

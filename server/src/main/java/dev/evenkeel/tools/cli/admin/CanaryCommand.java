@@ -1,0 +1,235 @@
+package dev.evenkeel.tools.cli.admin;
+
+import static dev.evenkeel.tools.cli.admin.AvailabilityCommand.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.MonitoringSettings;
+import dev.evenkeel.config.SettingValue;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.monitoring.PathCounts;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.tools.canary.Canary;
+import dev.evenkeel.tools.canary.HttpTransport;
+import dev.evenkeel.tools.canary.OutageAlarm;
+import dev.evenkeel.tools.canary.Transport;
+import dev.evenkeel.tools.cli.shell.ClientCommand;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.cli.shell.TextTable;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.push.Alertmanager;
+import dev.evenkeel.tools.push.Webhook;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `evenkeel canary`: probes a cluster as an ordinary client, or shows the results of all canaries.
+@Command(
+    name = "canary",
+    description = "Probe every endpoint of a cluster as an ordinary client, until stopped.",
+    synopsisSubcommandLabel = "[COMMAND]",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {
+      "",
+      "  evenkeel canary --zone a --endpoint https://db.example.com",
+      "  evenkeel canary status",
+      "",
+      "The canary finds the endpoints of all nodes and routers, and reports to the cluster.",
+    })
+public final class CanaryCommand extends ObserverCommand {
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "A name that stays the same across restarts (default: client, or client-ZONE).")
+  private @Nullable String name;
+
+  @Option(
+      names = "--alarm-webhook",
+      paramLabel = "URL",
+      description = "Post an alarm to this URL if no endpoint is usable.")
+  private @Nullable String webhook;
+
+  @Option(
+      names = "--alertmanager",
+      paramLabel = "URL",
+      split = ",",
+      description = "Send an alarm to these Alertmanager instances if no endpoint is usable.")
+  private List<String> alertmanagers = new ArrayList<>();
+
+  /// The last result of each endpoint.
+  private final Map<String, String> errors = new HashMap<>();
+
+  private CanaryCommand(CommandContext context) {
+    super(context);
+  }
+
+  public static CommandLine line(CommandContext context) {
+    return new CommandLine(new CanaryCommand(context)).addSubcommand(new Status(context));
+  }
+
+  @Override
+  protected int run(DynamoClient client) throws CommandException, InterruptedException {
+    String own =
+        name("--name", name != null ? name : zone().isEmpty() ? "client" : "client-" + zone());
+    List<Transport.Endpoint> endpoints = endpoints(client);
+    OutageAlarm outage = outageAlarm(own, client.target().region());
+    Canary canary =
+        new Canary(
+            new Canary.Setup(
+                own,
+                zone(),
+                UUID.randomUUID().toString(),
+                () -> endpoints,
+                HttpTransport.like(client.target()),
+                new JvmClock(),
+                Thread::startVirtualThread));
+    log("canary " + own + " has started; it prints a line whenever a result changes");
+    return repeat(
+        () -> {
+          Canary.Round round = canary.run();
+          round.errors().forEach(this::onResult);
+          onReport(round.reportFailure());
+          outage.update(round.reportFailure(), System.currentTimeMillis(), this::log);
+        },
+        canary::stop);
+  }
+
+  private OutageAlarm outageAlarm(String canary, String region) throws CommandException {
+    OutageAlarm alarm = new OutageAlarm(canary);
+    alarm.addReceiver(alarms -> log(alarms.getFirst().text()), false);
+    if (webhook != null) {
+      alarm.addReceiver(
+          new Webhook(MonitoringSettings.url(new SettingValue("--alarm-webhook", webhook)), region),
+          false);
+    }
+    for (String url : alertmanagers) {
+      alarm.addReceiver(
+          new Alertmanager(MonitoringSettings.url(new SettingValue("--alertmanager", url)), region),
+          true);
+    }
+    return alarm;
+  }
+
+  private void onResult(String endpoint, String error) {
+    if (!error.equals(errors.put(endpoint, error))) {
+      log(endpoint + ": " + (error.isEmpty() ? "ok" : error));
+    }
+  }
+
+  private static final class JvmClock implements Clock {
+    @Override
+    public long monotonicNanos() {
+      return System.nanoTime();
+    }
+
+    @Override
+    public long wallMicros() {
+      return TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
+    }
+  }
+
+  @Command(
+      name = "status",
+      description =
+          "Show the last 30 seconds of every canary and reporting application, by endpoint.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer = {
+        "",
+        "Exits with status 1 if any probe or attempt has failed, or if a canary has no recent result."
+      })
+  private static final class Status extends ClientCommand {
+    @Option(names = "--json", description = "Print the result as a JSON object.")
+    private boolean json;
+
+    Status(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(DynamoClient client) throws ClientException, InterruptedException {
+      Map<String, AttributeValue> status =
+          client.call(AdminCommand.SERVICE + "DescribeCanaries", Map.of());
+      List<Map<String, AttributeValue>> paths = Responses.objects(status.get("paths"));
+      List<Map<String, AttributeValue>> canaries = Responses.objects(status.get("canaries"));
+      List<Map<String, AttributeValue>> silent =
+          canaries.stream()
+              .filter(canary ->
+                  paths.stream()
+                      .noneMatch(path -> text(path, "canary").equals(text(canary, "name"))))
+              .toList();
+      if (json) {
+        print(new String(JsonText.bytes(AttributeValue.M.of(status)), UTF_8));
+      } else {
+        if (!paths.isEmpty()) {
+          matrix(paths, Responses.objects(status.get("endpoints"))).lines().forEach(this::print);
+        }
+        silent.forEach(each ->
+            print(
+                "Canary "
+                    + text(each, "name")
+                    + " has no recent result; it last reported at "
+                    + text(each, "reported")
+                    + "."));
+        if (canaries.isEmpty()) {
+          print("No canary has reported. Start one with 'evenkeel canary'.");
+        } else if (status.containsKey("problem")) {
+          print("Nothing is probed yet: " + text(status, "problem") + ".");
+        }
+      }
+      boolean isHealthy =
+          !canaries.isEmpty()
+              && silent.isEmpty()
+              && paths.stream().allMatch(path -> Responses.number(path.get("failures")) == 0);
+      return isHealthy ? ExitCodes.OK : ExitCodes.FAILURE;
+    }
+
+    /// Returns a row for each endpoint, and a column for each sender.
+    private static TextTable matrix(
+        List<Map<String, AttributeValue>> paths, List<Map<String, AttributeValue>> endpoints) {
+      SortedSet<String> senders = new TreeSet<>(paths.stream().map(Status::sender).toList());
+      SortedMap<String, Map<String, String>> cells = new TreeMap<>();
+      endpoints.forEach(each -> cells.put(text(each, "url"), new HashMap<>()));
+      for (Map<String, AttributeValue> path : paths) {
+        String failures = text(path, "failures");
+        cells
+            .computeIfAbsent(text(path, "endpoint"), _ -> new HashMap<>())
+            .put(
+                sender(path),
+                failures.equals("0")
+                    ? "ok, " + text(path, "meanMillis") + " ms"
+                    : failures + "/" + text(path, "requests") + " " + text(path, "cause"));
+      }
+      TextTable table = new TextTable(200);
+      table.add(Stream.concat(Stream.of("ENDPOINT"), senders.stream()).toList());
+      cells.forEach((endpoint, row) ->
+          table.add(
+              Stream.concat(
+                      Stream.of(endpoint),
+                      senders.stream().map(each -> row.getOrDefault(each, "-")))
+                  .toList()));
+      return table;
+    }
+
+    private static String sender(Map<String, AttributeValue> path) {
+      return new PathCounts.Key(text(path, "canary"), text(path, "zone"), "", 0).sender();
+    }
+  }
+}

@@ -1,0 +1,221 @@
+package dev.evenkeel.simulation.campaign;
+
+import static dev.evenkeel.simulation.campaign.ObservedRegion.MINUTE;
+import static dev.evenkeel.simulation.campaign.ObservedRegion.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.data.monitoring.Alarm;
+import dev.evenkeel.data.monitoring.AlarmKind;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.simulation.ZonedNode;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Tests when alarms are raised, delivered and resolved, with production timeouts.
+@Tag("extended")
+@ExtendWith(Silence.class)
+class AlarmsTest {
+  private static final String UNAVAILABLE = "RegionUnavailable/region";
+  private static final String BURN = "ErrorBudgetBurn/table/orders";
+
+  private final ObservedRegion observed = new ObservedRegion(1, 3);
+
+  private long deliveries(String id) {
+    return observed.delivered.stream().filter(alarm -> alarm.id().equals(id)).count();
+  }
+
+  private void restartOneByOne() {
+    for (ZonedNode node : observed.nodes) {
+      node.machine().kill();
+      observed.sleep(MINUTE);
+    }
+  }
+
+  @Test
+  void theLastNodeDeliversAnOutageWithinAMinute() {
+    observed.nodes.get(0).stop();
+    observed.nodes.get(1).stop();
+
+    Alarm alarm = observed.awaitDelivery(UNAVAILABLE, true, MINUTE);
+
+    assertThat(alarm.symptom().cause()).isEqualTo("nodes 1, 2 are unreachable");
+    assertThat(observed.admin(observed.router, "ListAlarms", "{}").toString())
+        .contains(UNAVAILABLE);
+    observed.sleep(5 * MINUTE);
+    observed.nodes.get(0).resume(false);
+    observed.nodes.get(1).resume(false);
+    assertThat(observed.awaitDelivery(UNAVAILABLE, false, 2 * MINUTE).sinceMillis())
+        .isEqualTo(alarm.sinceMillis());
+    observed.sleep(2 * MINUTE);
+    assertThat(deliveries(UNAVAILABLE)).isEqualTo(2);
+  }
+
+  @Test
+  void onePercentOfErrorsPagesWithinTenMinutesAndOnlyOnce() {
+    for (int minute = 0; minute < 30; minute++) {
+      observed.reportCalls("good-" + minute, 60_000, 0);
+      observed.sleep(MINUTE);
+    }
+    int reports = 0;
+    while (deliveries(BURN) == 0) {
+      assertThat(reports).as("ten minutes").isLessThan(60);
+      observed.reportCalls("bad-" + reports++, 9_900, 100);
+      observed.sleep(10 * SECOND);
+    }
+    System.out.println("1 % of errors paged after " + 10 * reports + " s");
+    assertThat(reports).as("the earlier requests count").isGreaterThan(6);
+    assertThat(observed.awaitDelivery(BURN, true, 0).symptom().cause())
+        .startsWith("the servers do not see");
+
+    restartOneByOne();
+    observed.nodes.forEach(node -> node.losePower(CrashLoss.ARBITRARY, SECOND));
+    observed.sleep(2 * MINUTE);
+    assertThat(deliveries(BURN)).isEqualTo(1);
+    observed.awaitDelivery(BURN, false, 35 * MINUTE);
+  }
+
+  @Test
+  void aSilenceSurvivesRestartsAndADeliveryIsRetried() {
+    observed.admin(
+        observed.router, "SilenceAlarm", "{'Alarm':'ErrorBudgetBurn/table','Seconds':3600}");
+    restartOneByOne();
+    observed.reportCalls("bad", 100, 100);
+    observed.awaitDelivery("ErrorBudgetBurn/region", true, MINUTE);
+    observed.sleep(MINUTE);
+    assertThat(deliveries(BURN)).isZero();
+
+    observed.isWebhookDown = true;
+    observed.admin(
+        observed.router, "SilenceAlarm", "{'Alarm':'ErrorBudgetBurn/table','Seconds':0}");
+    observed.sleep(MINUTE);
+    observed.nodes.getFirst().stop();
+    observed.isWebhookDown = false;
+
+    observed.awaitDelivery(BURN, true, MINUTE);
+  }
+
+  @Test
+  void failuresThroughOneNodeMoveItsLeadershipOncePerTenMinutes() {
+    observed.canaries.cut((zone, node) -> zone.equals("a") && node == 2);
+
+    Alarm alarm = observed.awaitDelivery("CanaryFailing/endpoint/node-2", true, 2 * MINUTE);
+
+    assertThat(alarm.symptom().cause())
+        .isEqualTo("requests fail only through node 2 (http://node-2), from canary zone-a");
+    observed.sleep(MINUTE);
+    assertThat(observed.delivered)
+        .anyMatch(each -> each.mitigation().startsWith("leadership is moved away from node 2"));
+    assertThat(leaders(2)).isZero();
+    observed.canaries.cut((zone, node) -> zone.equals("a") && node == 3);
+    assertThat(
+            observed.awaitDelivery("CanaryFailing/endpoint/node-3", true, 2 * MINUTE).mitigation())
+        .isEmpty();
+    observed.sleep(MINUTE);
+    assertThat(leaders(3)).isPositive();
+
+    observed.canaries.cut((_, _) -> false);
+    observed.awaitDelivery("CanaryFailing/endpoint/node-3", false, 2 * MINUTE);
+    observed.sleep(10 * MINUTE);
+    assertThat(leaders(2)).isPositive();
+  }
+
+  private long leaders(int node) {
+    return Objects.requireNonNull(observed.nodes.get(node - 1).storage()).replicas().stream()
+        .filter(StorageReplica::serves)
+        .count();
+  }
+
+  @Test
+  void aSingleWrongValuePages() {
+    observed.admin(
+        observed.router,
+        "ReportObservations",
+        "{'Id':'1','Canary':'zone-a','Zone':'a','Observations':[{'Kind':'probe','Endpoint':'http://node-1','Micros':1,'Error':'WrongValue'}]}");
+
+    assertThat(
+            observed
+                .awaitDelivery("CanaryFailing/endpoint/node-1", true, MINUTE)
+                .symptom()
+                .summary())
+        .contains("WrongValue");
+  }
+
+  @Test
+  void aLostZoneRaisesTicketsForItsCanaryAndItsReplicas() {
+    observed.canaries.cut((_, node) -> node == 3 && !observed.nodes.getLast().serves());
+    observed.nodes.getLast().stop();
+
+    observed.awaitDelivery("CanarySilent/canary/zone-c", true, 4 * MINUTE);
+    assertThat(observed.awaitDelivery("UnderReplicated/region", true, 8 * MINUTE).symptom().cause())
+        .isEqualTo("node 3 is unreachable");
+
+    observed.nodes.getLast().resume(false);
+    observed.awaitDelivery("CanarySilent/canary/zone-c", false, 2 * MINUTE);
+    observed.awaitDelivery("UnderReplicated/region", false, 2 * MINUTE);
+    assertThat(observed.delivered).noneMatch(alarm -> alarm.symptom().severity().equals("page"));
+  }
+
+  @Test
+  void aFullDiskAndAWrongClockAreReported() {
+    observed.nodes.get(1).machine().jumpClock(TimeUnit.MINUTES.toMicros(7));
+    observed.nodes.get(2).machine().disk().fillUpTo(0);
+
+    observed.awaitDelivery("DiskFull/node/3", true, 10 * MINUTE);
+    assertThat(observed.awaitDelivery("ClockSkew/node/2", true, 7 * MINUTE).symptom().summary())
+        .containsPattern("by [34][0-9][0-9] s");
+
+    observed.nodes.get(2).stop();
+    observed.sleep(3 * MINUTE);
+    assertThat(deliveries("DiskFull/node/3"))
+        .as("not resolved while the node is down")
+        .isEqualTo(1);
+  }
+
+  @Test
+  void aJumpOfAllClocksRaisesNoOtherAlarm() {
+    for (int minutes : List.of(30, -45)) {
+      observed
+          .region
+          .nodes()
+          .forEach(node -> node.machine().jumpClock(TimeUnit.MINUTES.toMicros(minutes)));
+      observed.sleep(5 * MINUTE);
+    }
+
+    assertThat(observed.delivered).allMatch(alarm -> alarm.symptom().is(AlarmKind.CLOCK_SKEW));
+  }
+
+  /// Run with `-Dalarms.hours=168` for a week.
+  @Test
+  void normalOperationPagesNobody() {
+    observed.calls.call(
+        "TagResource",
+        """
+        {"ResourceArn":"arn:aws:dynamodb:local:000000000000:table/orders",
+         "Tags":[{"Key":"evenkeel:throttle","Value":"0.2"}]}\
+        """);
+    observed.load(SECOND, List.copyOf(observed.region.nodes()));
+    long restarts = 0;
+    for (int hour = 0; hour < Integer.getInteger("alarms.hours", 1); hour++) {
+      System.out.println("hour " + hour);
+      if (hour % 6 == 0) {
+        observed.calls.call("SplitPartition", "{\"TableName\":\"orders\"}");
+        for (ZonedNode process : observed.region.nodes()) {
+          process.restartGracefully((4 + 9 * (restarts++ % 7)) * SECOND);
+          observed.sleep(2 * MINUTE);
+        }
+      }
+      observed.sleep(60 * MINUTE);
+      // Simulated clocks really are skewed.
+      assertThat(observed.delivered)
+          .as("hour %d", hour)
+          .allMatch(alarm -> alarm.symptom().is(AlarmKind.CLOCK_SKEW));
+    }
+    assertThat(observed.availability(ObservedRegion.TABLE).toString())
+        .containsPattern("Throttling|ThroughputExceeded");
+  }
+}

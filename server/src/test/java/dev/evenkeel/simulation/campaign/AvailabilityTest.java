@@ -1,0 +1,136 @@
+package dev.evenkeel.simulation.campaign;
+
+import static dev.evenkeel.simulation.campaign.ObservedRegion.MINUTE;
+import static dev.evenkeel.simulation.campaign.ObservedRegion.SECOND;
+import static dev.evenkeel.simulation.campaign.ObservedRegion.TABLE;
+import static dev.evenkeel.simulation.campaign.ObservedRegion.total;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.tools.client.Responses;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Compares the reported availability with a client's own count.
+@Tag("extended")
+@ExtendWith(Silence.class)
+class AvailabilityTest {
+  private static List<String> incomplete(Map<String, AttributeValue> report) {
+    return Responses.objects(report.get("incomplete")).stream()
+        .flatMap(window -> Responses.elements(window.get("processes")).stream())
+        .map(Responses::text)
+        .distinct()
+        .toList();
+  }
+
+  @Test
+  void everyResponseIsCountedOnceThroughAnOutageAndRestarts() {
+    ObservedRegion observed = new ObservedRegion(1, 3);
+    observed.load(SECOND / 4, List.copyOf(observed.region.nodes()));
+    observed.sleep(2 * MINUTE);
+    observed.region.network().isolate(1);
+    observed.region.network().isolate(2);
+    observed.sleep(2 * MINUTE);
+    observed.region.network().heal();
+    for (ZonedNode process : observed.region.nodes()) {
+      observed.sleep(MINUTE);
+      process.restartGracefully();
+    }
+    observed.sleep(MINUTE);
+    observed.isLoading = false;
+    observed.sleep(6 * MINUTE);
+    // After a power failure, only the stored history remains.
+    observed.nodes.forEach(node -> node.losePower(CrashLoss.ARBITRARY, SECOND));
+    observed.sleep(MINUTE / 4);
+
+    assertThat(observed.failures).isGreaterThan(100);
+    for (String table : List.of(TABLE, "")) {
+      Map<String, AttributeValue> report = observed.availability(table);
+      assertThat(total(report, "server", "write", "requests")).isEqualTo(observed.responses);
+      assertThat(total(report, "server", "write", "failures")).isEqualTo(observed.failures);
+      assertThat(total(report, "server", "read", "requests")).isZero();
+      assertThat(incomplete(report)).doesNotContain("router 4");
+    }
+    assertThat(total(observed.availability(""), "canary", "write", "failures")).isPositive();
+  }
+
+  @Test
+  void aCrashMakesItsWindowIncomplete() {
+    ObservedRegion observed = new ObservedRegion(2, 3);
+    observed.load(SECOND / 4, List.of(observed.nodes.getFirst(), observed.nodes.getLast()));
+    observed.sleep(MINUTE);
+    assertThat(incomplete(observed.availability(TABLE))).isEmpty();
+
+    observed.nodes.getFirst().machine().kill();
+    observed.sleep(MINUTE);
+    observed.isLoading = false;
+    observed.sleep(20 * MINUTE);
+
+    Map<String, AttributeValue> report = observed.availability(TABLE);
+    assertThat(incomplete(report)).containsExactly("node 1");
+    assertThat(total(report, "server", "write", "requests"))
+        .as("all but the last five seconds")
+        .isBetween(observed.responses - 11, observed.responses);
+    assertThat(Responses.number(report.get("measuredWindows"))).isBetween(1L, 2L);
+    assertThat(Responses.objects(report.get("unknown"))).as("before and after the load").hasSize(2);
+  }
+
+  @Test
+  void clientReportsCountOnceAndTheHistoryFollowsTheName() {
+    ObservedRegion observed = new ObservedRegion(3, 3);
+    observed.reportCalls("first", 100, 1);
+    observed.reportCalls("first", 100, 1);
+    observed.sleep(MINUTE);
+    observed.calls.deleteTable(TABLE);
+    assertThat(total(observed.availability(TABLE), "client", "write", "requests")).isEqualTo(101);
+
+    observed.calls.createTable(TABLE);
+    observed.sleep(12 * MINUTE);
+    observed.admin(
+        observed.router,
+        "ReportObservations",
+        "{'Id':'late','Observations':[{'Kind':'call','Operation':'PutItem','Table':'orders','Micros':1,'AgeSeconds':780,'Error':'x','Status':502}]}");
+    observed.sleep(MINUTE);
+
+    Map<String, AttributeValue> report = observed.availability(TABLE);
+    assertThat(total(report, "client", "write", "requests")).isEqualTo(102);
+    assertThat(total(report, "client", "write", "failures")).isEqualTo(2);
+    assertThat(incomplete(report)).isEmpty();
+    assertThat(
+            observed
+                .calls
+                .once(observed.router, "DescribeAvailability", "{\"TableName\":\"nosuch\"}")
+                .error())
+        .isEqualTo("ResourceNotFoundException");
+  }
+
+  @Test
+  void everyNodeLeadsACanaryPartitionAndInternalTablesAreHidden() {
+    ObservedRegion observed = new ObservedRegion(4, 7);
+
+    assertThat(
+            Responses.objects(
+                observed.admin(observed.router, "DescribeCanaries", "{}").get("targets")))
+        .extracting(each -> Responses.number(each.get("leader")))
+        .containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L);
+    assertThat(
+            Responses.objects(
+                observed.admin(observed.router, "DescribeCanaries", "{}").get("paths")))
+        .as("three zones by eight endpoints")
+        .hasSize(24)
+        .allMatch(path -> Responses.number(path.get("failures")) == 0);
+    assertThat(observed.calls.call("ListTables", "{}").body())
+        .isEqualTo("{\"TableNames\":[\"orders\"]}");
+    assertThat(
+            observed
+                .calls
+                .call("DescribeTimeToLive", "{\"TableName\":\"evenkeel.internal.availability\"}")
+                .body())
+        .contains("ENABLED");
+  }
+}
