@@ -47,7 +47,7 @@ format: ## format all Java sources
 
 # Error Prone runs inside the compiler. Without its status files, Maven compiles everything again.
 check: ## check formatting (Spotless), bug patterns (Error Prone) and null safety (NullAway)
-	@rm -rf */target/maven-status
+	@rm -rf */target/maven-status clients/java/target/maven-status
 	$(MAVEN) test-compile -Pcheck
 
 simulate: ## simulate every scenario with fresh seeds; SEEDS=n sets the number of seeds, HOURS=n the duration; SEED=n, REGION_SEED=n, TRANSACTION_SEED=n, ARCHIVE_SEED=n, CONTROL_SEED=n, PROTOCOL_SEED=n [FAULTS=A,B] [UNTIL=milliseconds] or TEST_SEED=n reproduces a failure

@@ -19,6 +19,7 @@
 
   <modules>
     <module>testing</module>
+    <module>clients/java</module>
     <module>server</module>
     <module>bench</module>
     <module>chaos</module>

@@ -24,6 +24,18 @@
       <artifactId>evenkeel-server</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the instrumented application. -->
+    <dependency>
+      <groupId>dev.evenkeel</groupId>
+      <artifactId>evenkeel-metrics</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>dynamodb</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The history checker. -->
     <dependency>
       <groupId>dev.evenkeel</groupId>

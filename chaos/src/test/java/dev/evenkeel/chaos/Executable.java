@@ -14,9 +14,12 @@ import java.util.Map;
 ///
 /// @param version the newest cluster version that the build supports
 /// @param options additional JVM options
-record Executable(String name, int version, String classPath, List<String> options) {
+/// @param monitors whether it runs canaries and stores availability. Most tests turn both off,
+///   because they take the leaders of internal tables for those of their own table.
+record Executable(
+    String name, int version, String classPath, List<String> options, boolean monitors) {
   static final Executable CURRENT =
-      new Executable("the current build", 3, ServerProcess.classPath(), List.of());
+      new Executable("the current build", 3, ServerProcess.classPath(), List.of(), false);
 
   private static final String PREVIOUS_COMMIT = "08f59b2";
   private static final int PREVIOUS_VERSION = 2;
@@ -41,14 +44,18 @@ record Executable(String name, int version, String classPath, List<String> optio
       assertThat(build.status()).as("cannot build the release: %s", build.output()).isZero();
       jar = Path.of("target/releases", PREVIOUS_COMMIT, "evenkeel.jar").toAbsolutePath().toString();
     }
-    return new Executable(PREVIOUS_COMMIT, PREVIOUS_VERSION, jar, List.of());
+    return new Executable(PREVIOUS_COMMIT, PREVIOUS_VERSION, jar, List.of(), false);
   }
 
   /// Returns this build without the optimizing JIT compiler, which costs a short-lived process more
   /// CPU time than it saves.
   Executable shortLived() {
     return new Executable(
-        name, version, classPath, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        name, version, classPath, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), monitors);
+  }
+
+  Executable monitored() {
+    return new Executable(name, version, classPath, options, true);
   }
 
   /// Returns the command line up to Evenkeel's own arguments.
@@ -78,7 +85,7 @@ record Executable(String name, int version, String classPath, List<String> optio
     return run(command, environment);
   }
 
-  private static Result run(List<String> command, Map<String, String> environment)
+  static Result run(List<String> command, Map<String, String> environment)
       throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().keySet().removeIf(variable -> variable.startsWith("EVENKEEL_"));

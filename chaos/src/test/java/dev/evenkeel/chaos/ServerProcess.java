@@ -119,6 +119,11 @@ final class ServerProcess implements AutoCloseable {
     builder.environment().put("EVENKEEL_CAPACITY", "count");
     if (executable.version() >= Executable.CURRENT.version()) {
       builder.environment().put("EVENKEEL_SCRUB_INTERVAL", "15s");
+      if (!executable.monitors()) {
+        builder
+            .environment()
+            .putAll(Map.of("EVENKEEL_NO_CANARY", "true", "EVENKEEL_AVAILABILITY_DAYS", "0"));
+      }
     }
     builder.environment().putAll(environment);
     return new ServerProcess(builder.start(), network, port, directory, errors);

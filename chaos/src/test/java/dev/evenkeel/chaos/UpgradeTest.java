@@ -56,7 +56,7 @@ class UpgradeTest {
   private record Backup(String arn, Map<String, String> items) {}
 
   private final class Scenario {
-    private final Executable current = Executable.CURRENT.shortLived();
+    private final Executable current = Executable.CURRENT.shortLived().monitored();
     private final Executable previous;
     private final RegionFaults faults;
     private final RegionProcesses region;

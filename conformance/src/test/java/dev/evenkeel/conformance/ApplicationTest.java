@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class ApplicationTest {
   private static final Path APPLICATIONS = Path.of("src", "test", "applications").toAbsolutePath();
-  private static final Path NODE_DIRECTORY = Path.of("target", "javascript").toAbsolutePath();
 
   // These timeouts only catch hangs. They must be long enough for a busy machine.
   private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(5);
@@ -50,11 +49,7 @@ class ApplicationTest {
   @Test
   void javaScript() throws Exception {
     Tool tool = tool();
-    tool.require(
-        "there is no Node.js 20 or later",
-        CHECK_TIMEOUT,
-        List.of("node", "-e", "if (parseInt(process.versions.node) < 20) throw process.version"));
-    Path application = installed(tool);
+    Path application = installed(tool, "names.mjs");
     assertPrints(names, tool, "node", application.toString(), uri(), table, records().toString());
   }
 
@@ -96,16 +91,22 @@ class ApplicationTest {
     return Tool.in(directory).withCredentials();
   }
 
-  /// Copies the JavaScript application next to its packages, which are installed on first use.
-  private static Path installed(Tool tool) throws IOException, InterruptedException {
-    Files.createDirectories(NODE_DIRECTORY);
-    for (String file : List.of("package.json", "package-lock.json", "names.mjs")) {
+  /// Copies a JavaScript application next to its packages, which are installed on first use. Each
+  /// application has its own directory, because test classes run in parallel.
+  static Path installed(Tool tool, String application) throws IOException, InterruptedException {
+    tool.require(
+        "there is no Node.js 20 or later",
+        CHECK_TIMEOUT,
+        List.of("node", "-e", "if (parseInt(process.versions.node) < 20) throw process.version"));
+    Path home = Path.of("target", "javascript-" + application).toAbsolutePath();
+    Files.createDirectories(home);
+    for (String file : List.of("package.json", "package-lock.json", application)) {
       Path source = APPLICATIONS.resolve(file);
-      Files.copy(source, NODE_DIRECTORY.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+      Files.copy(source, home.resolve(file), StandardCopyOption.REPLACE_EXISTING);
     }
-    List<String> npm = new ArrayList<>(List.of("npm", "--prefix", NODE_DIRECTORY.toString()));
+    List<String> npm = new ArrayList<>(List.of("npm", "--prefix", home.toString()));
     boolean complete = false;
-    if (Files.exists(NODE_DIRECTORY.resolve("node_modules"))) {
+    if (Files.exists(home.resolve("node_modules"))) {
       List<String> list = new ArrayList<>(npm);
       list.addAll(List.of("ls", "--all"));
       complete = tool.run(CHECK_TIMEOUT, list).exitCode() == 0;
@@ -114,7 +115,7 @@ class ApplicationTest {
       npm.addAll(List.of("ci", "--no-audit", "--no-fund"));
       tool.require("npm cannot fetch AWS's SDK", FETCH_TIMEOUT, npm);
     }
-    return NODE_DIRECTORY.resolve("names.mjs");
+    return home.resolve(application);
   }
 
   /// Writes a file with one record per line.
