@@ -25,10 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// Each item holds a sequence number that only rises, so a write that timed out and is applied late
 /// cannot make a later read look wrong.
 final class Probe {
-  /// An eventually consistent read must see a write that was acknowledged this long ago.
-  private static final long FRESH_NANOS = Duration.ofSeconds(30).toNanos();
+  /// How long TTL keeps an item after its last write.
+  static final Duration RETENTION = Duration.ofDays(1);
 
-  private static final Duration RETENTION = Duration.ofDays(1);
   private static final String IS_OLDER = "attribute_not_exists(n) OR n < :n";
 
   /// These are no evidence about the endpoint. A transaction that timed out can hold its locks for
@@ -43,13 +42,9 @@ final class Probe {
   private final Transport transport;
   private final Clock clock;
   private final String sortKey;
-  private final Map<String, Written> written = new HashMap<>();
+  private final Map<String, Freshness> written = new HashMap<>();
   private long sequence;
   private long tableId;
-
-  /// @param required the lowest number that a read may return
-  /// @param next a later write, which becomes required when it is old enough
-  private record Written(long required, long next, long nextNanos) {}
 
   /// The requests of one probe, in order. A probe ends at its first error.
   ///
@@ -114,37 +109,15 @@ final class Probe {
     }
 
     boolean writeAndRead(String key) throws InterruptedException {
-      long required = required(key);
-      if (!get(
-              key,
-              sortKey,
-              false,
-              found -> found < required ? "StaleValue" : found >= number ? "WrongValue" : "")
-          || !call("PutItem", put(key, sortKey), _ -> "")) {
+      Freshness freshness = written.computeIfAbsent(key, _ -> new Freshness());
+      long required = freshness.required(clock.monotonicNanos());
+      LongFunction<String> checkAge =
+          found -> found < required ? "StaleValue" : found >= number ? "WrongValue" : "";
+      if (!get(key, sortKey, false, checkAge) || !call("PutItem", put(key, sortKey), _ -> "")) {
         return false;
       }
-      written.putIfAbsent(key, new Written(0, number, clock.monotonicNanos()));
-      written.computeIfPresent(
-          key,
-          (_, old) ->
-              old.next > old.required
-                  ? old
-                  : new Written(old.required, number, clock.monotonicNanos()));
+      freshness.onAcknowledged(number, clock.monotonicNanos());
       return get(key, sortKey, true, this::check) && query(key);
-    }
-
-    private long required(String key) {
-      @Nullable Written known = written.get(key);
-      if (known != null && clock.monotonicNanos() - known.nextNanos >= FRESH_NANOS) {
-        // TTL may have deleted an item that has not been written for a long time.
-        boolean mayHaveExpired = clock.monotonicNanos() - known.nextNanos > RETENTION.toNanos() / 2;
-        known =
-            mayHaveExpired
-                ? new Written(0, 0, 0)
-                : new Written(known.next, known.next, known.nextNanos);
-        written.put(key, known);
-      }
-      return known == null ? 0 : known.required;
     }
 
     /// Writes two items, in different partitions if possible, and reads one back.
