@@ -67,7 +67,7 @@ record MonitoringWiring(
             .toList());
   }
 
-  void start(Database database, AccessKeys keys, TaskRunner runner, Telemetry telemetry) {
+  void start(Database database, TaskRunner runner, Telemetry telemetry) {
     Monitoring monitoring = database.monitoring();
     int node = NodeIdentity.node(database.nodes().self());
     monitoring.announce(() -> new ClientEndpoint(node, url(), isShared(), certificate()));
@@ -76,20 +76,7 @@ record MonitoringWiring(
     if (settings.usesDisk()) {
       monitoring.addCheck(this::diskSpace);
     }
-    MemberSettings member = settings.member();
-    if (member != null && settings.monitoring().runsCanary()) {
-      Canary canary =
-          canary(Objects.requireNonNull(member.nodes().get(member.number())).zone(), keys);
-      runner.start(
-          BackgroundTask.every(
-              "canary",
-              Canary.INTERVAL,
-              () -> {
-                if (monitoring.runsCanary()) {
-                  canary.run();
-                }
-              }));
-    }
+
     @Nullable URI collector = settings.monitoring().otlpEndpoint();
     if (collector != null) {
       OtlpExporter exporter =
@@ -109,6 +96,29 @@ record MonitoringWiring(
               EXPORT_INTERVAL,
               () -> exporter.export(telemetry.metrics(), Instant.now())));
     }
+  }
+
+  /// Starts the task that runs the zone's canary while it is this node's turn.
+  ///
+  /// @return stops the task
+  AutoCloseable startCanary(Monitoring monitoring, AccessKeys keys, TaskRunner runner) {
+    MemberSettings member = settings.member();
+    if (member == null || !settings.monitoring().runsCanary()) {
+      return () -> {};
+    }
+    Canary canary =
+        canary(Objects.requireNonNull(member.nodes().get(member.number())).zone(), keys);
+    BackgroundTask task =
+        BackgroundTask.every(
+            "canary",
+            Canary.INTERVAL,
+            () -> {
+              if (monitoring.runsCanary()) {
+                canary.run();
+              }
+            });
+    runner.start(task);
+    return task::stop;
   }
 
   /// The canary trusts the certificate that a node announces over the connections between nodes, so

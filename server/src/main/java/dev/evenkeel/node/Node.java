@@ -240,8 +240,9 @@ final class Node implements Launcher.Running {
           BackgroundTask.every("access-key-archiver", KEY_RELOAD_INTERVAL, archived::save));
     }
     @Nullable EndpointTls certificates = tls;
-    new MonitoringWiring(settings, environment, address(), certificates)
-        .start(database, accessKeys, runner, telemetry);
+    MonitoringWiring monitoring =
+        new MonitoringWiring(settings, environment, address(), certificates);
+    monitoring.start(database, runner, telemetry);
     if (certificates != null) {
       runner.start(
           BackgroundTask.every(
@@ -250,9 +251,10 @@ final class Node implements Launcher.Running {
     if (archive instanceof S3ObjectStore bucket) {
       environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));
     }
-    // Added last so that it runs first on shutdown, while the node still serves requests.
+    // Added last so that they run first on shutdown, while the node still serves requests.
     AutoCloseable drainLeadership = database::drainLeadership;
     lifecycle.add(drainLeadership);
+    lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, runner));
   }
 
   /// A failure, such as a full disk, must not keep the data from being read.
