@@ -10,7 +10,6 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.partition.PreloadBuilder;
 import dev.evenkeel.service.archive.PartitionRebuilder;
-import dev.evenkeel.tools.client.Target;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -210,12 +210,15 @@ class AlarmsTest {
         }
       }
       observed.sleep(60 * MINUTE);
-      // Simulated clocks really are skewed.
       assertThat(observed.delivered)
           .as("hour %d", hour)
-          .allMatch(alarm -> alarm.symptom().is(AlarmKind.CLOCK_SKEW));
+          .noneMatch(alarm -> alarm.symptom().severity().equals("page"));
     }
     assertThat(observed.availability(ObservedRegion.TABLE).toString())
         .containsPattern("Throttling|ThroughputExceeded");
+    // Simulated clocks are never synchronized, so their skew is real.
+    assertThat(observed.delivered)
+        .as("tickets")
+        .allMatch(alarm -> alarm.symptom().is(AlarmKind.CLOCK_SKEW));
   }
 }
