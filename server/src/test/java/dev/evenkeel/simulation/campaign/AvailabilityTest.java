@@ -12,6 +12,7 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.tools.client.Responses;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -57,6 +58,38 @@ class AvailabilityTest {
       assertThat(incomplete(report)).doesNotContain("router 4");
     }
     assertThat(total(observed.availability(""), "canary", "write", "failures")).isPositive();
+  }
+
+  @Test
+  void aRequestCountsOnceForTheRegionAndForEachOfItsTables() {
+    ObservedRegion observed = new ObservedRegion(5, 3);
+    observed.calls.createTable("other");
+    String key = "{'p':{'S':'a'}}";
+    String put = "{'Put':{'TableName':'%s','Item':{'p':{'S':'%s'}}}}";
+    observed.admin(
+        observed.router,
+        "TransactWriteItems",
+        "{'TransactItems':[%s,%s,%s]}"
+            .formatted(
+                put.formatted(TABLE, "a"), put.formatted(TABLE, "b"), put.formatted("other", "a")));
+    observed.admin(
+        observed.router,
+        "BatchGetItem",
+        "{'RequestItems':{'orders':{'Keys':[%s]},'other':{'Keys':[%s]}}}".formatted(key, key));
+    observed.admin(observed.router, "ExecuteStatement", "{'Statement':'SELECT * FROM orders'}");
+    observed.admin(
+        observed.router,
+        "Scan",
+        "{'TableName':'arn:aws:dynamodb:local:000000000000:table/orders'}");
+    observed.calls.once(observed.router, "Scan", "{\"TableName\":\"nosuch\"}");
+    observed.sleep(10 * SECOND);
+
+    assertThat(Stream.of("", TABLE, "other").map(observed::availability))
+        .extracting(each ->
+            total(each, "server", "read", "requests")
+                + "/"
+                + total(each, "server", "write", "requests"))
+        .containsExactly("4/1", "3/1", "1/1");
   }
 
   @Test
