@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.Numbers;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -163,6 +164,11 @@ public final class JsonText {
       write(value, out);
     }
     return text.toByteArray();
+  }
+
+  /// Like [#bytes], but returns a string.
+  public static String text(AttributeValue value) {
+    return new String(bytes(value), StandardCharsets.UTF_8);
   }
 
   /// Builds an object from alternating names and values. A value is a string, a whole number, a

@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.transfer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
@@ -80,7 +78,7 @@ final class Cells {
 
   /// Returns the cell that [#typed] reads as this value.
   static String withType(AttributeValue value) {
-    return new String(JsonText.bytes(DynamoJson.of(value)), UTF_8);
+    return JsonText.text(DynamoJson.of(value));
   }
 
   /// Shortens a cell and replaces its control characters, for use in a message.

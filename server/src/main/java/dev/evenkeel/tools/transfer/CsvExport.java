@@ -81,7 +81,7 @@ final class CsvExport {
   private static String plain(AttributeValue value) {
     return value instanceof AttributeValue.N(var number)
         ? Numbers.text(number)
-        : new String(JsonText.bytes(PlainJson.of(value)), UTF_8);
+        : JsonText.text(PlainJson.of(value));
   }
 
   /// Returns the cell for a key attribute, whose type is known from the table's schema.

@@ -1,7 +1,6 @@
 package dev.evenkeel.tools.cli.admin;
 
 import static dev.evenkeel.tools.cli.admin.AvailabilityCommand.text;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
@@ -57,7 +56,7 @@ public final class AlarmsCommand extends ClientCommand {
         alarms.stream().filter(AlarmsCommand::isFiring).toList();
     boolean isEvaluated = Responses.isTrue(state.get("evaluated"));
     if (json) {
-      print(new String(JsonText.bytes(AttributeValue.M.of(state)), UTF_8));
+      print(JsonText.text(AttributeValue.M.of(state)));
     } else {
       print(
           !isEvaluated

@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.cli.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
@@ -85,7 +83,7 @@ public final class AvailabilityCommand extends ClientCommand {
     Map<String, AttributeValue> report =
         client.call(AdminCommand.SERVICE + "DescribeAvailability", request);
     if (json) {
-      print(new String(JsonText.bytes(AttributeValue.M.of(report)), UTF_8));
+      print(JsonText.text(AttributeValue.M.of(report)));
     } else {
       printReport(report);
     }

@@ -1,7 +1,6 @@
 package dev.evenkeel.tools.cli.admin;
 
 import static dev.evenkeel.tools.cli.admin.AvailabilityCommand.text;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
@@ -176,7 +175,7 @@ public final class CanaryCommand extends ObserverCommand {
                       .noneMatch(path -> text(path, "canary").equals(text(canary, "name"))))
               .toList();
       if (json) {
-        print(new String(JsonText.bytes(AttributeValue.M.of(status)), UTF_8));
+        print(JsonText.text(AttributeValue.M.of(status)));
       } else {
         if (!paths.isEmpty()) {
           matrix(paths, Responses.objects(status.get("endpoints"))).lines().forEach(this::print);

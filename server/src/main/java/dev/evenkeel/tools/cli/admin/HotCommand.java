@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.cli.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
@@ -55,7 +53,7 @@ public final class HotCommand extends ClientCommand {
                     Map.of("TableName", new AttributeValue.S(table)))
                 .get("Keys"));
     if (json) {
-      print(new String(JsonText.bytes(new AttributeValue.L(keys)), UTF_8));
+      print(JsonText.text(new AttributeValue.L(keys)));
     } else {
       table(keys).lines().forEach(this::print);
     }

@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.cli.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
@@ -34,7 +32,7 @@ public final class JobsCommand extends ClientCommand {
     List<AttributeValue> jobs =
         Responses.elements(client.call(AdminCommand.SERVICE + "ListJobs", Map.of()).get("Jobs"));
     if (json) {
-      print(new String(JsonText.bytes(new AttributeValue.L(jobs)), UTF_8));
+      print(JsonText.text(new AttributeValue.L(jobs)));
     } else {
       JobLines.table(jobs).lines().forEach(this::print);
     }

@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.cli.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ByteSizes;
@@ -36,7 +34,7 @@ public final class NodesCommand extends ClientCommand {
     List<AttributeValue> nodes =
         Responses.elements(client.call(AdminCommand.SERVICE + "ListNodes", Map.of()).get("Nodes"));
     if (json) {
-      print(new String(JsonText.bytes(new AttributeValue.L(nodes)), UTF_8));
+      print(JsonText.text(new AttributeValue.L(nodes)));
     } else {
       table(nodes).lines().forEach(this::print);
     }

@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.cli.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ByteSizes;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -47,7 +45,7 @@ public final class PartitionsCommand extends AdminCommand {
     List<AttributeValue> partitions =
         Responses.elements(client.call(SERVICE + "ListPartitions", request).get("Partitions"));
     if (json) {
-      print(new String(JsonText.bytes(new AttributeValue.L(partitions)), UTF_8));
+      print(JsonText.text(new AttributeValue.L(partitions)));
     } else {
       table(partitions).lines().forEach(this::print);
     }

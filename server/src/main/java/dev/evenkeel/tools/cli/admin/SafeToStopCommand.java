@@ -38,7 +38,7 @@ public final class SafeToStopCommand extends ClientCommand {
         client.call(
             AdminCommand.SERVICE + "DescribeSafeToStop", Map.of("Node", AttributeValue.N.of(node)));
     String message = Responses.text(response.get("sentence"));
-    if (!new AttributeValue.Bool(true).equals(response.get("safe"))) {
+    if (!Responses.isTrue(response.get("safe"))) {
       throw CommandException.failure(message);
     }
     print(message);

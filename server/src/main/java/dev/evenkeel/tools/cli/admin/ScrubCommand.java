@@ -192,7 +192,7 @@ public final class ScrubCommand extends ClientCommand {
   }
 
   private static boolean isTrue(AttributeValue object, String member) {
-    return new AttributeValue.Bool(true).equals(Responses.members(object).get(member));
+    return Responses.isTrue(Responses.members(object).get(member));
   }
 
   private static boolean isResolved(AttributeValue finding) {

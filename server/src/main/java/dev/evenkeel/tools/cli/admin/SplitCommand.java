@@ -69,7 +69,7 @@ public final class SplitCommand extends AdminCommand {
     // Not idempotent: a retry would split one of the halves again.
     Map<String, AttributeValue> response = client.callOnce(SERVICE + "SplitPartition", request);
     String parent = Responses.text(response.get("partition"));
-    if (!new AttributeValue.Bool(true).equals(response.get("done"))) {
+    if (!Responses.isTrue(response.get("done"))) {
       throw CommandException.failure(
           "partition "
               + parent

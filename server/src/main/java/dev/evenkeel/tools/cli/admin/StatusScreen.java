@@ -90,7 +90,7 @@ final class StatusScreen {
         "  archive "
             + Responses.number(archive.get("behindSeconds"))
             + " s behind"
-            + (new AttributeValue.Bool(true).equals(archive.get("full")) ? " and full" : "")
+            + (Responses.isTrue(archive.get("full")) ? " and full" : "")
             + (rehearsed.isEmpty() || !problem.isEmpty()
                 ? ""
                 : "; last verified " + rehearsed + ": no differences")

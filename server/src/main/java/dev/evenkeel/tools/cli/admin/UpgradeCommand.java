@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.cli.admin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
@@ -38,8 +36,6 @@ public final class UpgradeCommand {
       mixinStandardHelpOptions = true,
       sortOptions = false)
   private static final class Status extends ClientCommand {
-    private static final AttributeValue TRUE = new AttributeValue.Bool(true);
-
     @Option(names = "--json", description = "Print the result as a JSON object.")
     private boolean json;
 
@@ -52,7 +48,7 @@ public final class UpgradeCommand {
       Map<String, AttributeValue> status =
           client.call(AdminCommand.SERVICE + "DescribeUpgrade", Map.of());
       if (json) {
-        print(new String(JsonText.bytes(AttributeValue.M.of(status)), UTF_8));
+        print(JsonText.text(AttributeValue.M.of(status)));
         return ExitCodes.OK;
       }
       print(
@@ -73,11 +69,11 @@ public final class UpgradeCommand {
     }
 
     private static List<String> row(Map<String, AttributeValue> node) {
-      String state = TRUE.equals(node.get("router")) ? "router" : "up";
+      String state = Responses.isTrue(node.get("router")) ? "router" : "up";
       return List.of(
           Long.toString(Responses.number(node.get("node"))),
           Responses.text(node.get("zone")),
-          TRUE.equals(node.get("reachable")) ? state : "unreachable",
+          Responses.isTrue(node.get("reachable")) ? state : "unreachable",
           node.containsKey("version")
               ? Long.toString(Responses.number(node.get("version")))
               : "unknown");

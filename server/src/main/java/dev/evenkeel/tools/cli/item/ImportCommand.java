@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
-import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -181,7 +180,7 @@ public final class ImportCommand extends ClientCommand implements Import.Listene
       if (outcome.rejectFile() != null) {
         members.put("file", new AttributeValue.S(outcome.rejectFile().toString()));
       }
-      print(new String(JsonText.bytes(AttributeValue.M.of(members)), StandardCharsets.UTF_8));
+      print(JsonText.text(AttributeValue.M.of(members)));
     }
     printStatus(progress == null ? "" : progress.summary() + " into " + table);
     if (outcome.repeated() > 0) {

@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.cli.item;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ByteSizes;
@@ -64,7 +62,7 @@ public final class TablesCommand extends ClientCommand {
               .getOrDefault("Table", AttributeValue.Null.INSTANCE);
       TableShape shape = TableShape.of(Responses.members(description));
       if (json) {
-        print(new String(JsonText.bytes(description), UTF_8));
+        print(JsonText.text(description));
       } else if (table != null) {
         describe(shape).lines().forEach(this::print);
       } else {

@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.cli.shell;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Numbers;
 import dev.evenkeel.tools.client.DynamoJson;
@@ -63,7 +61,7 @@ public final class ItemPrinter {
   }
 
   private static String text(AttributeValue value) {
-    return new String(JsonText.bytes(value), UTF_8);
+    return JsonText.text(value);
   }
 
   /// Prints or buffers the next item of a result set.
