@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// values with or without quotes. Syntax that the properties format would silently misinterpret,
 /// such as a backslash in a path or a trailing comment, is rejected with the line number and a
 /// suggested fix.
+///
+/// A path that starts with `${config-dir}` is relative to the file's directory.
 final class SettingsFile {
   private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
 
@@ -37,6 +39,8 @@ final class SettingsFile {
   private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u([0-9a-fA-F]{4})|(.?))");
   private static final String ESCAPED = "\\:=#! \"'";
   private static final Pattern NON_ASCII = Pattern.compile("[^\\x00-\\x7F]");
+
+  private static final Pattern CONFIG_DIR = Pattern.compile("^(file:)?\\$\\{config-dir}(?=/|$)");
 
   private final Path path;
 
@@ -134,7 +138,7 @@ final class SettingsFile {
     if (isEncodingGuessed) {
       requireAscii(number, name, parts.group(2));
     }
-    Entry entry = new Entry(number, typed, value(number, name, parts.group(2)));
+    Entry entry = new Entry(number, typed, withDirectory(value(number, name, parts.group(2))));
     @Nullable Entry before = found.put(name, entry);
     if (before != null && !before.name().equals(typed) && !before.value().equals(entry.value())) {
       throw CommandException.usage(
@@ -147,6 +151,11 @@ final class SettingsFile {
               + before.line()
               + "; remove one of them");
     }
+  }
+
+  private String withDirectory(String value) {
+    String directory = String.valueOf(path.toAbsolutePath().getParent());
+    return CONFIG_DIR.matcher(value).replaceFirst("$1" + Matcher.quoteReplacement(directory));
   }
 
   private void requireAscii(int number, String name, String value) throws CommandException {

@@ -66,6 +66,15 @@ class SettingsFileTest {
   }
 
   @Test
+  void onlyConfigDirIsRelativeToTheFile() throws Exception {
+    Settings settings = read("data-dir=${config-dir}/data\narchive=file:${config-dir}/archive");
+    assertThat(settings.dataDirectory()).isEqualTo(directory.resolve("data"));
+    assertThat(settings.archive())
+        .isEqualTo(new ArchiveLocation.Directory(directory.resolve("archive")));
+    assertThat(read("data-dir=data").dataDirectory()).isEqualTo(Path.of("data"));
+  }
+
+  @Test
   void supportsPropertiesEscapes() throws Exception {
     assertThat(read("bind=\\:\\:1").bind()).isEqualTo("::1");
     assertThat(read("data-dir=/srv/a\\\\b").dataDirectory()).isEqualTo(Path.of("/srv/a\\b"));
