@@ -134,7 +134,7 @@ record MonitoringWiring(
                     .findFirst()
                     .map(key -> new Credentials(key.id(), key.secret(), null))
                     .orElse(null),
-                trusted.computeIfAbsent(endpoint.certificate(), MonitoringWiring::trust)));
+                trusted.computeIfAbsent(endpoint.certificate(), this::trust)));
     return new Canary(
         new Canary.Setup(
             "zone-" + zone,
@@ -151,9 +151,16 @@ record MonitoringWiring(
             probe -> environment.tasks().fork("canary-probe", probe)));
   }
 
-  private static Trust trust(String certificate) {
+  /// A load balancer announces no certificate. Its issuer may be the CA of the nodes.
+  private Trust trust(String certificate) {
+    if (!certificate.isEmpty()) {
+      return Trust.pinned(certificate);
+    }
+    MemberSettings.@Nullable Tls nodes = Objects.requireNonNull(settings.member()).tls();
     try {
-      return certificate.isEmpty() ? Trust.of(System.getenv()) : Trust.pinned(certificate);
+      return nodes == null
+          ? Trust.of(System.getenv())
+          : Trust.including(nodes.authority(), System.getenv());
     } catch (IOException _) {
       // The probes will fail if the endpoint needs the bundle.
       return Trust.DEFAULT;

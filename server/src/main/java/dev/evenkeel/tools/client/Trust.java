@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -39,6 +42,21 @@ public final class Trust {
     return bundle.isEmpty() ? DEFAULT : new Trust(sockets(Path.of(bundle), BUNDLE + ": "), false);
   }
 
+  /// Trusts the CAs in a file in addition to those that [#of] trusts.
+  ///
+  /// @throws IOException if the file or the bundle is unusable
+  public static Trust including(Path authorities, Map<String, String> variables)
+      throws IOException {
+    String bundle = variables.getOrDefault(BUNDLE, "");
+    try {
+      List<X509Certificate> all = new ArrayList<>(PemCertificates.read(authorities));
+      all.addAll(bundle.isEmpty() ? Authorities.ofJdk() : PemCertificates.read(Path.of(bundle)));
+      return new Trust(sockets(all), false);
+    } catch (GeneralSecurityException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
   /// Trusts only servers whose certificate is in the file or was issued by a certificate in it. The
   /// host name is not verified.
   ///
@@ -60,12 +78,17 @@ public final class Trust {
 
   private static SSLSocketFactory sockets(Path file, String errorPrefix) throws IOException {
     try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, Authorities.trustManagers(PemCertificates.read(file)), null);
-      return context.getSocketFactory();
+      return sockets(PemCertificates.read(file));
     } catch (GeneralSecurityException | IOException e) {
       throw new IOException(errorPrefix + e.getMessage(), e);
     }
+  }
+
+  private static SSLSocketFactory sockets(List<X509Certificate> authorities)
+      throws GeneralSecurityException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, Authorities.trustManagers(authorities), null);
+    return context.getSocketFactory();
   }
 
   /// Configures a connection to trust only these certificates.
