@@ -46,8 +46,8 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
-      description = "Node to query (default: " + StatusClient.DEFAULT + ").")
-  private String endpoint = StatusClient.DEFAULT;
+      description = "Node to query (default: " + StatusClient.DEFAULT_HELP + ").")
+  private String endpoint;
 
   @Option(names = "--json", description = "Print the full status as JSON, even on a terminal.")
   private boolean json;
@@ -70,6 +70,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   public StatusCommand(CommandContext context) {
     this.context = context;
+    this.endpoint = StatusClient.defaultEndpoint(context.variables());
   }
 
   @Override

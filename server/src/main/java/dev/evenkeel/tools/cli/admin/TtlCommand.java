@@ -47,11 +47,12 @@ public final class TtlCommand {
     @Option(
         names = "--endpoint",
         paramLabel = "URL",
-        description = "Node to connect to (default: " + StatusClient.DEFAULT + ").")
-    private String endpoint = StatusClient.DEFAULT;
+        description = "Node to connect to (default: " + StatusClient.DEFAULT_HELP + ").")
+    private String endpoint;
 
     Sweep(CommandContext context) {
       this.context = context;
+      this.endpoint = StatusClient.defaultEndpoint(context.variables());
     }
 
     @Override

@@ -24,8 +24,8 @@ final class ServerOptions {
       names = "--endpoint",
       paramLabel = "URL",
       description =
-          "Server URL (default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL or "
-              + StatusClient.DEFAULT
+          "Server URL (default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL, "
+              + StatusClient.DEFAULT_HELP
               + ").")
   private @Nullable String endpoint;
 
@@ -49,7 +49,8 @@ final class ServerOptions {
             ? endpoint
             : variables.getOrDefault(
                 "AWS_ENDPOINT_URL_DYNAMODB",
-                variables.getOrDefault("AWS_ENDPOINT_URL", StatusClient.DEFAULT));
+                variables.getOrDefault(
+                    "AWS_ENDPOINT_URL", StatusClient.defaultEndpoint(variables)));
     URI uri = Target.endpoint(named);
     if (uri == null) {
       throw CommandException.usage(

@@ -20,7 +20,16 @@ import javax.net.ssl.SSLException;
 public record StatusClient(String endpoint, Trust trust) {
   public static final String DEFAULT = "http://127.0.0.1:8000";
 
+  /// Describes [#defaultEndpoint] in help text.
+  public static final String DEFAULT_HELP = "EVENKEEL_ENDPOINT or " + DEFAULT;
+
   private static final int OK = 200;
+
+  /// Returns the endpoint to use if the user names none.
+  public static String defaultEndpoint(Map<String, String> variables) {
+    String named = variables.getOrDefault("EVENKEEL_ENDPOINT", "");
+    return named.isEmpty() ? DEFAULT : named;
+  }
 
   /// @param variables the environment variables, which may name a CA bundle
   public static StatusClient at(String endpoint, Map<String, String> variables)
