@@ -6,7 +6,8 @@ import java.nio.ByteBuffer;
 import java.security.spec.InvalidKeySpecException;
 import java.util.HexFormat;
 
-/// Just enough ASN.1 DER to convert a private key in a legacy format to PKCS #8, which wraps it:
+/// Just enough ASN.1 DER to write a certificate, and to convert a private key in a legacy format to
+/// PKCS #8, which wraps it:
 ///
 /// ```
 /// SEQUENCE { INTEGER 0, SEQUENCE { algorithm, parameters }, OCTET STRING { legacy key } }
@@ -14,10 +15,10 @@ import java.util.HexFormat;
 /// ECPrivateKey (SEC 1)      SEQUENCE { 1, OCTET STRING, [0] { curve name }, [1] { … } }
 /// ```
 final class Der {
-  private static final int INTEGER = 0x02;
-  private static final int OCTET_STRING = 0x04;
+  static final int INTEGER = 0x02;
+  static final int OCTET_STRING = 0x04;
   private static final int OBJECT_IDENTIFIER = 0x06;
-  private static final int SEQUENCE = 0x30;
+  static final int SEQUENCE = 0x30;
   private static final int PARAMETERS = 0xA0;
 
   private static final int LONG_FORM = 0x80;
@@ -88,22 +89,26 @@ final class Der {
     return bytes;
   }
 
-  private static byte[] element(int tag, byte[]... parts) {
+  static byte[] element(int tag, byte[]... parts) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     for (byte[] part : parts) {
       content.writeBytes(part);
     }
     ByteArrayOutputStream element = new ByteArrayOutputStream();
     element.write(tag);
-    // A two-byte length is enough for any key.
-    element.write(LONG_FORM + 2);
-    element.write(content.size() >>> Byte.SIZE);
+    // DER requires the shortest form of a length. Two bytes are enough for any key or certificate.
+    if (content.size() >= 1 << Byte.SIZE) {
+      element.write(LONG_FORM + 2);
+      element.write(content.size() >>> Byte.SIZE);
+    } else if (content.size() >= LONG_FORM) {
+      element.write(LONG_FORM + 1);
+    }
     element.write(content.size());
     element.writeBytes(content.toByteArray());
     return element.toByteArray();
   }
 
-  private static byte[] bytes(String hex) {
+  static byte[] bytes(String hex) {
     return HexFormat.of().parseHex(hex);
   }
 }
