@@ -132,7 +132,8 @@ final class Blueprint {
     allow("tools.cli.item", "tools.cli.shell");
     allow("tools.cli.admin", "tools.cli.shell", "tools.canary", "tools.push");
     allow("tools.cli.server", "tools.cli.admin", "frontend.auth");
-    allow("tools.cli", "tools.cli.server", "tools.cli.item", "tools.bench");
+    allow("tools.cli.init", "tools.cli.server");
+    allow("tools.cli", "tools.cli.init", "tools.cli.item", "tools.bench");
 
     allow("node.directory", "service.scrub", "platform.runtime", "config");
     allow("node.topology", "node.directory", "frontend.auth");

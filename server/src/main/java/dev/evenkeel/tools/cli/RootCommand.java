@@ -26,6 +26,7 @@ import dev.evenkeel.tools.cli.admin.StatusCommand;
 import dev.evenkeel.tools.cli.admin.TransferCommand;
 import dev.evenkeel.tools.cli.admin.TtlCommand;
 import dev.evenkeel.tools.cli.admin.UpgradeCommand;
+import dev.evenkeel.tools.cli.init.InitCommand;
 import dev.evenkeel.tools.cli.item.CreateCommand;
 import dev.evenkeel.tools.cli.item.DeleteCommand;
 import dev.evenkeel.tools.cli.item.DropCommand;
@@ -106,6 +107,7 @@ public final class RootCommand implements Runnable {
   private static Map<String, Supplier<Object>> commands(Launcher launcher, CommandContext context) {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
     commands.put("start", () -> new StartCommand(launcher, context));
+    commands.put("init", () -> InitCommand.line(launcher, context));
     commands.put("tables", () -> new TablesCommand(context));
     commands.put("create", () -> new CreateCommand(context));
     commands.put("drop", () -> new DropCommand(context));

@@ -3,7 +3,7 @@
 ///
 /// ```
 /// Main ─▶ RootCommand ─▶ picocli ─┬▶ StartCommand ─▶ SettingsReader ─▶ Settings ─▶ Launcher.start
-///                                 ├▶ KeysCommand
+///                                 ├▶ InitCommand, KeysCommand
 ///                                 ├▶ StatusCommand, HealthCommand, TtlCommand ─▶ StatusClient
 ///                                 ├▶ BenchCommand
 ///                                 └▶ ClientCommand ─▶ DynamoClient ─▶ any DynamoDB endpoint

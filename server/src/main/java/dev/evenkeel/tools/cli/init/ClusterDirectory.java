@@ -1,0 +1,266 @@
+package dev.evenkeel.tools.cli.init;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.SettingsReader;
+import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.platform.pem.CertificateAuthority;
+import dev.evenkeel.platform.pem.CertificateAuthority.Subject;
+import dev.evenkeel.platform.pem.PemCertificates;
+import dev.evenkeel.platform.pem.PemText;
+import dev.evenkeel.tools.cli.init.Machine.Role;
+import dev.evenkeel.tools.cli.server.Launcher;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The directory that `evenkeel init` writes. No operation replaces a private key.
+///
+/// ```
+/// ca/              ca.key, ca.crt, inventory, and the routers' shared router.key and router.crt
+/// node-N/          evenkeel.properties, install, tls/, and data/ with the first access key
+/// router-N/        evenkeel.properties, install, tls/
+/// load-balancer/   haproxy.cfg, install, tls/
+/// client/          env.sh, ca.crt
+/// ```
+///
+/// @param now the time at which certificates are issued
+/// @param expiry the time at which they expire
+record ClusterDirectory(
+    Path root, Inventory inventory, CertificateAuthority authority, Instant now, Instant expiry) {
+  static final String CA_KEY = "ca/ca.key";
+  static final String CLIENT = "client/env.sh";
+  static final String HAPROXY = "load-balancer/haproxy.cfg";
+  static final String SETTINGS = "evenkeel.properties";
+  static final String INSTALL = "install";
+
+  private static final String CA_CERTIFICATE = "ca/ca.crt";
+  private static final String INVENTORY = "ca/inventory";
+  private static final String SHARED_ROUTER = "ca/router";
+  private static final Subject ROUTER = new Subject(List.of("router"), true);
+  private static final Duration CA_VALIDITY = Duration.ofDays(3653);
+
+  /// Writes the files of a new cluster.
+  static ClusterDirectory create(
+      Path root, Inventory inventory, Duration validity, Launcher launcher)
+      throws IOException, GeneralSecurityException, CommandException {
+    requireEmpty(root);
+    Instant now = Instant.now();
+    CertificateAuthority authority = CertificateAuthority.create(now, now.plus(CA_VALIDITY));
+    ClusterDirectory directory =
+        new ClusterDirectory(root, inventory, authority, now, now.plus(validity));
+    PrivateFiles.create(root.resolve(".gitignore"), "# This directory contains secrets.\n*\n");
+    PrivateFiles.create(root.resolve(CA_KEY), PemText.of(authority.key()));
+    directory.writeAuthority(root.resolve(CA_CERTIFICATE));
+    directory.issue(root.resolve(SHARED_ROUTER), ROUTER);
+    for (Machine machine : inventory.all()) {
+      directory.write(machine, false);
+    }
+    Path bundle = root.resolve(CLIENT).resolveSibling("ca.crt");
+    directory.writeAuthority(bundle);
+    PrivateFiles.create(
+        root.resolve(CLIENT),
+        new ConfigurationFiles(inventory)
+            .client(directory.addFirstKey(launcher), bundle.toRealPath()));
+    PrivateFiles.create(root.resolve(INVENTORY), inventory.text());
+    return directory;
+  }
+
+  private static void requireEmpty(Path root) throws IOException, CommandException {
+    if (Files.exists(root.resolve(INVENTORY))) {
+      throw CommandException.failure(
+          root
+              + " already contains a cluster; use 'evenkeel init add' or 'evenkeel init renew', or pass another --dir");
+    }
+    if (Files.exists(root)) {
+      try (Stream<Path> entries = Files.isDirectory(root) ? Files.list(root) : Stream.of(root)) {
+        if (entries.findAny().isPresent()) {
+          throw CommandException.failure(root + " is not an empty directory; pass another --dir");
+        }
+      }
+    }
+  }
+
+  /// Opens a directory that [#create] wrote.
+  ///
+  /// @param movedKey the CA's key, or null if it is still in the directory
+  static ClusterDirectory open(Path root, @Nullable Path movedKey, Duration validity)
+      throws IOException, GeneralSecurityException, CommandException {
+    Path file = root.resolve(INVENTORY);
+    if (!Files.exists(file)) {
+      throw CommandException.failure(
+          file + " not found; pass --dir with the directory that 'evenkeel init' wrote");
+    }
+    Inventory inventory;
+    try {
+      inventory = Inventory.parse(Files.readString(file));
+    } catch (CommandException e) {
+      throw CommandException.failure(file + " is damaged: " + e.getMessage());
+    }
+    Path key = movedKey == null ? root.resolve(CA_KEY) : movedKey;
+    if (!Files.exists(key)) {
+      throw CommandException.failure(key + " not found; pass --ca-key with the CA's private key");
+    }
+    CertificateAuthority authority = CertificateAuthority.read(root.resolve(CA_CERTIFICATE), key);
+    Instant now = Instant.now();
+    Instant end = authority.certificate().getNotAfter().toInstant();
+    if (now.plus(validity).isAfter(end)) {
+      throw CommandException.failure(
+          "the certificates would outlast the CA, which is valid until "
+              + LocalDate.ofInstant(end, ZoneOffset.UTC)
+              + "; pass fewer --days or replace the CA");
+    }
+    return new ClusterDirectory(root, inventory, authority, now, now.plus(validity));
+  }
+
+  /// Writes the files of processes that were just added to the inventory.
+  ///
+  /// @return whether backends were appended to an existing HAProxy configuration
+  boolean add(List<Machine> added) throws IOException, GeneralSecurityException, CommandException {
+    for (Machine machine : added) {
+      if (Files.exists(of(machine), LinkOption.NOFOLLOW_LINKS)) {
+        throw CommandException.failure(of(machine) + " already exists; move it away and retry");
+      }
+    }
+    Path haproxy = root.resolve(HAPROXY);
+    List<Machine> backends =
+        Files.exists(haproxy)
+            ? inventory.backends().stream().filter(added::contains).toList()
+            : List.of();
+    for (Machine machine : added) {
+      write(machine, true);
+    }
+    PrivateFiles.replace(root.resolve(INVENTORY), inventory.text());
+    for (Machine machine : backends) {
+      Files.writeString(haproxy, ConfigurationFiles.backend(machine), StandardOpenOption.APPEND);
+    }
+    return !backends.isEmpty();
+  }
+
+  /// Issues new certificates for the existing keys, so that a running server never reads a
+  /// certificate and a key that do not match.
+  ///
+  /// @return the processes whose directories are present
+  List<Machine> renew() throws IOException, GeneralSecurityException {
+    List<Machine> present =
+        inventory.all().stream().filter(machine -> Files.exists(of(machine))).toList();
+    Map<Path, String> renewed = new LinkedHashMap<>();
+    Path shared = certificateFile(root.resolve(SHARED_ROUTER));
+    String router = renewed(shared, ROUTER);
+    renewed.put(shared, router);
+    for (Machine machine : present) {
+      Path server = of(machine).resolve("tls/server.crt");
+      Path node = of(machine).resolve("tls/node.crt");
+      renewed.put(server, renewed(server, serverSubject(machine)));
+      if (machine.role() != Role.LOAD_BALANCER) {
+        renewed.put(
+            node, machine.role() == Role.ROUTER ? router : renewed(node, nodeSubject(machine)));
+      }
+    }
+    for (Map.Entry<Path, String> file : renewed.entrySet()) {
+      PrivateFiles.replace(file.getKey(), file.getValue());
+    }
+    return present;
+  }
+
+  private String renewed(Path file, Subject subject) throws IOException, GeneralSecurityException {
+    X509Certificate old = PemCertificates.read(file).getFirst();
+    try {
+      old.verify(authority.certificate().getPublicKey());
+    } catch (GeneralSecurityException _) {
+      // The operator has installed a certificate from another CA.
+      return Files.readString(file);
+    }
+    return PemText.of(authority.issue(subject, old.getPublicKey(), now, expiry));
+  }
+
+  Path of(Machine machine) {
+    return root.resolve(machine.name());
+  }
+
+  private void write(Machine machine, boolean joins) throws IOException, GeneralSecurityException {
+    ConfigurationFiles texts = new ConfigurationFiles(inventory);
+    Path tls = of(machine).resolve("tls");
+    writeAuthority(tls.resolve("ca.crt"));
+    issue(tls.resolve("server"), serverSubject(machine));
+    if (machine.role() == Role.NODE) {
+      issue(tls.resolve("node"), nodeSubject(machine));
+    } else if (machine.role() == Role.ROUTER) {
+      for (String extension : List.of(".crt", ".key")) {
+        PrivateFiles.create(
+            tls.resolve("node" + extension),
+            Files.readString(root.resolve(SHARED_ROUTER + extension)));
+      }
+    }
+    if (machine.role() == Role.LOAD_BALANCER) {
+      PrivateFiles.create(root.resolve(HAPROXY), texts.haproxy(machine));
+    } else {
+      PrivateFiles.create(of(machine).resolve(SETTINGS), texts.server(machine, joins));
+    }
+    try (InputStream script =
+        Objects.requireNonNull(getClass().getResourceAsStream("install.sh"))) {
+      PrivateFiles.createExecutable(
+          of(machine).resolve(INSTALL), new String(script.readAllBytes(), UTF_8));
+    }
+  }
+
+  /// Stores the same new access key in the data directory of every node.
+  private AccessKey addFirstKey(Launcher launcher) throws IOException, CommandException {
+    List<AccessKeys> stores = new ArrayList<>();
+    for (Machine node : inventory.all(Role.NODE)) {
+      String data = of(node).resolve("data").toAbsolutePath().toString();
+      stores.add(
+          launcher.accessKeys(
+              SettingsReader.ofFlags(Map.of(SettingKeys.DATA_DIR.name(), data)).read()));
+    }
+    AccessKey key = stores.getFirst().add();
+    for (AccessKeys other : stores) {
+      other.merge(stores.getFirst().merge(""));
+    }
+    return key;
+  }
+
+  private void writeAuthority(Path file) throws IOException, GeneralSecurityException {
+    PrivateFiles.create(file, PemText.of(authority.certificate()));
+  }
+
+  /// Writes a new key and its certificate to `stem.key` and `stem.crt`.
+  private void issue(Path stem, Subject subject) throws IOException, GeneralSecurityException {
+    KeyPair pair = CertificateAuthority.newKeyPair();
+    PrivateFiles.create(Path.of(stem + ".key"), PemText.of(pair.getPrivate()));
+    PrivateFiles.create(
+        certificateFile(stem), PemText.of(authority.issue(subject, pair.getPublic(), now, expiry)));
+  }
+
+  private static Path certificateFile(Path stem) {
+    return Path.of(stem + ".crt");
+  }
+
+  private static Subject nodeSubject(Machine node) {
+    return new Subject(List.of(node.name()), true);
+  }
+
+  private static Subject serverSubject(Machine machine) {
+    return new Subject(machine.host().certifiedNames(), false);
+  }
+}

@@ -1,0 +1,186 @@
+package dev.evenkeel.tools.cli.init;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.tools.cli.init.Machine.Role;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/// The text of the configuration files for nodes, routers, HAProxy and clients.
+record ConfigurationFiles(Inventory inventory) {
+  private static final Pattern PLAIN = Pattern.compile("[\\w./:@+-]+");
+  private static final String WILDCARD = "0.0.0.0";
+
+  /// @param joins whether a node joins a running cluster instead of bootstrapping one
+  String server(Machine machine, boolean joins) {
+    StringBuilder text =
+        new StringBuilder(
+            String.format(
+                Locale.ROOT,
+                """
+                # %s of an Evenkeel cluster. ${config-dir} is the directory of this file.
+
+                %s
+                # Client connections
+                bind=%s
+                port=%s
+                cert=${config-dir}/tls/server.crt
+                key=${config-dir}/tls/server.key
+
+                # TLS between nodes
+                node-cert=${config-dir}/tls/node.crt
+                node-key=${config-dir}/tls/node.key
+                node-ca=${config-dir}/tls/ca.crt
+
+                # Use the same values on all nodes and routers.
+                """,
+                machine.name(),
+                machine.role() == Role.ROUTER ? router(machine) : node(machine, joins),
+                machine.host().needsWildcard() ? WILDCARD : machine.host().target(),
+                machine.port()));
+    inventory
+        .settings()
+        .forEach((name, value) -> text.append(name + "=" + propertyValue(value) + "\n"));
+    inventory
+        .all(Role.LOAD_BALANCER)
+        .forEach(balancer -> text.append("load-balancer=" + balancer.url() + "\n"));
+    return text.toString();
+  }
+
+  private String node(Machine node, boolean joins) {
+    String listen =
+        node.host().needsWildcard() ? WILDCARD + ":" + node.nodePort() : node.nodeAddress();
+    String members =
+        joins
+            ? String.format(
+                Locale.ROOT,
+                "zone=%s\njoin=%s\nadvertise=%s",
+                node.zone(),
+                joinList(node),
+                node.nodeAddress())
+            : inventory.all(Role.NODE).stream()
+                .map(each -> each.number() + "=" + each.zone() + "@" + each.nodeAddress())
+                .collect(joining(",", "nodes=", ""));
+    return String.format(
+        Locale.ROOT,
+        "node=%s\n%s\nlisten=%s\ndata-dir=${config-dir}/data\n",
+        node.number(),
+        members,
+        listen);
+  }
+
+  private String router(Machine router) {
+    return String.format(
+        Locale.ROOT,
+        "roles=router\nzone=%s\njoin=%s\nclient-url=%s\n",
+        router.zone(),
+        joinList(router),
+        router.url());
+  }
+
+  private String joinList(Machine joining) {
+    return inventory.all(Role.NODE).stream()
+        .filter(node -> !node.equals(joining))
+        .map(Machine::nodeAddress)
+        .collect(joining(","));
+  }
+
+  /// The backend comes last, so that [#backend] lines can be appended.
+  String haproxy(Machine balancer) {
+    Host host = balancer.host();
+    boolean usesIpv6 = inventory.all().stream().anyMatch(each -> each.host().isIpv6());
+    String bind =
+        host.isLoopback()
+            ? haproxyAddress(balancer)
+            : usesIpv6 ? ":::" + balancer.port() + " v4v6" : ":" + balancer.port();
+    return String.format(
+            Locale.ROOT,
+            """
+            # load-balancer of an Evenkeel cluster. Requires HAProxy 2.4 or later.
+
+            global
+              # Paths are relative to this file, and the key of server.crt is server.key.
+              default-path config
+              ssl-load-extra-del-ext
+              ssl-default-bind-options ssl-min-ver TLSv1.2
+              # The install script enables these lines. They require starting HAProxy as root.
+              #user haproxy
+              #group haproxy
+
+            defaults
+              mode http
+              timeout connect 1s
+              timeout http-request 10s
+              timeout http-keep-alive 2m
+              timeout client 60s
+              timeout server 60s
+
+            # Do not rewrite the Host header, because request signatures cover it.
+            frontend dynamodb
+              bind %s ssl crt tls/server.crt alpn http/1.1
+              default_backend evenkeel
+
+            backend evenkeel
+              balance leastconn
+              option httpchk GET /health/ready
+              option redispatch
+              default-server ssl verify required ca-file tls/ca.crt init-addr libc,none
+              default-server check inter 1s fall 2 rise 1 on-marked-down shutdown-sessions
+            """,
+            bind)
+        + inventory.backends().stream().map(ConfigurationFiles::backend).collect(joining());
+  }
+
+  /// HAProxy ignores a certificate's IP addresses, so an address matches the common name.
+  static String backend(Machine machine) {
+    return String.format(
+        Locale.ROOT,
+        "  server %s %s verifyhost %s\n",
+        machine.name(),
+        haproxyAddress(machine),
+        machine.host().name());
+  }
+
+  private static String haproxyAddress(Machine machine) {
+    return (machine.host().isIpv6() ? "ipv6@" : "")
+        + machine.host().target()
+        + ":"
+        + machine.port();
+  }
+
+  /// @param authority the absolute path of the CA's certificate
+  String client(AccessKey key, Path authority) {
+    return String.format(
+        Locale.ROOT,
+        """
+        # Points the evenkeel CLI, the AWS CLI and AWS SDKs at the cluster. Load it with: . ./env.sh
+        # The access key has full access to the cluster, so keep this file secret.
+        export AWS_ACCESS_KEY_ID=%1$s
+        export AWS_SECRET_ACCESS_KEY=%2$s
+        unset AWS_SESSION_TOKEN
+        export AWS_REGION=%3$s
+        export AWS_DEFAULT_REGION=%3$s
+        export EVENKEEL_ENDPOINT=%4$s
+        export AWS_ENDPOINT_URL_DYNAMODB=%4$s
+        export AWS_ENDPOINT_URL_DYNAMODB_STREAMS=%4$s
+        # Update this path if you move the directory.
+        export AWS_CA_BUNDLE=%5$s
+        """,
+        key.id(),
+        key.secret(),
+        inventory.settings().get(SettingKeys.REGION.name()),
+        shellWord(inventory.endpoint()),
+        shellWord(authority.toString()));
+  }
+
+  static String shellWord(String text) {
+    return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+  }
+
+  private static String propertyValue(String text) {
+    return PLAIN.matcher(text).matches() ? text : '"' + text.replace("\\", "\\\\") + '"';
+  }
+}

@@ -1,0 +1,216 @@
+package dev.evenkeel.tools.cli.init;
+
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.SettingsReader;
+import dev.evenkeel.tools.cli.server.Launcher;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `evenkeel init` and its subcommands `add` and `renew`.
+public abstract sealed class InitCommand implements Callable<Integer> {
+  private static final int DAYS_MAX = 3650;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "PATH",
+      description = "Directory of the cluster's files (default: ./evenkeel-cluster).")
+  Path root = Path.of("evenkeel-cluster");
+
+  @Option(
+      names = "--days",
+      paramLabel = "N",
+      description = "Days for which the certificates are valid (default: 365).")
+  private int days = 365;
+
+  @Spec private @Nullable CommandSpec spec;
+
+  private InitCommand() {}
+
+  public static CommandLine line(Launcher launcher, CommandContext context) {
+    return new CommandLine(new Create(launcher, context))
+        .addSubcommand(new Add(context))
+        .addSubcommand(new Renew(context));
+  }
+
+  abstract void run(Duration validity)
+      throws IOException, GeneralSecurityException, CommandException;
+
+  @Override
+  public final Integer call() throws CommandException {
+    if (spec != null && !(this instanceof Create)) {
+      // Otherwise 'init --dir x renew' would ignore the option.
+      CommandLine.ParseResult parent = spec.parent().commandLine().getParseResult();
+      if (!parent.matchedArgs().isEmpty()) {
+        throw CommandException.usage("put all arguments after '" + spec.qualifiedName() + "'");
+      }
+    }
+    if (days < 1 || days > DAYS_MAX) {
+      throw CommandException.usage("--days: '" + days + "' is not a number from 1 to " + DAYS_MAX);
+    }
+    try {
+      run(Duration.ofDays(days));
+      return ExitCodes.OK;
+    } catch (AccessDeniedException e) {
+      throw CommandException.failure("permission denied: " + e.getFile());
+    } catch (NoSuchFileException e) {
+      throw CommandException.failure("file not found: " + e.getFile());
+    } catch (IOException | GeneralSecurityException e) {
+      throw CommandException.failure("cannot write the files in " + root + ": " + e.getMessage());
+    }
+  }
+
+  @Command(
+      name = "init",
+      description = "Write the certificates, access key and configuration for a secure cluster.",
+      customSynopsis = {
+        "evenkeel init [OPTIONS] NODE...",
+        "       evenkeel init add|renew [OPTIONS]"
+      },
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer = {
+        "",
+        "Nodes without a zone are assigned to zones a, b and c in turn. Examples:",
+        "  evenkeel init 10.0.0.1 10.0.0.2 10.0.0.3",
+        "  evenkeel init east@db1 west@db2 north@db3 --load-balancer db.example.com",
+        "  evenkeel init localhost localhost localhost",
+      })
+  private static final class Create extends InitCommand {
+    private final Launcher launcher;
+    private final CommandContext context;
+
+    @Mixin private MachineOptions machines = new MachineOptions();
+
+    @Option(
+        names = "--region",
+        paramLabel = "NAME",
+        description = "Region name used in ARNs and signatures (default: local).")
+    private String region = SettingKeys.REGION.defaultValue();
+
+    @Option(
+        names = "--archive",
+        paramLabel = "LOCATION",
+        description =
+            "Archive for backups, which all nodes share: s3://bucket/prefix or file:/path.")
+    private String archive = "";
+
+    @Option(
+        names = "--archive-endpoint",
+        paramLabel = "URL",
+        description = "Endpoint of an S3-compatible archive server (default: AWS S3).")
+    private String archiveEndpoint = "";
+
+    Create(Launcher launcher, CommandContext context) {
+      this.launcher = launcher;
+      this.context = context;
+    }
+
+    @Override
+    void run(Duration validity) throws IOException, GeneralSecurityException, CommandException {
+      Inventory inventory = new Inventory(settings());
+      machines.addTo(inventory);
+      new Instructions(ClusterDirectory.create(root, inventory, validity, launcher), context)
+          .created();
+    }
+
+    /// Validates the settings as a server would. The environment and any configuration file belong
+    /// to this machine, not to the cluster, so they are ignored.
+    private Map<String, String> settings() throws CommandException {
+      Map<String, String> settings = new LinkedHashMap<>();
+      settings.put(SettingKeys.REGION.name(), region);
+      settings.put(SettingKeys.ARCHIVE.name(), archive);
+      settings.put(SettingKeys.ARCHIVE_ENDPOINT.name(), archiveEndpoint);
+      if (archive.chars().anyMatch(Character::isISOControl)) {
+        throw CommandException.usage("--archive must not contain control characters");
+      }
+      if (SettingsReader.ofFlags(settings).read().archive()
+              instanceof ArchiveLocation.Directory directory
+          && !archive.isEmpty()) {
+        settings.put(SettingKeys.ARCHIVE.name(), "file:" + directory.path());
+      }
+      settings.values().removeIf(String::isEmpty);
+      return settings;
+    }
+  }
+
+  /// A subcommand that uses the existing CA.
+  private abstract static sealed class Update extends InitCommand {
+    @Option(
+        names = "--ca-key",
+        paramLabel = "FILE",
+        description =
+            "The CA's private key, if you moved it (default: ca/ca.key in the directory).")
+    private @Nullable Path key;
+
+    ClusterDirectory open(Duration validity)
+        throws IOException, GeneralSecurityException, CommandException {
+      return ClusterDirectory.open(root, key, validity);
+    }
+  }
+
+  @Command(
+      name = "add",
+      description = "Write the files for more nodes, routers or a load balancer.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer = {
+        "",
+        "Nodes and routers need a zone. Examples:",
+        "  evenkeel init add a@10.0.0.4",
+        "  evenkeel init add --router a@10.0.0.11"
+      })
+  private static final class Add extends Update {
+    private final CommandContext context;
+
+    @Mixin private MachineOptions machines = new MachineOptions();
+
+    Add(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    void run(Duration validity) throws IOException, GeneralSecurityException, CommandException {
+      ClusterDirectory directory = open(validity);
+      List<Machine> added = machines.addTo(directory.inventory());
+      new Instructions(directory, context).added(added, directory.add(added));
+    }
+  }
+
+  @Command(
+      name = "renew",
+      description = "Renew all certificates except the CA's.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  private static final class Renew extends Update {
+    private final CommandContext context;
+
+    Renew(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    void run(Duration validity) throws IOException, GeneralSecurityException, CommandException {
+      ClusterDirectory directory = open(validity);
+      new Instructions(directory, context).renewed(directory.renew());
+    }
+  }
+}

@@ -1,0 +1,97 @@
+#!/bin/sh
+# Installs this directory for the systemd service of the evenkeel or haproxy Debian package, and starts the service.
+#
+#   ./install [SSH_OPTION...] [USER@]HOST    on another machine, as root or as a user with passwordless sudo
+#   sudo ./install                           on this machine
+#
+# On a node or router that is already installed, it replaces only the certificates and does not restart the service.
+# DESTDIR is a prefix for all installed paths.
+set -eu
+umask 077
+
+here=$(dirname "$0")
+root=${DESTDIR:-}
+
+fail() {
+  echo "install: $*" >&2
+  exit 1
+}
+
+# Copies the certificates and keys to directory $1, for user $2.
+install_tls() {
+  mkdir -p "$1"
+  chmod 755 "$1"
+  for file in "$here"/tls/*; do
+    cp "$file" "$1/.new"
+    chown "$2:" "$1/.new"
+    mv "$1/.new" "$1/${file##*/}"
+  done
+}
+
+install_server() {
+  config=$root/etc/evenkeel/evenkeel.properties
+  tls=$root/etc/evenkeel/tls
+  [ -f "$config" ] || fail "$config not found; install the evenkeel package first"
+
+  if grep -Eq '^[[:space:]]*(node|join)[[:space:]]*=' "$config"; then
+    identity='^(node=|roles=router$)'
+    if [ "$(grep -E "$identity" "$config")" != "$(grep -E "$identity" "$here/evenkeel.properties")" ] ||
+      ! cmp -s "$here/tls/ca.crt" "$tls/ca.crt"; then
+      fail "$config belongs to another node or cluster; nothing was changed"
+    fi
+    install_tls "$tls" evenkeel
+    echo "Replaced the certificates in $tls, and kept $config."
+    return
+  fi
+
+  # The package's service has already put a single-process database in /var/lib/evenkeel itself.
+  data=$(sed -n 's|^data-dir=${config-dir}/|data-dir=/var/lib/evenkeel/|; s|^data-dir=||p' "$here/evenkeel.properties")
+  if [ -n "$data" ]; then
+    mkdir -p "$root$data"
+    chown evenkeel: "$root$data"
+    if [ -d "$here/data/keys" ] && [ ! -e "$root$data/keys" ]; then
+      cp -R "$here/data/keys" "$root$data/keys"
+      chown -R evenkeel: "$root$data/keys"
+    fi
+  fi
+  install_tls "$tls" evenkeel
+  cp -p "$config" "$config.old"
+  sed "s|^data-dir=.*|data-dir=$data|" "$here/evenkeel.properties" >"$config"
+  systemctl restart evenkeel
+  echo "Installed $config and started the service. To read its log, run: journalctl -u evenkeel"
+}
+
+install_balancer() {
+  config=$root/etc/haproxy/haproxy.cfg
+  tls=$root/etc/haproxy/evenkeel
+  [ -f "$config" ] || fail "$config not found; install the haproxy package first"
+  if grep -Eq '^[[:space:]]*(frontend|listen)[[:space:]]' "$config" && ! cmp -s "$here/tls/ca.crt" "$tls/ca.crt"; then
+    fail "$config defines other proxies, so add the contents of haproxy.cfg yourself; nothing was changed"
+  fi
+  install_tls "$tls" root
+  cp -p "$config" "$config.old"
+  sed -E 's/#((user|group) haproxy)/\1/; s| tls/| evenkeel/|' "$here/haproxy.cfg" >"$config"
+  systemctl reload-or-restart haproxy
+  echo "Installed $config and loaded it. To read the log, run: journalctl -u haproxy"
+}
+
+case ${1:-} in
+  -h | --help) exec sed -n '2,8s/^# \{0,1\}//p' "$0" ;;
+esac
+[ ! -e "$here/data/evenkeel.format" ] ||
+  fail "a node has already run in $here/data; start it with 'evenkeel start --config', or move its data yourself"
+
+if [ $# -gt 0 ]; then
+  tar -cf - -C "$here" . | ssh "$@" 'sh -c '\''
+    set -e
+    copy=$(mktemp -d)
+    trap "rm -rf $copy" EXIT
+    tar -xof - -C "$copy"
+    if [ "$(id -u)" = 0 ]; then sh "$copy/install"; else sudo -n sh "$copy/install"; fi'\'
+elif [ "$(id -u)" != 0 ]; then
+  fail "pass the host to install on, or run this script as root on that host"
+elif [ -f "$here/haproxy.cfg" ]; then
+  install_balancer
+else
+  install_server
+fi

@@ -1,0 +1,199 @@
+package dev.evenkeel.tools.cli.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.node.Main;
+import dev.evenkeel.platform.pem.PemCertificates;
+import dev.evenkeel.platform.pem.PinnedCertificate;
+import dev.evenkeel.platform.runtime.ExternalCommand;
+import dev.evenkeel.platform.runtime.ReservedPort;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs three node processes and HAProxy from the unchanged files of `evenkeel init`.
+@Tag("extended")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class GeneratedClusterTest {
+  private static final int POLLS_MAX = 360;
+
+  /// Prints the status and body of an unsigned request, and the hash of the server's certificate.
+  private static final String STRICT_CLIENT =
+      """
+      import hashlib, http.client, ssl, sys
+      context = ssl.create_default_context(cafile="client/ca.crt")
+      context.verify_flags |= ssl.VERIFY_X509_STRICT
+      context.hostname_checks_common_name = False
+      connection = http.client.HTTPSConnection(sys.argv[1], context=context, timeout=20)
+      connection.connect()
+      certificate = hashlib.sha256(connection.sock.getpeercert(True)).hexdigest()
+      connection.request("POST", "/", "{}", {
+          "X-Amz-Target": "DynamoDB_20120810.ListTables", "Content-Type": "application/x-amz-json-1.0"})
+      response = connection.getresponse()
+      print(response.status, response.read(), certificate)
+      """;
+
+  private final List<Process> processes = new ArrayList<>();
+  private final Map<String, String> client = new HashMap<>();
+  private final String balancer = "localhost:" + ReservedPort.next();
+  private final String node = "127.0.0.1:" + ReservedPort.next();
+  private Path root;
+
+  @BeforeAll
+  void start(@TempDir Path directory) throws Exception {
+    ExternalCommand.assumeInstalled("haproxy");
+    root = directory.resolve("cluster");
+    InitRun.init(
+            root,
+            "%s:%s 127.0.0.1:%s:%s localhost:%s:%s --region eu-1 --load-balancer %s"
+                .formatted(
+                    node,
+                    ReservedPort.next(),
+                    ReservedPort.next(),
+                    ReservedPort.next(),
+                    ReservedPort.next(),
+                    ReservedPort.next(),
+                    balancer))
+        .orFail();
+    startNode(root.resolve("node-1"));
+    startNode(root.resolve("node-2"));
+    startNode(Files.move(root.resolve("node-3"), directory.resolve("moved")));
+    startProcess(
+        root.resolve("load-balancer"),
+        List.of("haproxy", "-f", root.resolve("load-balancer/haproxy.cfg").toString()));
+    ExternalCommand.run(root, ". client/env.sh; env | grep -E '^(AWS_|EVENKEEL_ENDPOINT)'")
+        .orFail()
+        .lines()
+        .map(line -> line.split("=", 2))
+        .forEach(pair -> client.put(pair[0], pair[1]));
+    evenkeel("status", "--wait", "--timeout", "90").orFail();
+  }
+
+  @AfterAll
+  void stop() throws InterruptedException {
+    for (Process process : processes) {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void evenkeelCliWorksThroughTheLoadBalancer() {
+    assertThat(client).containsEntry("EVENKEEL_ENDPOINT", "https://" + balancer);
+    evenkeel("create", "places", "city").orFail();
+    evenkeel("put", "places", "{\"city\":\"Porto\",\"people\":231962}").orFail();
+    assertThat(evenkeel("get", "places", "Porto").orFail()).contains("231962");
+  }
+
+  @Test
+  void awsCliWorksThroughTheLoadBalancer() throws Exception {
+    ExternalCommand.assumeInstalled("aws");
+    // Old versions of the AWS CLI ignore the variable, and would send the request to AWS.
+    String command =
+        ". client/env.sh; aws dynamodb list-tables --output json --endpoint-url $AWS_ENDPOINT_URL_DYNAMODB";
+    assertThat(ExternalCommand.run(root, command).orFail()).contains("TableNames");
+  }
+
+  @Test
+  void strictClientConnectsButUnsignedRequestIsRejected() throws Exception {
+    for (String address : List.of(balancer, node)) {
+      assertThat(unsignedRequest(address))
+          .startsWith("400 ")
+          .contains("MissingAuthenticationToken");
+    }
+  }
+
+  @Test
+  void wrongSecretIsRejected() {
+    Map<String, String> wrong = new HashMap<>(client);
+    wrong.put("AWS_SECRET_ACCESS_KEY", "not-the-secret-of-this-key");
+    InitRun.evenkeel(wrong, "tables").assertFailed(1, "signature");
+  }
+
+  @Test
+  void plainTextIsRejected() {
+    for (String address : List.of(balancer, node)) {
+      evenkeel("health", "--endpoint", "https://" + address).orFail();
+      assertThat(evenkeel("health", "--endpoint", "http://" + address).status()).isOne();
+    }
+  }
+
+  @Test
+  void everyCanaryReachesEveryEndpoint() throws Exception {
+    String allOk = "https://\\S+( +ok, \\S+ m?s){3}";
+    String matrix =
+        await(
+            () -> evenkeel("canary", "status").output(),
+            text -> text.lines().filter(line -> line.matches(allOk)).count() == 4);
+    assertThat(matrix).contains("https://" + balancer);
+    evenkeel("alarms").orFail();
+  }
+
+  @Test
+  void runningNodeLoadsARenewedCertificate() throws Exception {
+    InitRun.init(root, "renew").orFail();
+    String renewed =
+        PinnedCertificate.hash(
+            PemCertificates.read(root.resolve("node-1/tls/server.crt")).getFirst());
+    await(() -> unsignedRequest(node), text -> text.contains(renewed));
+  }
+
+  private String unsignedRequest(String address) throws Exception {
+    ExternalCommand.assumeInstalled("python3");
+    return ExternalCommand.run(root, "python3 -c \"$1\" $2", STRICT_CLIENT, address).orFail();
+  }
+
+  private static String await(Callable<String> poll, Predicate<String> isDone) throws Exception {
+    String text = poll.call();
+    for (int i = 0; i < POLLS_MAX && !isDone.test(text); i++) {
+      Thread.sleep(250);
+      text = poll.call();
+    }
+    assertThat(text).matches(isDone);
+    return text;
+  }
+
+  private InitRun evenkeel(String... arguments) {
+    return InitRun.evenkeel(client, arguments);
+  }
+
+  private void startNode(Path directory) throws IOException {
+    startProcess(
+        directory,
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx512m",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "--add-opens=java.base/java.lang=ALL-UNNAMED",
+            "--enable-native-access=ALL-UNNAMED",
+            "-cp",
+            System.getProperty("java.class.path"),
+            Main.class.getName(),
+            "start",
+            "--exit-with-parent",
+            "--config",
+            directory.resolve("evenkeel.properties").toString()));
+  }
+
+  private void startProcess(Path directory, List<String> command) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().keySet().removeIf(name -> name.matches("(AWS|EVENKEEL)_.*"));
+    processes.add(
+        builder
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("log").toFile())
+            .start());
+  }
+}

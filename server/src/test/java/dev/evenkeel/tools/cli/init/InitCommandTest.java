@@ -1,0 +1,290 @@
+package dev.evenkeel.tools.cli.init;
+
+import static dev.evenkeel.config.ExitCodes.FAILURE;
+import static dev.evenkeel.config.ExitCodes.USAGE;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsReader;
+import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.node.NodeLauncher;
+import dev.evenkeel.platform.pem.OwnCertificate;
+import dev.evenkeel.platform.runtime.ExternalCommand;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests the files that `evenkeel init` writes. No host that is named here is contacted.
+class InitCommandTest {
+  private static final String FULL =
+      "10.0.0.1 db2.example.com fd00::3 --router 10.0.0.11,10.0.0.12 --load-balancer db.example.com"
+          + " --region eu-1 --archive s3://backups/orders";
+
+  @TempDir private Path directory;
+  private Path root;
+
+  @BeforeEach
+  void nameRoot() {
+    root = directory.resolve("the operator's cluster");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          h1 h2,H3 h4 | node-1=a@h1:8000:9000 node-2=b@h2:8000:9000 node-3=c@h3:8000:9000 node-4=a@h4:8000:9000
+          localhost 127.0.0.1 --router localhost --load-balancer localhost | node-1=a@localhost:8000:9000 node-2=b@127.0.0.1:8001:9001 router-1=a@localhost:8002 load-balancer=localhost:8443
+          x@fd00::1 y@[fd00:0::1] z@[fd00::2]:1:2 | node-1=x@[fd00::1]:8000:9000 node-2=y@[fd00:0::1]:8001:9001 node-3=z@[fd00::2]:1:2
+          x@h1:9000 y@h2 --router r1,r2,r3 --load-balancer https://db/ | node-1=x@h1:9000:9001 node-2=y@h2:8000:9000 router-1=x@r1:8000 router-2=y@r2:8000 router-3=x@r3:8000 load-balancer=db:443
+          """)
+  void assignsNumbersZonesAndPorts(String arguments, String machines) throws Exception {
+    init(arguments).orFail();
+    String inventory = Files.readString(root.resolve("ca/inventory"));
+    assertThat(inventory.lines().skip(2)).containsExactly(machines.split(" ", -1));
+    assertThat(Inventory.parse(inventory).text()).isEqualTo(inventory);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          --days 1 | name the nodes
+          a@h1 h2 | 'h2' needs a zone
+          A@h1 | 'A' is not a valid zone name
+          1=a@h1:9000 | '1=a' is not a valid zone name
+          db_1 | 'db_1' is not a valid IP address or host name
+          10.0.0.256 | not a valid IP address
+          10.1 | not a valid IP address
+          010.0.0.1 | not a valid IP address
+          h1;reboot | not a valid IP address
+          0.0.0.0 | does not identify one machine
+          :: | does not identify one machine
+          h1:http | invalid node 'h1:http'; expected [ZONE@]HOST[:PORT[:NODE_PORT]]
+          h1:0 | invalid port in h1:0
+          h1:1:65536 | invalid port in h1:65536
+          h1 h1:9000 | h1:9000 is used twice
+          h1:7:7 | h1:7 is used twice
+          h1 localhost | cannot combine h1 with localhost
+          h1 --router h2:1:2 | invalid router
+          h1 --load-balancer a@db | invalid load balancer
+          h1 --load-balancer http://db | invalid load balancer
+          h1 --region EU | --region: 'EU' is not a valid region name
+          h1 --archive /srv/archive | is neither a directory
+          h1 --archive-endpoint http://s3 | applies only to an archive in a bucket
+          h1 --days 0 | --days: '0' is not a number from 1 to 3650
+          --days 5 renew | put all arguments after 'evenkeel init renew'
+          """)
+  void invalidArgumentsWriteNothing(String arguments, String message) {
+    init(arguments).assertFailed(USAGE, message);
+    assertThat(root).doesNotExist();
+  }
+
+  @Test
+  void directoriesWorkAfterTheyAreMoved() throws Exception {
+    init(FULL).orFail();
+    Path moved = Files.move(root.resolve("node-2"), directory.resolve("moved $1"));
+    Settings node = settings(moved);
+    MemberSettings member = requireNonNull(node.member());
+    assertThat(node.dataDirectory()).isEqualTo(moved.resolve("data"));
+    assertThat(requireNonNull(node.tls()).key()).exists().startsWith(moved);
+    assertThat(requireNonNull(member.tls()).authority()).exists().startsWith(moved);
+    assertThat(member.number()).isEqualTo(2);
+    assertThat(member.nodes())
+        .hasToString("{1=10.0.0.1:9000, 2=db2.example.com:9000, 3=[fd00::3]:9000}");
+    assertThat(node.region()).isEqualTo("eu-1");
+    assertThat(node.archive()).isEqualTo(new ArchiveLocation.Bucket("backups", "orders", null));
+    assertThat(node.monitoring().loadBalancers())
+        .containsExactly(URI.create("https://db.example.com"));
+  }
+
+  @Test
+  void onlyHostNamesListenOnAllAddresses() throws Exception {
+    init(FULL).orFail();
+    assertThat(read("node-1/evenkeel.properties"))
+        .contains("bind=10.0.0.1\n", "listen=10.0.0.1:9000\n");
+    assertThat(read("node-2/evenkeel.properties"))
+        .contains("bind=0.0.0.0\n", "listen=0.0.0.0:9000\n");
+    assertThat(read("node-3/evenkeel.properties"))
+        .contains("bind=fd00::3\n", "listen=[fd00::3]:9000\n");
+  }
+
+  @Test
+  void archivePathKeepsSpecialCharacters() throws Exception {
+    InitRun.evenkeel(
+            Map.of(), "init", "h1", "--dir", root.toString(), "--archive", "file:/srv/a # b\\c")
+        .orFail();
+    assertThat(settings(root.resolve("node-1")).archive())
+        .isEqualTo(new ArchiveLocation.Directory(Path.of("/srv/a # b\\c")));
+  }
+
+  @Test
+  void routersShareACertificateAndReceiveTheTraffic() throws Exception {
+    init(FULL).orFail();
+    assertThat(settings(root.resolve("router-2")).isRouterOnly()).isTrue();
+    assertThat(read("router-1/tls/node.crt")).isEqualTo(read("router-2/tls/node.crt"));
+    assertThat(read("load-balancer/haproxy.cfg"))
+        .contains("server router-2 10.0.0.12:8000")
+        .doesNotContain("server node");
+  }
+
+  @Test
+  void nodesAndClientShareAKeyThatIsNotPrinted() throws Exception {
+    String output = init(FULL).orFail();
+    String client =
+        ExternalCommand.run(
+                root,
+                ". client/env.sh; test -f \"$AWS_CA_BUNDLE\"; echo $AWS_ACCESS_KEY_ID $AWS_SECRET_ACCESS_KEY $AWS_REGION $EVENKEEL_ENDPOINT")
+            .orFail();
+    for (String node : List.of("node-1", "node-2", "node-3")) {
+      AccessKey key = new NodeLauncher().accessKeys(settings(root.resolve(node))).list().getFirst();
+      assertThat(client)
+          .isEqualTo(key.id() + " " + key.secret() + " eu-1 https://db.example.com\n");
+      assertThat(output).doesNotContain(key.secret(), "PRIVATE", "warning");
+    }
+  }
+
+  @Test
+  void secretsArePrivateAndTheAuthoritysKeyIsNotCopied() throws Exception {
+    init(FULL).orFail();
+    Map<String, String> files = files();
+    assertThat(files.values()).containsOnlyOnce(read("ca/ca.key"));
+    assertThat(files.keySet().stream().filter(name -> name.matches(".*\\.(key|sh|json)")))
+        .hasSize(20)
+        .allSatisfy(name ->
+            assertThat(
+                    PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(root.resolve(name))))
+                .isEqualTo("rw-------"));
+  }
+
+  @Test
+  void warnsAboutTooFewZonesAndSharedMachines() {
+    assertThat(init("root@h1 root@h1").orFail())
+        .contains("but has only root", "backups are disabled", "only one evenkeel service");
+  }
+
+  @Test
+  void neverOverwrites() throws Exception {
+    init("h1").orFail();
+    Files.writeString(Files.createDirectory(root.resolve("node-3")).resolve("notes"), "mine");
+    Map<String, String> before = files();
+    init("h1").assertFailed(FAILURE, "already contains a cluster");
+    init("add b@h2 c@h3").assertFailed(FAILURE, "node-3 already exists");
+    InitRun.init(root.resolve("node-3"), "h1").assertFailed(FAILURE, "is not an empty directory");
+    InitRun.init(root.resolve("node-3/notes"), "h1")
+        .assertFailed(FAILURE, "is not an empty directory");
+    assertThat(files()).isEqualTo(before);
+  }
+
+  @Test
+  void laterNodeJoinsWithTheSharedSettings() throws Exception {
+    init("h1 h2 h3 --region eu-1 --load-balancer db").orFail();
+    init("add h4").assertFailed(USAGE, "'h4' needs a zone");
+    init("add --load-balancer db2").assertFailed(USAGE, "already has a load balancer");
+    init("add a@h4").orFail();
+    assertThat(init("add b@h5").orFail())
+        .contains("node-5/install' h5", "load-balancer/install' db");
+    Settings node = settings(root.resolve("node-5"));
+    assertThat(node.region()).isEqualTo("eu-1");
+    assertThat(requireNonNull(node.member()).joins()).hasSize(4);
+    assertThat(requireNonNull(node.member()).self())
+        .isEqualTo(new MemberSettings.Peer("b", "h5", 9000));
+    assertThat(read("load-balancer/haproxy.cfg"))
+        .endsWith("  server node-5 h5:8000 verifyhost h5\n");
+    verifyAll();
+  }
+
+  @Test
+  void renewalChangesOnlyCertificates() throws Exception {
+    init(FULL + " --days 1").orFail();
+    Map<String, String> before = files();
+    init("renew --days 30").orFail();
+    Map<String, String> after = files();
+    assertThat(after).containsOnlyKeys(before.keySet());
+    for (String name : after.keySet()) {
+      boolean isRenewed = name.endsWith(".crt") && !name.endsWith("ca.crt");
+      assertThat(!requireNonNull(after.get(name)).equals(before.get(name)))
+          .as(name)
+          .isEqualTo(isRenewed);
+      if (isRenewed) {
+        OwnCertificate own =
+            OwnCertificate.read(root.resolve(name), root.resolve(name.replace(".crt", ".key")));
+        assertThat(own.certificate().getNotAfter().toInstant())
+            .isAfter(Instant.now().plus(Duration.ofDays(29)));
+      }
+    }
+    verifyAll();
+  }
+
+  @Test
+  void renewalSkipsMissingDirectoriesAndForeignCertificates() throws Exception {
+    init("h1 h2 --load-balancer db").orFail();
+    Path other = directory.resolve("other");
+    InitRun.init(other, "db").orFail();
+    String foreign = Files.readString(other.resolve("node-1/tls/server.crt"));
+    Files.writeString(root.resolve("load-balancer/tls/server.crt"), foreign);
+    Files.move(root.resolve("node-2"), directory.resolve("moved"));
+    assertThat(init("renew").orFail()).contains("warning: skipped node-2");
+    assertThat(read("load-balancer/tls/server.crt")).isEqualTo(foreign);
+  }
+
+  @Test
+  void authoritysKeyMayBeKeptElsewhere() throws Exception {
+    init("renew").assertFailed(FAILURE, "inventory not found; pass --dir");
+    init("h1").orFail();
+    Path key = Files.move(root.resolve("ca/ca.key"), directory.resolve("offline.key"));
+    Path wrong = Files.copy(root.resolve("ca/router.key"), directory.resolve("wrong.key"));
+    init("renew").assertFailed(FAILURE, "ca.key not found; pass --ca-key");
+    init("renew --ca-key " + wrong).assertFailed(FAILURE, "the key does not match");
+    init("add --load-balancer db --ca-key " + key).orFail();
+    verifyAll();
+  }
+
+  private InitRun init(String arguments) {
+    return InitRun.init(root, arguments);
+  }
+
+  private void verifyAll() throws Exception {
+    ExternalCommand.run(root, "openssl verify -x509_strict -CAfile client/ca.crt */tls/*.crt")
+        .orFail();
+  }
+
+  private static Settings settings(Path machine) throws Exception {
+    return SettingsReader.open(
+            Map.of("config", machine.resolve("evenkeel.properties").toString()), Map.of())
+        .read();
+  }
+
+  private String read(String name) throws IOException {
+    return Files.readString(root.resolve(name));
+  }
+
+  private Map<String, String> files() throws IOException {
+    Map<String, String> files = new TreeMap<>();
+    try (Stream<Path> all = Files.walk(root)) {
+      for (Path file : all.filter(Files::isRegularFile).toList()) {
+        files.put(root.relativize(file).toString(), Files.readString(file));
+      }
+    }
+    return files;
+  }
+}

@@ -1,0 +1,118 @@
+package dev.evenkeel.tools.cli.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.platform.runtime.ExternalCommand;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the generated `install` script against a directory that stands in for a machine. Scripts
+/// replace `ssh` and the commands that need root.
+class InstallScriptTest {
+  @TempDir private Path directory;
+  private Path cluster;
+  private Path config;
+
+  @BeforeEach
+  void prepareMachine() throws Exception {
+    cluster = directory.resolve("cluster");
+    config = directory.resolve("machine/etc/evenkeel/evenkeel.properties");
+    InitRun.init(cluster, "h1 h2 h3 --router h4 --load-balancer db").orFail();
+    ExternalCommand.run(
+            directory,
+            """
+            mkdir -p bin machine/etc/evenkeel machine/etc/haproxy
+            cp "$1" machine/etc/evenkeel
+            echo global >machine/etc/haproxy/haproxy.cfg
+            fake() { printf '#!/bin/sh\\n%s\\n' "$2" >bin/$1; chmod +x bin/$1; }
+            fake ssh 'shift; exec sh -c "$*"'
+            fake id 'echo 0'
+            fake chown ''
+            fake systemctl 'echo "systemctl $*"'
+            """,
+            Path.of("../packaging/debian/evenkeel.properties").toAbsolutePath().toString())
+        .orFail();
+  }
+
+  @Test
+  void installsANodeForTheService() throws Exception {
+    assertThat(install("cluster/node-2").orFail()).contains("systemctl restart evenkeel");
+    assertThat(config).content().contains("\nnode=2\n", "\ndata-dir=/var/lib/evenkeel/data\n");
+    assertThat(config.resolveSibling("evenkeel.properties.old"))
+        .content()
+        .contains("bind=127.0.0.1");
+    assertThat(config.resolveSibling("tls/node.key"))
+        .hasSameTextualContentAs(cluster.resolve("node-2/tls/node.key"));
+    assertThat(directory.resolve("machine/var/lib/evenkeel/data/keys/access-keys.json")).exists();
+  }
+
+  @Test
+  void routerGetsNoDataDirectory() throws Exception {
+    install("cluster/router-1").orFail();
+    assertThat(config).content().contains("\nroles=router\n");
+    assertThat(directory.resolve("machine/var")).doesNotExist();
+  }
+
+  @Test
+  void secondRunReplacesOnlyCertificates() throws Exception {
+    install("cluster/node-1").orFail();
+    Files.writeString(config, "tables-max=7\n", StandardOpenOption.APPEND);
+    InitRun.init(cluster, "renew").orFail();
+    assertThat(install("cluster/node-1").orFail()).doesNotContain("systemctl");
+    assertThat(config).content().endsWith("tables-max=7\n");
+    assertThat(config.resolveSibling("tls/node.crt"))
+        .hasSameTextualContentAs(cluster.resolve("node-1/tls/node.crt"));
+  }
+
+  @Test
+  void rejectsTheMachineOfAnotherNodeOrCluster() throws Exception {
+    install("cluster/node-1").orFail();
+    InitRun.init(directory.resolve("other"), "h1").orFail();
+    for (String source : new String[] {"cluster/node-2", "cluster/router-1", "other/node-1"}) {
+      assertRejected(source, "belongs to another node or cluster");
+    }
+    assertThat(config.resolveSibling("tls/node.crt"))
+        .hasSameTextualContentAs(cluster.resolve("node-1/tls/node.crt"));
+  }
+
+  @Test
+  void rejectsAMachineWithoutThePackage() throws Exception {
+    Files.delete(config);
+    assertRejected("cluster/node-1", "install the evenkeel package first");
+  }
+
+  @Test
+  void rejectsADirectoryWithData() throws Exception {
+    Files.createFile(cluster.resolve("node-1/data/evenkeel.format"));
+    assertRejected("cluster/node-1", "a node has already run");
+  }
+
+  @Test
+  void replacesOnlyAnUnusedOrOwnProxyConfiguration() throws Exception {
+    Path haproxy = directory.resolve("machine/etc/haproxy/haproxy.cfg");
+    Files.writeString(haproxy, "frontend shop\n");
+    assertRejected("cluster/load-balancer", "defines other proxies");
+    Files.writeString(haproxy, "global\n");
+    install("cluster/load-balancer").orFail();
+    assertThat(install("cluster/load-balancer").orFail()).contains("reload-or-restart haproxy");
+    assertThat(haproxy)
+        .content()
+        .contains("\n  user haproxy\n", "crt evenkeel/server.crt", "ca-file evenkeel/ca.crt");
+    assertThat(haproxy.resolveSibling("evenkeel/server.key")).exists();
+  }
+
+  private void assertRejected(String source, String message) throws Exception {
+    ExternalCommand result = install(source);
+    assertThat(result.output()).contains(message);
+    assertThat(result.status()).isOne();
+  }
+
+  private ExternalCommand install(String source) throws Exception {
+    return ExternalCommand.run(
+        directory, "PATH=$PWD/bin:$PATH DESTDIR=$PWD/machine $1/install host", source);
+  }
+}
