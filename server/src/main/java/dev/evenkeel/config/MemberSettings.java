@@ -25,13 +25,15 @@ import org.jspecify.annotations.Nullable;
 /// @param roles this node's roles
 /// @param listen the unresolved address that the node port binds to; null to bind to this node's
 ///   address in `nodes`
+/// @param bootstraps whether this node bootstraps a cluster if all nodes in `joins` are empty
 public record MemberSettings(
     int number,
     SortedMap<Integer, Peer> nodes,
     List<InetSocketAddress> joins,
     @Nullable Tls tls,
     Roles roles,
-    @Nullable InetSocketAddress listen) {
+    @Nullable InetSocketAddress listen,
+    boolean bootstraps) {
   /// Node numbers are limited because they are embedded in IDs.
   static final int NUMBER_MAX = 65_535;
 
@@ -169,7 +171,13 @@ public record MemberSettings(
     int own =
         number == 0 ? new SecureRandom().nextInt(Network.FIRST_ROUTER, NUMBER_MAX + 1) : number;
     return new MemberSettings(
-        own, new TreeMap<>(Map.of(own, new Peer(zone, "", 0))), joins, tls, Roles.ROUTER, null);
+        own,
+        new TreeMap<>(Map.of(own, new Peer(zone, "", 0))),
+        joins,
+        tls,
+        Roles.ROUTER,
+        null,
+        false);
   }
 
   /// Parses comma-separated addresses without resolving the hosts.

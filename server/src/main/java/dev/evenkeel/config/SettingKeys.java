@@ -302,6 +302,32 @@ public final class SettingKeys {
           "no-mitigation",
           "Do not move leadership away from a node that clients' failures point to.");
 
+  public static final SettingKey<Boolean> ALLOW_ANONYMOUS =
+      toggle(
+          "allow-anonymous",
+          "Accept any credentials on a non-loopback address while there are no access keys. Use it only for local tests.");
+
+  public static final SettingKey<String> INITIAL_KEY_ID =
+      optional(
+          "initial-key-id",
+          "ID",
+          SettingValue::nonEmpty,
+          "Add an access key with this ID if the cluster has never had one.");
+
+  public static final SettingKey<String> INITIAL_KEY_SECRET =
+      optional(
+          "initial-key-secret",
+          "SECRET",
+          SettingValue::nonEmpty,
+          "Secret for --initial-key-id. Set it in the environment, because other users can see flags.");
+
+  public static final SettingKey<Path> INITIAL_KEY_SECRET_FILE =
+      optional(
+          "initial-key-secret-file",
+          "FILE",
+          SettingValue::path,
+          "File that contains the secret for --initial-key-id.");
+
   public static final SettingKey<Path> CERT =
       optional("cert", "FILE", SettingValue::path, "TLS certificate (PEM) for client connections.");
 
@@ -342,6 +368,11 @@ public final class SettingKeys {
           "LIST",
           MemberSettings::addresses,
           "Join an existing cluster instead of using --nodes: a comma-separated list of host:port of some of its nodes.");
+
+  public static final SettingKey<Boolean> BOOTSTRAP =
+      toggle(
+          "bootstrap",
+          "With --join: bootstrap a cluster if every listed node is running and empty. Pass it to only one node, and list all nodes.");
 
   public static final SettingKey<String> ZONE =
       optional(
@@ -402,6 +433,15 @@ public final class SettingKeys {
 
   public static final SettingKey<Boolean> EXIT_WITH_PARENT =
       toggle("exit-with-parent", "Stop when the parent process exits or is killed.");
+
+  public static final SettingKey<Duration> STOP_WAIT =
+      define(
+          Kind.VALUE,
+          "stop-wait",
+          "DURATION",
+          "0",
+          SettingValue::duration,
+          "After SIGTERM, keep serving for up to this time while stopping this node would make data unavailable (default: {default}).");
 
   /// The path of the configuration file. It is not in [#all], because the file cannot set it.
   public static final SettingKey<Path> CONFIG =

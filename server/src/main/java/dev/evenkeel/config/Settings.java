@@ -52,7 +52,8 @@ public record Settings(
     int tablesMax,
     Duration scrubInterval,
     long scrubbedPerSecond,
-    MonitoringSettings monitoring) {
+    MonitoringSettings monitoring,
+    AccessSettings access) {
   /// The archive's subdirectory within the data directory of a single-process cluster.
   private static final String ARCHIVE = "archive";
 

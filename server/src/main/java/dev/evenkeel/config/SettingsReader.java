@@ -3,6 +3,7 @@ package dev.evenkeel.config;
 import static dev.evenkeel.config.SettingKeys.ADVERTISE;
 import static dev.evenkeel.config.SettingKeys.ALARM_WEBHOOK;
 import static dev.evenkeel.config.SettingKeys.ALERTMANAGER;
+import static dev.evenkeel.config.SettingKeys.ALLOW_ANONYMOUS;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_BACKLOG_MAX;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_COMPARED;
@@ -13,6 +14,7 @@ import static dev.evenkeel.config.SettingKeys.ARCHIVE_MAX;
 import static dev.evenkeel.config.SettingKeys.AVAILABILITY_DAYS;
 import static dev.evenkeel.config.SettingKeys.AVAILABILITY_TARGET;
 import static dev.evenkeel.config.SettingKeys.BIND;
+import static dev.evenkeel.config.SettingKeys.BOOTSTRAP;
 import static dev.evenkeel.config.SettingKeys.CAPACITY;
 import static dev.evenkeel.config.SettingKeys.CERT;
 import static dev.evenkeel.config.SettingKeys.CLIENT_URL;
@@ -22,6 +24,9 @@ import static dev.evenkeel.config.SettingKeys.CORS_ORIGIN;
 import static dev.evenkeel.config.SettingKeys.DATA_DIR;
 import static dev.evenkeel.config.SettingKeys.EXIT_WITH_PARENT;
 import static dev.evenkeel.config.SettingKeys.INDEX_WAIT;
+import static dev.evenkeel.config.SettingKeys.INITIAL_KEY_ID;
+import static dev.evenkeel.config.SettingKeys.INITIAL_KEY_SECRET;
+import static dev.evenkeel.config.SettingKeys.INITIAL_KEY_SECRET_FILE;
 import static dev.evenkeel.config.SettingKeys.IN_MEMORY;
 import static dev.evenkeel.config.SettingKeys.JOIN;
 import static dev.evenkeel.config.SettingKeys.KEEP_VERSION;
@@ -46,11 +51,13 @@ import static dev.evenkeel.config.SettingKeys.REGION;
 import static dev.evenkeel.config.SettingKeys.ROLES;
 import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
 import static dev.evenkeel.config.SettingKeys.SCRUB_MAX;
+import static dev.evenkeel.config.SettingKeys.STOP_WAIT;
 import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.ZONE;
 import static dev.evenkeel.config.SettingKeys.ZONES;
 
 import dev.evenkeel.data.model.CapacityMode;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +139,38 @@ public final class SettingsReader {
         get(TABLES_MAX),
         get(SCRUB_INTERVAL),
         get(SCRUB_MAX),
-        monitoring());
+        monitoring(),
+        access(member));
+  }
+
+  private AccessSettings access(@Nullable MemberSettings member) throws CommandException {
+    if (member != null) {
+      rejectIfSet(List.of(ALLOW_ANONYMOUS), SINGLE_PROCESS_ONLY);
+    }
+    if (!isSet(INITIAL_KEY_ID)) {
+      rejectIfSet(
+          List.of(INITIAL_KEY_SECRET, INITIAL_KEY_SECRET_FILE), " requires --initial-key-id");
+      return new AccessSettings(get(ALLOW_ANONYMOUS), null);
+    }
+    rejectIfSet(List.of(ALLOW_ANONYMOUS), " cannot be used with --initial-key-id");
+    return new AccessSettings(
+        false, new AccessSettings.InitialKey(get(INITIAL_KEY_ID), initialSecret()));
+  }
+
+  private String initialSecret() throws CommandException {
+    if (isSet(INITIAL_KEY_SECRET) == isSet(INITIAL_KEY_SECRET_FILE)) {
+      throw error(
+          INITIAL_KEY_ID, " requires either --initial-key-secret or --initial-key-secret-file");
+    }
+    if (isSet(INITIAL_KEY_SECRET)) {
+      return get(INITIAL_KEY_SECRET);
+    }
+    Path path = get(INITIAL_KEY_SECRET_FILE);
+    try {
+      return Files.readString(path).strip();
+    } catch (IOException _) {
+      throw error(INITIAL_KEY_SECRET_FILE, ": " + path + " is not a readable UTF-8 text file");
+    }
   }
 
   private MonitoringSettings monitoring() throws CommandException {
@@ -152,8 +190,11 @@ public final class SettingsReader {
 
   /// @throws CommandException if a value is invalid; the message names its source
   public SupervisorSettings supervision() throws CommandException {
+    if (!isSet(NODE) && !get(STOP_WAIT).isZero()) {
+      throw error(STOP_WAIT, " applies only to a node of a multi-node cluster; pass --node");
+    }
     return new SupervisorSettings(
-        isSet(READY_FILE) ? get(READY_FILE) : null, get(EXIT_WITH_PARENT));
+        isSet(READY_FILE) ? get(READY_FILE) : null, get(EXIT_WITH_PARENT), get(STOP_WAIT));
   }
 
   /// Waiting is possible only in a single-process cluster, where all commits are known locally.
@@ -215,7 +256,7 @@ public final class SettingsReader {
     if (isSet(JOIN)) {
       return joining();
     }
-    rejectIfSet(List.of(ZONE, ADVERTISE, ROLES), " requires --join");
+    rejectIfSet(List.of(ZONE, ADVERTISE, ROLES, BOOTSTRAP), " requires --join");
     if (!isSet(NODE) && !isSet(NODES)) {
       rejectIfSet(TLS, " applies only to a multi-node cluster; pass --node and --nodes");
       rejectIfSet(List.of(LISTEN), " requires --nodes or --join; the client address is --bind");
@@ -239,7 +280,8 @@ public final class SettingsReader {
         List.of(),
         nodeTls(),
         MemberSettings.Roles.ALL,
-        isSet(LISTEN) ? get(LISTEN) : null);
+        isSet(LISTEN) ? get(LISTEN) : null,
+        false);
   }
 
   private MemberSettings joining() throws CommandException {
@@ -269,13 +311,15 @@ public final class SettingsReader {
         get(JOIN),
         nodeTls(),
         roles,
-        isSet(ADVERTISE) ? listen : null);
+        isSet(ADVERTISE) ? listen : null,
+        get(BOOTSTRAP));
   }
 
   private MemberSettings router() throws CommandException {
     rejectIfSet(
         List.of(LISTEN, ADVERTISE),
         " cannot be used with --roles router: other nodes do not connect to a router");
+    rejectIfSet(List.of(BOOTSTRAP), " cannot be used with --roles router: a router stores no data");
     if (!isSet(ZONE)) {
       throw CommandException.usage(
           "--roles router requires --zone, because a router prefers replicas in its own zone");

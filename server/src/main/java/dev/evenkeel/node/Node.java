@@ -14,7 +14,6 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
-import dev.evenkeel.frontend.auth.Authenticator;
 import dev.evenkeel.frontend.auth.Sessions;
 import dev.evenkeel.frontend.http.AllowedOrigins;
 import dev.evenkeel.frontend.http.Backend;
@@ -58,12 +57,6 @@ import org.jspecify.annotations.Nullable;
 final class Node implements Launcher.Running {
   private static final System.Logger LOGGER = System.getLogger(Node.class.getName());
   private static final Duration KEY_RELOAD_INTERVAL = Duration.ofSeconds(2);
-
-  /// Number of polls for which a joining node waits for the cluster's access keys.
-  private static final int KEY_POLLS_MAX = 100;
-
-  private static final int KEY_POLLS_PER_REQUEST = 20;
-  private static final Duration KEY_POLL_INTERVAL = Duration.ofMillis(50);
 
   private static final String STOPPED_EARLY = "the node was stopped during startup";
 
@@ -138,18 +131,7 @@ final class Node implements Launcher.Running {
         settings.usesDisk() ? lifecycle.add(DataDirectory.open(settings.dataDirectory())) : null;
     Path directory = locked == null ? settings.dataDirectory().toAbsolutePath() : locked.path();
     MemberSettings member = settings.member();
-    boolean isMissingKeys =
-        !bind.getAddress().isLoopbackAddress()
-            && (settings.isRouterOnly()
-                || !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS)));
-    if (isMissingKeys) {
-      // An initial member that replaces a lost node gets its keys from the cluster, as a joining
-      // node does.
-      requireKeys(member != null && member.isMultiNode());
-      LOGGER.log(
-          System.Logger.Level.INFO,
-          "no access keys yet; the endpoint stays closed until they arrive from the cluster");
-    }
+    AccessRules access = AccessRules.check(settings, bind.getAddress(), directory);
     @Nullable ServerTls files = settings.tls();
     tls = files == null ? null : EndpointTls.open(files.certificate(), files.key());
     // A cluster member may wait a long time for a quorum and must pass liveness probes meanwhile. A
@@ -186,9 +168,7 @@ final class Node implements Launcher.Running {
           rejoin.watch(database, opened.affiliation(), runner, () -> mustStop(Topology.RESTART)));
     }
     topology.shareKeys(accessKeys, environment.tasks(), runner);
-    if (isMissingKeys) {
-      requireKeys(awaitKeys(topology, accessKeys, environment));
-    }
+    access.provideKeys(accessKeys, topology, environment.tasks());
     topology.ready();
     RegionStatus status = database.status(settings.region(), topology.zones());
     HealthMonitor monitor =
@@ -210,17 +190,13 @@ final class Node implements Launcher.Running {
     MallocTrimmer memory =
         MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
     runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
-    Authenticator authenticator =
-        bind.getAddress().isLoopbackAddress()
-            ? Authenticator.whenConfigured(accessKeys, settings.region(), environment.clock())
-            : Authenticator.signatureV4(accessKeys, settings.region(), environment.clock());
     Backend backend =
         new Backend(
             database.dispatcher(),
-            authenticator,
+            access.authenticator(accessKeys, environment.clock()),
             new Sessions(
                 accessKeys::find,
-                () -> !bind.getAddress().isLoopbackAddress() || !accessKeys.isEmpty(),
+                () -> access.requiresKeys() || !accessKeys.isEmpty(),
                 environment.clock()),
             telemetry,
             new State(status, monitor, database),
@@ -309,37 +285,6 @@ final class Node implements Launcher.Running {
     }
   }
 
-  /// Waits briefly for the cluster's access keys, which peers send on connection, and returns
-  /// whether any arrived.
-  private static boolean awaitKeys(Topology topology, AccessKeys keys, RealEnvironment environment)
-      throws IOException {
-    try {
-      for (int polls = 0; polls < KEY_POLLS_MAX && keys.isEmpty(); polls++) {
-        environment.tasks().pause(KEY_POLL_INTERVAL);
-        if (polls % KEY_POLLS_PER_REQUEST == 0) {
-          // A peer responds to an incomplete key list with its own. Repeat the request in case it
-          // was lost.
-          topology.keysChanged();
-        }
-      }
-      return !keys.isEmpty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException(STOPPED_EARLY, e);
-    }
-  }
-
-  /// Fails startup of a node that listens beyond loopback without access keys. Called before
-  /// anything else is opened if possible, so that this error is the only output.
-  private void requireKeys(boolean hasKeys) throws CommandException {
-    if (!hasKeys) {
-      throw CommandException.failure(
-          "without access keys, anyone could use a node that listens on "
-              + settings.bind()
-              + "; add a key first (evenkeel keys add) or listen on 127.0.0.1");
-    }
-  }
-
   private Database.Options options(@Nullable ObjectStore archive, Topology.Opened opened)
       throws IOException {
     LogOptions log = settings.inMemory() ? LogOptions.DEFAULT.inMemory() : LogOptions.DEFAULT;
@@ -410,6 +355,18 @@ final class Node implements Launcher.Running {
     }
 
     @Override
+    public Health redundancy() {
+      return stopped.isDone()
+          ? stopping()
+          : database
+              .verdicts()
+              .recent()
+              .whyNotRedundant()
+              .map(reason -> new Health(false, Map.of("reason", reason)))
+              .orElse(Health.READY);
+    }
+
+    @Override
     public String status() {
       return region.json(database.verdicts().fresh());
     }
@@ -477,6 +434,14 @@ final class Node implements Launcher.Running {
     } catch (ApiException e) {
       throw CommandException.failure(String.valueOf(e.getMessage()));
     }
+  }
+
+  @Override
+  public Optional<String> whyUnsafeToStop() {
+    MemberSettings member = settings.member();
+    return member == null || member.isRouterOnly() || stopped.isDone()
+        ? Optional.empty()
+        : Optional.ofNullable(Objects.requireNonNull(fleet).reasonUnsafeToStop(member.number()));
   }
 
   @Override

@@ -88,6 +88,11 @@ final class RestartingNode implements Launcher.Running {
   }
 
   @Override
+  public Optional<String> whyUnsafeToStop() {
+    return node().whyUnsafeToStop();
+  }
+
+  @Override
   public void close() {
     isClosed = true;
     stop.run();

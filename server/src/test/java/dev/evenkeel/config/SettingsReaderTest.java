@@ -58,7 +58,8 @@ class SettingsReaderTest {
                     true,
                     null,
                     List.of(),
-                    null)));
+                    null),
+                new AccessSettings(false, null)));
   }
 
   @Test

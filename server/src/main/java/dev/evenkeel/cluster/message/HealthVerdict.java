@@ -1,6 +1,7 @@
 package dev.evenkeel.cluster.message;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -57,6 +58,14 @@ public record HealthVerdict(
   /// @param message describes the problem and how to fix it
   /// @param resolvedMessage the message to log when the problem is resolved
   public record Problem(String subject, String kind, String message, String resolvedMessage) {}
+
+  /// Returns why some node must not be stopped now, or nothing if any one node may be stopped.
+  public Optional<String> whyNotRedundant() {
+    return state == State.UNKNOWN
+        ? Optional.of(problems.getFirst().message())
+        : Optional.ofNullable(indispensable.firstEntry())
+            .map(first -> "node " + first.getKey() + " must not be stopped: " + first.getValue());
+  }
 
   /// @param reason why there is no verdict, and what to do
   public static HealthVerdict unknown(String reason) {

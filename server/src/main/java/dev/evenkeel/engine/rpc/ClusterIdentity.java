@@ -47,6 +47,11 @@ public record ClusterIdentity(Stage stage, String id, int versionMin) {
     return !id.isEmpty();
   }
 
+  /// Whether the process has never been part of a running cluster.
+  public boolean isEmpty() {
+    return stage == Stage.NEW || stage == Stage.BOOTSTRAPPING;
+  }
+
   /// Whether the two are known to be different clusters.
   boolean conflictsWith(ClusterIdentity other) {
     return hasId() && other.hasId() && !id.equals(other.id);

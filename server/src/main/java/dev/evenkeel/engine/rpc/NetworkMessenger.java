@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -36,6 +38,8 @@ public final class NetworkMessenger<M> implements Messenger<M> {
 
   /// Keyed by node number.
   private final ConcurrentSkipListMap<Integer, Peer<M>> peers = new ConcurrentSkipListMap<>();
+
+  private final Set<Integer> emptySeeds = ConcurrentHashMap.newKeySet();
 
   private @Nullable Receiver<M> receiver;
   private PeerListener listener = new NoopPeerListener();
@@ -138,6 +142,11 @@ public final class NetworkMessenger<M> implements Messenger<M> {
       throw new IllegalStateException("messenger is not open, or invalid seed number: " + seed);
     }
     environment.network().connect(seed, new Link<>(this, seed));
+  }
+
+  /// Whether a node has responded at this seed address that it is not in a running cluster.
+  public boolean isEmptySeed(int seed) {
+    return emptySeeds.contains(seed);
   }
 
   private Peer<M> peer(int node) {
@@ -270,6 +279,9 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     @Nullable HandshakeRejection rejection = handshake.evaluate(theirs, expected, connection);
     if (rejection == null && theirs.sender().isRouter() && isWanted(theirs.node())) {
       return Handshake.routerWithNodeNumber(theirs);
+    }
+    if (rejection == null && expected >= Handshake.FIRST_SEED && theirs.cluster().isEmpty()) {
+      emptySeeds.add(expected);
     }
     if (handshake.claims(theirs)) {
       if (rejection == null && affiliation.join(theirs.cluster())) {

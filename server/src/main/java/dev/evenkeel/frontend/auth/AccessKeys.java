@@ -25,6 +25,9 @@ public final class AccessKeys {
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
   private static final int SECRET_CHARS = 40;
 
+  /// In the key file, 0 means that the time of a change is missing.
+  private static final long EARLIEST_MILLIS = 1;
+
   /// Null if the keys are kept only in memory.
   private final @Nullable KeyFiles files;
 
@@ -83,18 +86,36 @@ public final class AccessKeys {
   /// @throws IllegalArgumentException with a message for the operator if either value is malformed
   ///   or the ID already exists
   public AccessKey add(String id, String secret) throws IOException {
-    require(
-        ID.matcher(id).matches(),
-        "an access key ID must be 4 to 128 letters, digits or underscores");
-    require(
-        SECRET.matcher(secret).matches(), "a secret must be 16 to 128 visible ASCII characters");
-    Instant now = Instant.ofEpochSecond(Math.floorDiv(clock.wallMillis(), 1_000L));
-    AccessKey key = new AccessKey(id, secret, now);
+    AccessKey key = create(id, secret);
     change(all -> {
       require(!all.keys().containsKey(id), "access key " + id + " already exists");
       return all.with(key, clock.wallMillis());
     });
     return key;
+  }
+
+  /// Adds a key unless there is or was another key, and returns whether it did. The change counts
+  /// as older than any other, so it cannot undo a removal that another node knows.
+  ///
+  /// @throws IllegalArgumentException see [#validate]
+  public boolean addInitial(String id, String secret) throws IOException {
+    AccessKey key = create(id, secret);
+    return change(all -> all.changes().isEmpty() ? all.with(key, EARLIEST_MILLIS) : all);
+  }
+
+  private AccessKey create(String id, String secret) {
+    validate(id, secret);
+    return new AccessKey(
+        id, secret, Instant.ofEpochSecond(Math.floorDiv(clock.wallMillis(), 1_000L)));
+  }
+
+  /// @throws IllegalArgumentException with a message for the operator if either value is malformed
+  public static void validate(String id, String secret) {
+    require(
+        ID.matcher(id).matches(),
+        "an access key ID must be 4 to 128 letters, digits or underscores");
+    require(
+        SECRET.matcher(secret).matches(), "a secret must be 16 to 128 visible ASCII characters");
   }
 
   /// Returns all keys in the order they were added.

@@ -17,6 +17,12 @@ public interface NodeState {
     done.accept(health());
   }
 
+  /// Serves `GET /health/redundant` by checking whether any one node can be stopped. Called off the
+  /// event loop; blocks.
+  default Health redundancy() {
+    return health();
+  }
+
   /// Returns the JSON object for `GET /status`. Called off the event loop; blocks for a fresh
   /// check.
   default String status() {

@@ -57,6 +57,9 @@ final class StatusPages {
       case "/health/live" -> health(exchange, Health.READY, "live", "");
       case "/health/ready" ->
           state.checkReadiness(result -> health(exchange, result, "ready", "not ready"));
+      case "/health/redundant" ->
+          offloadExecutor.execute(
+              () -> health(exchange, state.redundancy(), "redundant", "not redundant"));
       default -> {
         return false;
       }

@@ -36,7 +36,8 @@
 /// - `POST /`: the operation named by `X-Amz-Target`
 /// - `POST /admin/v1/…`: the operation named by the path
 /// - `GET /`: DynamoDB's health line
-/// - `GET /health`, `/health/live` and `/health/ready`: the node's health, as JSON
+/// - `GET /health`, `/health/live`, `/health/ready` and `/health/redundant`: the node's health, as
+///   JSON
 /// - `GET /status`: the node's view of the cluster, as JSON
 /// - `GET /metrics`: Prometheus metrics
 /// - `/console`: the data browser ([ConsolePages])

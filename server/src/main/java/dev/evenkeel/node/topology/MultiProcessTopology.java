@@ -227,14 +227,19 @@ public final class MultiProcessTopology implements Topology {
       List<NodeRepair> repairs)
       throws IOException {
     storage = node;
-    if (!member.joins().isEmpty()) {
+    if (!member.joins().isEmpty() && !member.bootstraps()) {
       node.disableBootstrap();
     }
     @Nullable StorageReplica system = node.replica(SystemPartition.ID);
-    Objects.requireNonNull(discovery)
-        .start(
-            lifecycle.add(new TaskRunner(environment, setup.telemetry)),
-            system != null && system.configuration().members().size() == 1);
+    boolean areAllEmpty =
+        Objects.requireNonNull(discovery)
+            .start(
+                lifecycle.add(new TaskRunner(environment, setup.telemetry)),
+                system != null && system.configuration().members().size() == 1,
+                affiliation);
+    if (member.bootstraps() && !areAllEmpty) {
+      node.disableBootstrap();
+    }
     return new Opened(environment, List.of(node), affiliation, repairs);
   }
 
@@ -266,6 +271,10 @@ public final class MultiProcessTopology implements Topology {
       fetchKeys(peers, tasks);
     } else {
       peers.exchangeKeys(keys::merge);
+      if (keys.isEmpty()) {
+        // The cluster's keys take precedence over a configured initial key.
+        var _ = peers.fetchKeys();
+      }
     }
     runner.start(BackgroundTask.every("access-key-sender", KEY_RESEND_INTERVAL, peers::resendKeys));
   }

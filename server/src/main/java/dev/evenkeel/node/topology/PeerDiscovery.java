@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.node.directory.RosterFile;
@@ -12,12 +13,15 @@ import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Discovers the region's other nodes and keeps a connection to each. Stops this node if the
@@ -28,6 +32,10 @@ final class PeerDiscovery {
 
   /// Delay between attempts to contact a node of the region.
   private static final Duration JOIN_RETRY_DELAY = Duration.ofMillis(500);
+
+  /// A connected node may be waiting for the cluster too, so a joining node keeps contacting the
+  /// other addresses, once per this many delays.
+  private static final int DELAYS_WHILE_CONNECTED = 4;
 
   /// Longer than [SelfFencing] takes to stop a node that its peers reject.
   private static final Duration REJECTION_WAIT = Duration.ofSeconds(20);
@@ -74,12 +82,18 @@ final class PeerDiscovery {
   /// cluster.
   ///
   /// @param hasOwnQuorum whether this node is the only member of the system partition
-  void start(TaskRunner runner, boolean hasOwnQuorum) throws IOException {
+  /// @return whether this node has found all nodes empty, and must bootstrap the cluster
+  boolean start(TaskRunner runner, boolean hasOwnQuorum, Affiliation affiliation)
+      throws IOException {
+    boolean bootstraps = false;
     runner.start(rosterWriter);
     zones.onChange(this::onRosterChanged);
     onRosterChanged();
     try {
-      if (!member.joins().isEmpty()) {
+      if (member.bootstraps()) {
+        // With its own quorum, this node has bootstrapped the cluster in an earlier run.
+        bootstraps = !hasOwnQuorum && joinUnlessAllEmpty(affiliation);
+      } else if (!member.joins().isEmpty()) {
         join();
       } else if (hasOwnQuorum && !peers.isEmpty()) {
         awaitAnyPeer();
@@ -89,6 +103,7 @@ final class PeerDiscovery {
       throw new IOException("stopped before joining the cluster", e);
     }
     environment.tasks().after(POLL_INTERVAL, () -> logStartupProgress(""));
+    return bootstraps;
   }
 
   /// Signals that the region has responded, which ends the startup progress messages.
@@ -153,12 +168,43 @@ final class PeerDiscovery {
   /// Contacts the join addresses in turn until a node returns the region's node list. Returns
   /// immediately if the list is known from a previous run. Blocks.
   private void join() throws InterruptedException {
-    for (int attempt = 0; peers.isEmpty(); attempt++) {
-      if (messenger.connected().isEmpty()) {
-        messenger.connectToSeed(NodeIdentity.NODES_MAX + attempt % member.joins().size());
+    List<Integer> seeds = seeds();
+    int attempt = 0;
+    for (int delays = 0; peers.isEmpty(); delays++) {
+      if (!seeds.isEmpty()
+          && (messenger.connected().isEmpty() || delays % DELAYS_WHILE_CONNECTED == 0)) {
+        messenger.connectToSeed(seeds.get(attempt++ % seeds.size()));
       }
       environment.tasks().pause(JOIN_RETRY_DELAY);
     }
+  }
+
+  /// Like [#join], but returns true if every join address responds as an empty node. An unreachable
+  /// node may have the cluster's data, so there is no timeout. Blocks.
+  private boolean joinUnlessAllEmpty(Affiliation affiliation) throws InterruptedException {
+    List<Integer> unknown = seeds();
+    for (int delays = 0; peers.isEmpty(); delays++) {
+      unknown = unknown.stream().filter(seed -> !messenger.isEmptySeed(seed)).toList();
+      if (unknown.isEmpty() && affiliation.identity().isEmpty()) {
+        LOGGER.log(System.Logger.Level.INFO, "all nodes are empty; bootstrapping a new cluster");
+        return true;
+      }
+      if (delays % DELAYS_WHILE_CONNECTED == 0) {
+        (unknown.isEmpty() ? seeds() : unknown).forEach(messenger::connectToSeed);
+      }
+      environment.tasks().pause(JOIN_RETRY_DELAY);
+    }
+    return false;
+  }
+
+  /// Returns the seed numbers of the join addresses, except for this node's own address.
+  private List<Integer> seeds() {
+    InetSocketAddress own =
+        InetSocketAddress.createUnresolved(member.self().host(), member.self().port());
+    return IntStream.range(0, member.joins().size())
+        .filter(index -> !member.joins().get(index).equals(own))
+        .mapToObj(index -> NodeIdentity.NODES_MAX + index)
+        .toList();
   }
 
   /// The data of a one-node cluster has a quorum without peers. If `--nodes` lists other nodes,

@@ -26,7 +26,7 @@ public final class Banner {
         "  browser    " + endpoint + "/console",
         "  data       " + data(settings),
         "  region     " + settings.region() + zones(settings),
-        "  access     " + access(node),
+        "  access     " + access(node, settings),
         "",
         "Try it:",
         "  " + tryIt(endpoint, settings, node),
@@ -76,10 +76,12 @@ public final class Banner {
     return settings.zones() == 1 ? ", 1 zone" : ", " + settings.zones() + " zones in this process";
   }
 
-  private static String access(Launcher.Running node) {
+  private static String access(Launcher.Running node, Settings settings) {
     int keys = node.accessKeys();
     return switch (keys) {
-      case 0 -> "no access keys: accepts any credentials, loopback only";
+      case 0 ->
+          "no access keys: accepts any credentials"
+              + (settings.access().allowsAnonymous() ? " (allow-anonymous)" : ", loopback only");
       case 1 -> "signed requests only (1 access key)";
       default -> "signed requests only (" + keys + " access keys)";
     };

@@ -51,6 +51,11 @@ public interface Launcher {
     /// @return a message for the user that describes the restore
     String restore(String region, @Nullable Instant at) throws CommandException;
 
+    /// Returns why stopping the node now would make data unavailable, if it would. Blocks.
+    default Optional<String> whyUnsafeToStop() {
+      return Optional.empty();
+    }
+
     /// Waits until the node has stopped.
     ///
     /// @return the reason if the node stopped on its own, or empty if it was closed

@@ -3,6 +3,9 @@ package dev.evenkeel.tools.cli.server;
 import dev.evenkeel.config.ExitCodes;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Shuts the node down gracefully when the process receives a termination signal.
@@ -10,7 +13,11 @@ final class ShutdownHook {
   /// The process must exit within five seconds; this leaves some margin.
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMillis(4_500);
 
+  private static final Duration SAFETY_POLL_INTERVAL = Duration.ofMillis(500);
+
   private final PrintStream err;
+
+  private volatile Runnable delay = () -> {};
 
   /// The action that stops the node; null if there is no node or it has stopped on its own.
   private volatile @Nullable Runnable stop;
@@ -33,6 +40,25 @@ final class ShutdownHook {
     stop = newStop;
   }
 
+  /// Delays the shutdown for up to `limit`, while `objection` returns a reason.
+  void delayWhile(Supplier<Optional<String>> objection, Duration limit) {
+    delay = () -> awaitSafety(objection, limit);
+  }
+
+  private void awaitSafety(Supplier<Optional<String>> objection, Duration limit) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    Optional<String> reason = objection.get();
+    reason.ifPresent(text ->
+        err.println(
+            "evenkeel: delaying the shutdown for up to " + limit.toSeconds() + " s: " + text));
+    while (reason.isPresent() && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(SAFETY_POLL_INTERVAL.toNanos());
+      reason = objection.get();
+    }
+    reason.ifPresent(
+        text -> err.println("evenkeel: shutting down although it is not safe: " + text));
+  }
+
   /// Unregisters a node that has stopped on its own, so that the process exits with its command's
   /// status.
   void disarm() {
@@ -43,6 +69,11 @@ final class ShutdownHook {
     Runnable action = stop;
     if (action == null) {
       return;
+    }
+    try {
+      delay.run();
+    } catch (RuntimeException e) {
+      err.println("evenkeel: cannot check whether stopping is safe: " + e.getMessage());
     }
     Thread closing = Thread.ofPlatform().name("closing").daemon().start(action);
     boolean closed = waitFor(closing);

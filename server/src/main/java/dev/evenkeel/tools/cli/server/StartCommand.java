@@ -8,6 +8,7 @@ import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.config.SupervisorSettings;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public class StartCommand implements Callable<Integer> {
     @Nullable ReadyFile ready =
         supervision.readyFile() == null ? null : ReadyFile.prepare(supervision.readyFile());
     try {
-      return run(settings, shutdown, ready);
+      return run(settings, supervision.stopWait(), shutdown, ready);
     } finally {
       if (ready != null) {
         ready.remove();
@@ -67,9 +68,13 @@ public class StartCommand implements Callable<Integer> {
     }
   }
 
-  private int run(Settings settings, ShutdownHook shutdown, @Nullable ReadyFile ready)
+  private int run(
+      Settings settings, Duration stopWait, ShutdownHook shutdown, @Nullable ReadyFile ready)
       throws CommandException, InterruptedException {
     Launcher.Running node = start(settings, shutdown, ready);
+    if (!stopWait.isZero()) {
+      shutdown.delayWhile(node::whyUnsafeToStop, stopWait);
+    }
     if (ready != null) {
       ready.write(Banner.endpoint(node));
     }

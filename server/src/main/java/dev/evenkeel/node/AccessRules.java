@@ -1,0 +1,133 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.config.AccessSettings;
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.frontend.auth.Authenticator;
+import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Tasks;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a starting node needs access keys, and makes sure that it has them.
+final class AccessRules {
+  private static final System.Logger LOGGER = System.getLogger(AccessRules.class.getName());
+
+  /// Number of polls for which a joining node waits for the cluster's access keys.
+  private static final int KEY_POLLS_MAX = 100;
+
+  private static final int KEY_POLLS_PER_REQUEST = 20;
+  private static final Duration KEY_POLL_INTERVAL = Duration.ofMillis(50);
+
+  private final Settings settings;
+  private final boolean isLoopback;
+
+  private AccessRules(Settings settings, boolean isLoopback) {
+    this.settings = settings;
+    this.isLoopback = isLoopback;
+  }
+
+  /// Fails if the node needs keys and has no way to get them. Called before anything else is
+  /// opened, so that this error is the only output.
+  static AccessRules check(Settings settings, InetAddress bind, Path directory)
+      throws IOException, CommandException {
+    AccessRules rules = new AccessRules(settings, bind.isLoopbackAddress());
+    AccessSettings.@Nullable InitialKey initial = rules.initialKey();
+    if (initial != null) {
+      try {
+        AccessKeys.validate(initial.id(), initial.secret());
+      } catch (IllegalArgumentException e) {
+        throw CommandException.usage("invalid initial access key: " + e.getMessage());
+      }
+    } else if (rules.requiresKeys()
+        && (settings.isRouterOnly()
+            || !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS)))) {
+      // An initial member that replaces a lost node gets its keys from the cluster, as a joining
+      // node does.
+      if (!rules.isMultiNode()) {
+        throw rules.missingKeys();
+      }
+      LOGGER.log(
+          System.Logger.Level.INFO,
+          "no access keys yet; the endpoint stays closed until they arrive from the cluster");
+    }
+    return rules;
+  }
+
+  /// Whether requests must be signed even if there are no keys.
+  boolean requiresKeys() {
+    return !isLoopback && !settings.access().allowsAnonymous();
+  }
+
+  Authenticator authenticator(AccessKeys keys, Clock clock) {
+    return requiresKeys()
+        ? Authenticator.signatureV4(keys, settings.region(), clock)
+        : Authenticator.whenConfigured(keys, settings.region(), clock);
+  }
+
+  /// Adds the initial key, or waits for the cluster's keys if the node needs them.
+  void provideKeys(AccessKeys keys, Topology topology, Tasks tasks)
+      throws IOException, CommandException {
+    AccessSettings.@Nullable InitialKey initial = initialKey();
+    if (initial != null && keys.addInitial(initial.id(), initial.secret())) {
+      LOGGER.log(System.Logger.Level.INFO, "added the initial access key {0}", initial.id());
+      topology.keysChanged();
+    }
+    if (requiresKeys() && isMultiNode()) {
+      awaitKeys(keys, topology, tasks);
+    }
+    if (keys.isEmpty() && requiresKeys()) {
+      throw missingKeys();
+    }
+    if (keys.isEmpty() && !isLoopback) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "allow-anonymous is set: anyone who can connect to "
+              + settings.bind()
+              + " can read and change all data; use this setting only for local tests");
+    }
+  }
+
+  /// A router stores no keys.
+  private AccessSettings.@Nullable InitialKey initialKey() {
+    return settings.isRouterOnly() ? null : settings.access().initialKey();
+  }
+
+  private boolean isMultiNode() {
+    @Nullable MemberSettings member = settings.member();
+    return member != null && member.isMultiNode();
+  }
+
+  /// Waits briefly for the cluster's access keys, which peers send on connection.
+  private static void awaitKeys(AccessKeys keys, Topology topology, Tasks tasks)
+      throws IOException {
+    try {
+      for (int polls = 0; polls < KEY_POLLS_MAX && keys.isEmpty(); polls++) {
+        tasks.pause(KEY_POLL_INTERVAL);
+        if (polls % KEY_POLLS_PER_REQUEST == 0) {
+          // A peer responds to an incomplete key list with its own. Repeat the request in case it
+          // was lost.
+          topology.keysChanged();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("stopped before the access keys arrived", e);
+    }
+  }
+
+  private CommandException missingKeys() {
+    return CommandException.failure(
+        "without access keys, anyone could use a node that listens on "
+            + settings.bind()
+            + "; add a key first (evenkeel keys add, or --initial-key-id) or listen on 127.0.0.1"
+            + (settings.member() == null ? "; for local tests, pass --allow-anonymous" : ""));
+  }
+}

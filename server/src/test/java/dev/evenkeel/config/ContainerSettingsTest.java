@@ -1,0 +1,59 @@
+package dev.evenkeel.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests the settings with which containers start without manual steps.
+class ContainerSettingsTest {
+  @Test
+  void secretFileIsStrippedAndNeverPrinted(@TempDir Path directory) throws Exception {
+    Path file = Files.writeString(directory.resolve("secret"), "0123456789abcdef\n");
+    Settings settings =
+        SettingsReader.ofFlags(
+                Map.of("initial-key-id", "first", "initial-key-secret-file", file.toString()))
+            .read();
+    assertThat(settings.access().initialKey())
+        .isEqualTo(new AccessSettings.InitialKey("first", "0123456789abcdef"));
+    assertThat(settings.toString()).doesNotContain("0123456789abcdef");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          initial-key-id=first                                 | requires either
+          initial-key-id=first initial-key-secret=s initial-key-secret-file=f | requires either
+          initial-key-secret=s                                 | requires --initial-key-id
+          initial-key-id=first initial-key-secret-file=missing | missing is not a readable
+          initial-key-id=first allow-anonymous=true            | cannot be used with
+          allow-anonymous=true node=1 nodes=1=a@host:1         | only to a single-process
+          bootstrap=true node=1 nodes=1=a@host:1               | requires --join
+          bootstrap=true join=host:1 zone=a roles=router       | a router stores no data
+          stop-wait=1m                                         | multi-node cluster
+          """)
+  void rejectsInvalidCombinations(String flags, String message) {
+    SettingsReader reader =
+        SettingsReader.ofFlags(
+            Stream.of(flags.split(" "))
+                .map(flag -> flag.split("=", 2))
+                .collect(Collectors.toMap(flag -> flag[0], flag -> flag[1])));
+    assertThatThrownBy(
+            () -> {
+              reader.read();
+              reader.supervision();
+            })
+        .isInstanceOf(CommandException.class)
+        .hasMessageContaining(message);
+  }
+}
