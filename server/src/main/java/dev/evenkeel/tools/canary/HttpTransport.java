@@ -4,10 +4,13 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Target;
+import dev.evenkeel.tools.client.Trust;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /// The [Transport] of real processes.
 ///
@@ -16,11 +19,22 @@ public record HttpTransport(Function<Transport.Endpoint, Target> targets) implem
   /// Longer than a leader election, and shorter than the interval between probes.
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-  /// Uses the same credentials and trusted certificates for every endpoint.
+  private static final Pattern IP_ADDRESS_URL =
+      Pattern.compile("https://([0-9.]+|\\[.*])(:[0-9]+)?/?");
+
+  /// Uses the same credentials and trusted certificates for every endpoint, with one exception.
+  /// Certificates rarely name IP addresses, so a process that the cluster lists under its address
+  /// must present the certificate that it has announced.
   public static HttpTransport like(Target target) {
+    Map<String, Trust> pinned = new ConcurrentHashMap<>();
     return new HttpTransport(endpoint ->
         new Target(
-            URI.create(endpoint.url()), target.region(), target.credentials(), target.trust()));
+            URI.create(endpoint.url()),
+            target.region(),
+            target.credentials(),
+            endpoint.certificate().isEmpty() || !IP_ADDRESS_URL.matcher(endpoint.url()).matches()
+                ? target.trust()
+                : pinned.computeIfAbsent(endpoint.certificate(), Trust::pinned)));
   }
 
   @Override
