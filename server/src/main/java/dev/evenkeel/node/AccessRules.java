@@ -72,16 +72,18 @@ final class AccessRules {
         : Authenticator.whenConfigured(keys, settings.region(), clock);
   }
 
-  /// Adds the initial key, or waits for the cluster's keys if the node needs them.
-  void provideKeys(AccessKeys keys, Topology topology, Tasks tasks)
+  /// Waits for the cluster's keys if the node needs them, and adds the initial key if none arrive.
+  ///
+  /// @param isNewCluster whether the cluster is known to have no keys that could still arrive
+  void provideKeys(AccessKeys keys, Topology topology, Tasks tasks, boolean isNewCluster)
       throws IOException, CommandException {
     AccessSettings.@Nullable InitialKey initial = initialKey();
+    if (isMultiNode() && (initial == null ? requiresKeys() : !isNewCluster)) {
+      awaitKeys(keys, topology, tasks);
+    }
     if (initial != null && keys.addInitial(initial.id(), initial.secret())) {
       LOGGER.log(System.Logger.Level.INFO, "added the initial access key {0}", initial.id());
       topology.keysChanged();
-    }
-    if (requiresKeys() && isMultiNode()) {
-      awaitKeys(keys, topology, tasks);
     }
     if (keys.isEmpty() && requiresKeys()) {
       throw missingKeys();

@@ -147,6 +147,9 @@ final class Node implements Launcher.Running {
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
     Topology.Opened opened =
         topology.open(locked == null ? _ -> Affiliation.inMemory() : locked::affiliation);
+    // By now, a node with join addresses has the identity of any existing cluster.
+    boolean isNewCluster =
+        member != null && !member.joins().isEmpty() && opened.affiliation().identity().isEmpty();
     Database database =
         lifecycle.add(
             Database.over(
@@ -168,7 +171,7 @@ final class Node implements Launcher.Running {
           rejoin.watch(database, opened.affiliation(), runner, () -> mustStop(Topology.RESTART)));
     }
     topology.shareKeys(accessKeys, environment.tasks(), runner);
-    access.provideKeys(accessKeys, topology, environment.tasks());
+    access.provideKeys(accessKeys, topology, environment.tasks(), isNewCluster);
     topology.ready();
     RegionStatus status = database.status(settings.region(), topology.zones());
     HealthMonitor monitor =

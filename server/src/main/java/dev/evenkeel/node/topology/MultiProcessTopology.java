@@ -271,10 +271,6 @@ public final class MultiProcessTopology implements Topology {
       fetchKeys(peers, tasks);
     } else {
       peers.exchangeKeys(keys::merge);
-      if (keys.isEmpty()) {
-        // The cluster's keys take precedence over a configured initial key.
-        var _ = peers.fetchKeys();
-      }
     }
     runner.start(BackgroundTask.every("access-key-sender", KEY_RESEND_INTERVAL, peers::resendKeys));
   }
