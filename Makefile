@@ -26,7 +26,7 @@ SHORT_RUN := -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSeri
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-extended format check simulate simulate-campaigns simulate-scenarios model mutants fuzz chaos upgrade-test conformance clients bench scale growth package dist dist-test clean
+.PHONY: help build test test-extended format check simulate simulate-campaigns simulate-scenarios model mutants fuzz chaos upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -146,6 +146,10 @@ dist: ## build a tarball, a Debian package and a container image for Linux x64 i
 dist-test: ## install and test the packages from `make dist` in a clean environment; requires root
 	$(MAVEN) test -pl conformance -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -DforkCount=1 \
 	  -Dtest='dev.evenkeel.conformance.packages.**'
+
+deploy-test: ## test the Helm chart and the Compose files with the image from `make dist`; requires root; see docs/operate/kubernetes.md
+	$(MAVEN) test -pl conformance -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -DforkCount=1 \
+	  -Dtest='dev.evenkeel.conformance.deploy.*Test'
 
 clean: ## remove the build output
 	$(MAVEN) --quiet clean

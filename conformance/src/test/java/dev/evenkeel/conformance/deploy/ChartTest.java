@@ -1,0 +1,179 @@
+package dev.evenkeel.conformance.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsReader;
+import dev.evenkeel.conformance.Tool;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests the chart and the rollout script against a real API server. No pods run.
+@Tag("extended")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ChartTest {
+  private static final String OWN_SECRETS =
+      "accessKey.existingSecret=key,tls.existingSecret=tls,nodeTls.existingSecret=nodes";
+
+  private final List<ControlPlane> opened = new ArrayList<>();
+  private Workspace workspace;
+  private ControlPlane api;
+
+  @BeforeAll
+  void start(@TempDir Path directory) throws Exception {
+    workspace = new Workspace(directory);
+    api = new ControlPlane(workspace);
+    opened.add(api);
+    api.startApiServer();
+  }
+
+  @AfterAll
+  void stop() {
+    opened.forEach(ControlPlane::close);
+  }
+
+  @Test
+  void upgradeAndRollbackKeepGeneratedSecrets() throws Exception {
+    assertThat(helm("install evenkeel", "region=local").orFail().errors()).isEmpty();
+    List<JsonNode> secrets = secrets();
+    assertThat(secrets).hasSize(3);
+    JsonNode installed = statefulSet();
+    assertThat(Files.readString(Workspace.PROJECT.resolve("pom.xml")))
+        .as("the chart's appVersion is the project's version")
+        .containsPattern(
+            "<artifactId>evenkeel</artifactId>\\s*<version>"
+                + installed
+                    .at("/template/spec/containers/0/image")
+                    .asText()
+                    .replace("evenkeel:", ""));
+
+    helm("upgrade evenkeel", "image.tag=next,storage.replicas=6,storage.updateStrategy=OnDelete")
+        .orFail();
+    assertThat(statefulSet().at("/updateStrategy/type").asText()).isEqualTo("OnDelete");
+    assertThat(secrets()).isEqualTo(secrets);
+
+    workspace.run("helm rollback evenkeel");
+    assertThat(statefulSet()).isEqualTo(installed);
+    assertThat(secrets()).isEqualTo(secrets);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "zones.names={a,b,c},archive.existingClaim=archive,image.pullSecrets={pull}," + OWN_SECRETS,
+        "zones.single=true,tls.enabled=false,nodeTls.enabled=false,canary.enabled=false",
+        "archive.bucket=s3://b/p,archive.existingSecret=s3,archive.caConfigMap=ca,tls.privateCa=false,"
+            + "settings.alertmanager=http://alerts:9093,service.type=LoadBalancer,"
+            + OWN_SECRETS
+      })
+  void serverAcceptsManifestsWithoutWarnings(String values) throws Exception {
+    assertThat(dryRun(values).orFail().errors()).isEmpty();
+  }
+
+  @Test
+  void serverWarnsAboutPodsThatAreNotRestricted() throws Exception {
+    assertThat(dryRun("podSecurityContext.runAsNonRoot=false," + OWN_SECRETS).errors())
+        .contains("would violate PodSecurity \"restricted");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          storage.replica=6                              | properties 'replica' not allowed
+          storage.replicas=2                             | /storage/replicas
+          settings.zone=a                                | propertyName 'zone'
+          storage.nodeNumbers.2=1                        | two pods have node number 1
+          zones.names={a,b}                              | at least three zones
+          archive.bucket=s3://b,archive.existingClaim=c  | set either
+          """)
+  void rejectsInvalidValues(String values, String message) throws Exception {
+    assertThat(helm("template bad", values + "," + OWN_SECRETS).errors()).contains(message);
+  }
+
+  @Test
+  void podsGetTheArchiveAndItsCredentials() throws Exception {
+    helm(
+            "install s3",
+            "archive.bucket=s3://bucket/p,archive.accessKeyId=id,archive.secretAccessKey=secret,"
+                + "tls.enabled=false,nodeTls.enabled=false,zones.single=true")
+        .orFail();
+    JsonNode pod =
+        api.get("/apis/apps/v1/namespaces/db/deployments/s3-evenkeel-router").at("/spec/template");
+    Engine.Sandbox sandbox =
+        new PodFiles(workspace, api, pod).sandbox(new Engine.Network("", "10.244.0.1"));
+    assertThat(sandbox.variables())
+        .containsEntry("AWS_ACCESS_KEY_ID", "id")
+        .containsEntry("AWS_SECRET_ACCESS_KEY", "secret");
+    String file = workspace.directory().resolve("pods/config/router.properties").toString();
+    Settings settings = SettingsReader.open(Map.of("config", file), sandbox.variables()).read();
+    assertThat(settings.archive()).isEqualTo(new ArchiveLocation.Bucket("bucket", "p", null));
+  }
+
+  @Test
+  void rolloutScriptFailsUntilTheContainerIsReplaced() throws Exception {
+    api.apply(
+        """
+        apiVersion: v1
+        kind: ServiceAccount
+        metadata: {name: default, namespace: default}
+        ---
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: node-0, namespace: default}
+        spec: {containers: [{name: evenkeel, image: "registry.example:5000/evenkeel:old"}]}
+        """);
+    String pod = "/api/v1/namespaces/default/pods/node-0";
+    String status =
+        "{\"status\":{\"containerStatuses\":[{\"name\":\"evenkeel\",\"containerID\":\"test://%d\"}]}}";
+    Tool script =
+        workspace
+            .tool()
+            .with("EVENKEEL_ROLLOUT_HOST", "node-0.nodes.default.svc.cluster.local")
+            .with("EVENKEEL_ROLLOUT_VERSION", "new")
+            .with("WAIT_SECONDS", "0");
+    List<String> command = List.of(Workspace.PROJECT + "/deploy/rollout/kubectl.sh");
+
+    api.send("PATCH", pod + "/status", status.formatted(1));
+    for (int run = 0; run < 2; run++) {
+      assertThat(script.run(Workspace.TIMEOUT, command).errors()).contains("timed out");
+    }
+    assertThat(api.get(pod).at("/spec/containers/0/image").asText())
+        .isEqualTo("registry.example:5000/evenkeel:new");
+    api.send("PATCH", pod + "/status", status.formatted(2));
+    script.run(Workspace.TIMEOUT, command).orFail();
+  }
+
+  private Tool.Outcome helm(String command, String values) throws Exception {
+    return workspace.attempt("helm " + command + " " + ControlPlane.CHART + " --set " + values);
+  }
+
+  private Tool.Outcome dryRun(String values) throws Exception {
+    Path file = workspace.write("rendered.yaml", helm("template dry", values).orFail().output());
+    return workspace.attempt("kubectl apply --dry-run=server --filename " + file);
+  }
+
+  private JsonNode statefulSet() throws Exception {
+    return api.get("/apis/apps/v1/namespaces/db/statefulsets/evenkeel").path("spec");
+  }
+
+  private List<JsonNode> secrets() throws Exception {
+    return api.get(ControlPlane.CORE + "secrets?labelSelector=app.kubernetes.io/instance=evenkeel")
+        .findValues("data");
+  }
+}

@@ -1,0 +1,55 @@
+{{- if .Values.canary.enabled }}
+{{- $canary := list . "canary" }}
+{{- $hasCa := and .Values.tls.enabled .Values.tls.privateCa }}
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{- include "evenkeel.metadata" (list . "-canary" "canary") | nindent 2 }}
+spec:
+  replicas: 1
+  # Two canaries must not report under the same name.
+  strategy: {type: Recreate}
+  selector:
+    matchLabels: {{- include "evenkeel.selector" $canary | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "evenkeel.selector" $canary | nindent 8 }}
+      {{- with .Values.canary.podAnnotations }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+    spec:
+      {{- include "evenkeel.pod" $canary | nindent 6 }}
+      containers:
+        - {{ include "evenkeel.container" $canary | indent 10 | trim }}
+            - {name: AWS_ENDPOINT_URL, value: {{ .Values.canary.endpoint | default (include "evenkeel.endpoint" .) | quote }}}
+            - {name: AWS_REGION, value: {{ quote .Values.region }}}
+            {{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}
+            - name: {{ . }}
+              valueFrom:
+                secretKeyRef: {name: {{ include "evenkeel.accessKeySecret" $ | quote }}, key: {{ . }}}
+            {{- end }}
+            {{- if $hasCa }}
+            - {name: AWS_CA_BUNDLE, value: /run/evenkeel/tls/ca.crt}
+            {{- end }}
+          args:
+            - canary
+            - --name=service
+            - --zone=$(EVENKEEL_ZONE)
+            {{- range $key, $value := pick .Values.settings "alertmanager" "alarm-webhook" }}
+            - {{ printf "--%s=%s" $key $value | quote }}
+            {{- end }}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+            {{- if $hasCa }}
+            - {name: tls, mountPath: /run/evenkeel/tls, readOnly: true}
+            {{- end }}
+      volumes:
+        # For CLI commands such as `evenkeel import`.
+        - {name: tmp, emptyDir: {}}
+        {{- if $hasCa }}
+        - name: tls
+          secret:
+            secretName: {{ include "evenkeel.tlsSecret" . | quote }}
+            items:
+              - {key: ca.crt, path: ca.crt}
+        {{- end }}
+{{- end }}

@@ -1,0 +1,54 @@
+{{- $router := list . "router" }}
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{- include "evenkeel.metadata" (list . "-router" "router") | nindent 2 }}
+spec:
+  replicas: {{ .Values.router.replicas }}
+  strategy:
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  selector:
+    matchLabels: {{- include "evenkeel.selector" $router | nindent 6 }}
+  template:
+    metadata: {{- include "evenkeel.serverMetadata" $router | nindent 6 }}
+    spec:
+      {{- include "evenkeel.pod" $router | nindent 6 }}
+      containers:
+        - {{ include "evenkeel.container" $router | indent 10 | trim }}
+            - {name: EVENKEEL_CONFIG, value: /etc/evenkeel/router.properties}
+            - name: POD_IP
+              valueFrom:
+                fieldRef: {fieldPath: status.podIP}
+            - {name: EVENKEEL_CLIENT_URL, value: "{{ include "evenkeel.scheme" . }}://$(POD_IP):8000"}
+            {{- include "evenkeel.archiveEnv" . | trim | nindent 12 }}
+          args: [start]
+          ports:
+            - {name: client, containerPort: 8000}
+          {{- include "evenkeel.probes" (list . "/health/ready") | nindent 10 }}
+            failureThreshold: 3
+          # Keep serving until the Service has stopped sending new connections.
+          lifecycle:
+            preStop:
+              sleep: {seconds: 5}
+          volumeMounts: {{- include "evenkeel.mounts" . | nindent 12 }}
+      volumes: {{- include "evenkeel.volumes" $router | nindent 8 }}
+---
+apiVersion: v1
+kind: Service
+metadata: {{- include "evenkeel.metadata" (list . "" "router") | nindent 2 }}
+  {{- with .Values.service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ .Values.service.type }}
+  selector: {{- include "evenkeel.selector" $router | nindent 4 }}
+  ports:
+    - {name: client, port: {{ .Values.service.port }}, targetPort: client}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {{- include "evenkeel.metadata" (list . "-router" "router") | nindent 2 }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {{- include "evenkeel.selector" $router | nindent 6 }}

@@ -1,0 +1,128 @@
+# See docs/operate/kubernetes.md in the Evenkeel manual.
+
+image:
+  # Build the image with `make dist`, and push it to your registry.
+  repository: evenkeel
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# The region name in ARNs and request signatures. You cannot change it later.
+region: local
+clusterDomain: cluster.local
+
+# Further settings for all nodes and routers, such as `scrub-interval: 7d`.
+settings: {}
+
+zones:
+  # Run only in these zones. List three if your Kubernetes cluster has more.
+  names: []
+  # Treat all machines as one zone, for a Kubernetes cluster without three zones. You cannot change it later.
+  single: false
+
+storage:
+  # Use a multiple of three. To scale down, first drain the nodes.
+  replicas: 3
+  # A pod's node number is its ordinal plus one. Give a pod another number if its own has been decommissioned,
+  # for example `"3": 7`.
+  nodeNumbers: {}
+  # You cannot change the size or the class with `helm upgrade`.
+  volumeSize: 50Gi
+  storageClass: ""
+  # With OnDelete, `helm upgrade` does not restart storage pods.
+  updateStrategy: RollingUpdate
+  minReadySeconds: 15
+  # How long a terminated pod keeps serving while stopping it would make data unavailable.
+  stopWaitSeconds: 120
+  # Keep the memory limit at twice the heap plus 100 MB, or higher.
+  heap: 1g
+  resources:
+    requests: {cpu: "1", memory: 2304Mi}
+    limits: {memory: 2304Mi}
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+
+router:
+  replicas: 3
+  heap: 512m
+  resources:
+    requests: {cpu: 500m, memory: 1Gi}
+    limits: {memory: 1Gi}
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+
+canary:
+  # Run a canary on one storage node in each zone.
+  perZone: true
+  # Run a pod that probes the Service as a client. You can also run CLI commands in it.
+  enabled: true
+  # Default: the Service's URL. The host must match the TLS certificate.
+  endpoint: ""
+  heap: 128m
+  resources:
+    requests: {cpu: 50m, memory: 256Mi}
+    limits: {memory: 768Mi}
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+
+# The endpoint for clients, which leads to the routers.
+service:
+  type: ClusterIP
+  port: 8000
+  annotations: {}
+
+accessKey:
+  # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: generate one.
+  existingSecret: ""
+
+# TLS for clients.
+tls:
+  enabled: true
+  # A Secret with tls.crt, tls.key and ca.crt. Default: generate one.
+  existingSecret: ""
+  # Set to false if a public CA has issued the certificate and the Secret has no ca.crt.
+  privateCa: true
+
+# Mutual TLS between nodes and routers.
+nodeTls:
+  enabled: true
+  # A Secret with tls.crt, tls.key and ca.crt. The certificate must name every node (DNS:node-1, DNS:node-2, ...).
+  # Default: generate one.
+  existingSecret: ""
+  # The same for routers (DNS:router). Default: existingSecret.
+  existingRouterSecret: ""
+
+# Backups need an archive: either a bucket or a shared volume.
+archive:
+  # s3://bucket/prefix
+  bucket: ""
+  # The URL of an S3-compatible store. Default: Amazon S3.
+  endpoint: ""
+  region: us-east-1
+  # Credentials: a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the two values. Leave all three empty
+  # to use the service account's role.
+  existingSecret: ""
+  accessKeyId: ""
+  secretAccessKey: ""
+  # A ConfigMap with the store's private CA in ca.crt.
+  caConfigMap: ""
+  # A ReadWriteMany PersistentVolumeClaim, instead of a bucket.
+  existingClaim: ""
+
+serviceAccount:
+  annotations: {}
+
+# Set a field to null if your platform assigns the IDs.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+
+priorityClassName: ""
