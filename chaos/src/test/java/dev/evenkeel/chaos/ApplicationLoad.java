@@ -2,18 +2,18 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.tools.workload.ClientThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A workload of [RetryingClient]s, none of whose requests may fail. One client per process writes
 /// and reads items. Another repeatedly creates, backs up, restores and deletes tables with the same
 /// names, and sends consecutive steps to different processes.
-final class ApplicationLoad implements Workload {
+final class ApplicationLoad implements RegionLoad {
   private static final String ITEMS = "application";
   private static final ConfiguredTable REUSED = new ConfiguredTable("reused");
   private static final ConfiguredTable RESTORED = new ConfiguredTable("restored");
@@ -32,8 +32,10 @@ final class ApplicationLoad implements Workload {
   }
 
   @Override
-  public void prepare(Connection connection) throws Exception {
-    Table.create(connection, ITEMS, "");
+  public void prepare(RegionProcesses region) throws Exception {
+    try (Connection connection = region.connect(0)) {
+      Table.create(connection, ITEMS, "");
+    }
   }
 
   @Override
@@ -43,28 +45,14 @@ final class ApplicationLoad implements Workload {
       String owner = "application-" + i;
       clients.add(client);
       administrators.add(new RetryingClient(region, i));
-      repeat(owner, () -> useItems(client, owner));
+      threads.repeat(owner, () -> useItems(client, owner));
     }
-    repeat("tables", this::useTables);
-  }
-
-  private void repeat(String name, Callable<?> operation) {
-    threads.start(
-        name,
-        () -> {
-          while (threads.awaitTurn()) {
-            try {
-              operation.call();
-            } catch (Exception e) {
-              throw new AssertionError(e);
-            }
-          }
-        });
+    threads.repeat("tables", this::useTables);
   }
 
   /// Writes one item alone and two in a transaction, and reads all three. Every write has new keys,
   /// so a delayed attempt cannot overwrite a later value.
-  private long useItems(RetryingClient client, String prefix) {
+  private void useItems(RetryingClient client, String prefix) {
     String value = Long.toString(counts.operations.incrementAndGet());
     String owner = prefix + "-" + value;
     client.call("PutItem", put(owner, "single", value));
@@ -75,7 +63,7 @@ final class ApplicationLoad implements Workload {
     assertThat(get(client, owner, "single")).isEqualTo(value);
     assertThat(get(client, owner, "first")).isEqualTo(value);
     assertThat(get(client, owner + "-other", "second")).isEqualTo(value);
-    return counts.writes.incrementAndGet();
+    counts.writes.incrementAndGet();
   }
 
   private static String put(String owner, String name, String value) {
@@ -91,7 +79,7 @@ final class ApplicationLoad implements Workload {
 
   /// Takes a table through its whole life. Each round uses new keys, so that an item left over from
   /// an earlier table of the same name shows.
-  private int useTables() throws Exception {
+  private void useTables() throws Exception {
     int round = rounds.get();
     steps = round;
     REUSED.create(next());
@@ -113,7 +101,7 @@ final class ApplicationLoad implements Workload {
     REUSED.assertSettings(next());
     RESTORED.delete(next());
     REUSED.delete(next());
-    return rounds.incrementAndGet();
+    rounds.incrementAndGet();
   }
 
   private RetryingClient next() {

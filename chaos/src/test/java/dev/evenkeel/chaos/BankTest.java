@@ -18,8 +18,9 @@ class BankTest {
   void moneyIsConserved() throws Exception {
     RegionRun.of(
         BankTest.class,
-        new RegionProcesses(directory, RegionSetup.plain().withTables(Account.TABLES.size())),
-        BankLoad::new,
+        new RegionProcesses(
+            directory, RegionSetup.plain().withTables(CheckedLoad.BANK_TABLES.size())),
+        CheckedLoad::bank,
         faults -> {
           for (int i = 0; i < ROUNDS; i++) {
             faults.killEach();

@@ -36,7 +36,7 @@ class ByteFlipTest {
     RegionRun.of(
         ByteFlipTest.class,
         region,
-        seed -> new RegionLoad(seed, Duration.ofMillis(100)),
+        seed -> CheckedLoad.registers(seed, Duration.ofMillis(100)),
         faults -> {
           Map<String, String> contents;
           try (Connection connection = region.connect(0)) {

@@ -31,6 +31,9 @@ final class Connection implements AutoCloseable {
           "ListJobs",
           "DescribeSafeToStop",
           "DescribeUpgrade",
+          "ListAlarms",
+          "SilenceAlarm",
+          "DescribeCanaries",
           "FinalizeUpgrade");
   private static final Set<String> SCALING_OPERATIONS =
       Set.of(

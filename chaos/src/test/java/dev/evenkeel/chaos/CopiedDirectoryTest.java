@@ -27,7 +27,7 @@ class CopiedDirectoryTest {
     RegionRun.of(
         CopiedDirectoryTest.class,
         new RegionProcesses(directory),
-        RegionLoad::new,
+        CheckedLoad::registers,
         faults -> {
           faults.awaitFullyReplicated();
           RegionProcesses region = faults.region();

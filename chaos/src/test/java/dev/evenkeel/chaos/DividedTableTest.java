@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.tools.workload.StreamWorkload;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +17,7 @@ class DividedTableTest {
 
   private static final String TABLE = "{\"TableName\": \"" + Table.NAME + "\"}";
   private static final String INDEX =
-      "{\"TableName\": \"%s\", \"IndexName\": \"%s\"}".formatted(Table.NAME, StreamLoad.INDEX);
+      "{\"TableName\": \"%s\", \"IndexName\": \"%s\"}".formatted(Table.NAME, StreamWorkload.INDEX);
 
   @TempDir private Path directory;
 
@@ -25,7 +26,7 @@ class DividedTableTest {
     RegionRun.of(
         DividedTableTest.class,
         new RegionProcesses(directory),
-        seed -> new SplittingLoad(seed, new RegionLoad(seed), List.of(TABLE)),
+        seed -> new SplittingLoad(seed, CheckedLoad.registers(seed), List.of(TABLE)),
         faults -> {
           do {
             faults.killEach();
@@ -44,7 +45,7 @@ class DividedTableTest {
     RegionRun.of(
         DividedTableTest.class,
         new RegionProcesses(directory),
-        seed -> new SplittingLoad(seed, new StreamLoad(seed), List.of(TABLE, INDEX)),
+        seed -> new SplittingLoad(seed, CheckedLoad.stream(seed), List.of(TABLE, INDEX)),
         faults -> {
           do {
             faults.killEach();

@@ -85,6 +85,17 @@ record Executable(
     return run(command, environment);
   }
 
+  /// Starts a CLI command in a directory, and appends what it prints to the file `output` there.
+  Process start(Path directory, List<String> arguments) throws IOException {
+    List<String> command = command(directory);
+    command.addAll(arguments);
+    return new ProcessBuilder(command)
+        .directory(directory.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("output").toFile()))
+        .start();
+  }
+
   static Result run(List<String> command, Map<String, String> environment)
       throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);

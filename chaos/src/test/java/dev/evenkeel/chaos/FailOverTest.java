@@ -20,7 +20,7 @@ class FailOverTest {
     RegionRun.of(
         FailOverTest.class,
         new RegionProcesses(directory),
-        RegionLoad::new,
+        CheckedLoad::registers,
         faults -> {
           for (int i = 0; i < KILLS; i++) {
             faults.killLeader();

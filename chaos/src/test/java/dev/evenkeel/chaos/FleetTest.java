@@ -40,7 +40,7 @@ class FleetTest {
     RegionRun.of(
         FleetTest.class,
         region,
-        seed -> new SplittingLoad(seed, new RegionLoad(seed), List.of(TABLE)),
+        seed -> new SplittingLoad(seed, CheckedLoad.registers(seed), List.of(TABLE)),
         faults -> {
           Await.sleep(BASELINE);
           double baseline = faults.counts().availability();

@@ -25,7 +25,7 @@ class JoiningTest {
     RegionRun.of(
         JoiningTest.class,
         region,
-        RegionLoad::new,
+        CheckedLoad::registers,
         faults -> {
           try (Connection connection = region.connect(0)) {
             for (int table = 0; table < OTHER_TABLES; table++) {

@@ -16,7 +16,7 @@ class LossTest {
     RegionRun.of(
         LossTest.class,
         new RegionProcesses(directory),
-        RegionLoad::new,
+        CheckedLoad::registers,
         faults -> {
           faults.loseDirectory();
           faults.damageLog();

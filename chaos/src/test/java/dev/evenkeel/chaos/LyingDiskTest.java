@@ -2,7 +2,8 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
+import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class LyingDiskTest {
 
   @BeforeEach
   void createDisk() throws IOException {
-    disk = VolatileDisk.in(directory);
+    disk = VolatileDisks.in(directory);
     port = ServerProcess.freePort();
   }
 

@@ -5,29 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import java.time.Duration;
 import java.util.List;
 
-/// Runs the linearizability, stream, bank and application workloads together. The first two share a
-/// table.
-final class MixedLoad implements Workload {
+/// Runs the stream, linearizability, bank and application workloads together. The first two share
+/// the table that the stream workload creates.
+final class MixedLoad implements RegionLoad {
   private final RegionLoad registers;
-  private final List<Workload> all;
+  private final List<RegionLoad> all;
 
   /// @param pause how long a client waits before each operation
   MixedLoad(long seed, Duration pause) {
-    this.registers = new RegionLoad(seed, pause);
+    this.registers = CheckedLoad.registers(seed, pause);
     this.all =
         List.of(
+            CheckedLoad.stream(seed, pause),
             registers,
-            new StreamLoad(seed, pause),
-            new BankLoad(seed, pause.multipliedBy(2)),
+            CheckedLoad.bank(seed, pause.multipliedBy(2)),
             new ApplicationLoad(pause));
   }
 
   @Override
-  public void prepare(Connection connection) throws Exception {
-    for (Workload load : all) {
-      if (!load.equals(registers)) {
-        load.prepare(connection);
-      }
+  public void prepare(RegionProcesses region) throws Exception {
+    for (RegionLoad load : all) {
+      load.prepare(region);
     }
   }
 
@@ -50,7 +48,7 @@ final class MixedLoad implements Workload {
 
   @Override
   public void verify(RegionProcesses region) throws Exception {
-    for (Workload load : all) {
+    for (RegionLoad load : all) {
       load.verify(region);
     }
   }

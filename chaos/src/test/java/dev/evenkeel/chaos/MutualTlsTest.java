@@ -32,7 +32,7 @@ class MutualTlsTest {
     RegionRun.of(
         MutualTlsTest.class,
         new RegionProcesses(directory, setup),
-        RegionLoad::new,
+        CheckedLoad::registers,
         faults -> {
           faults.killLeader();
           faults.awaitFullyReplicated();

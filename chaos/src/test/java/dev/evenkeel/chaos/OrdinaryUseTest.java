@@ -2,12 +2,14 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.tools.workload.StreamFollower;
+import dev.evenkeel.tools.workload.StreamRecords;
+import dev.evenkeel.tools.workload.Traffic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -177,16 +179,17 @@ class OrdinaryUseTest {
 
   private static void awaitAllRecords(ServerProcess process) throws Exception {
     StreamRecords records = new StreamRecords();
-    try (Sessions sessions = new Sessions(process)) {
-      StreamFollower follower = new StreamFollower(sessions, new Random(0), records::add);
-      Await.until(
-          LIMIT,
-          "all stream records",
-          () -> {
-            follower.poll();
-            return records.size() == ITEMS;
-          });
-    }
+    ProcessTransport transport = new ProcessTransport(List.of(process::connect));
+    Traffic traffic =
+        new Traffic(transport, transport.urls(), new RegionCounts(), 0, Duration.ZERO);
+    StreamFollower follower = new StreamFollower(Table.NAME, traffic, records);
+    Await.until(
+        LIMIT,
+        "all stream records",
+        () -> {
+          follower.poll();
+          return records.size() == ITEMS;
+        });
   }
 
   @Test

@@ -14,7 +14,7 @@ class PlannedStopTest {
     RegionRun.of(
         PlannedStopTest.class,
         new RegionProcesses(directory),
-        RegionLoad::new,
+        CheckedLoad::registers,
         RegionFaults::stopEachGracefully);
   }
 }

@@ -2,7 +2,8 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
+import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class PowerCutTest {
 
   @BeforeEach
   void createDisk() throws IOException {
-    disk = VolatileDisk.in(directory);
+    disk = VolatileDisks.in(directory);
     port = ServerProcess.freePort();
   }
 
@@ -86,7 +87,8 @@ class PowerCutTest {
 
   @Test
   void addedAccessKeySurvivesAPowerCut() throws Exception {
-    Process program = disk.start(ServerProcess.MAIN, "keys", "add", "--data-dir", "data");
+    Process program =
+        VolatileDisks.start(disk, ServerProcess.MAIN, "keys", "add", "--data-dir", "data");
     String output = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(program.waitFor()).as(output).isZero();
     disk.cut(CrashLoss.EVERYTHING, random);

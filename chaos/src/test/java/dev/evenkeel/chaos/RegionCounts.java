@@ -1,5 +1,7 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.tools.workload.Outcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -8,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The request outcomes and latencies observed by a cluster's clients.
-final class RegionCounts {
+final class RegionCounts implements Outcome.Listener {
   final AtomicLong operations = new AtomicLong();
   final AtomicLong writes = new AtomicLong();
   final AtomicLong conditionsFailed = new AtomicLong();
@@ -17,9 +19,6 @@ final class RegionCounts {
 
   /// The number of partition splits.
   final AtomicLong splits = new AtomicLong();
-
-  /// Writes that got an error or no response, and may have been applied.
-  final AtomicLong unknown = new AtomicLong();
 
   /// Requests that got a server error.
   final AtomicLong errors = new AtomicLong();
@@ -56,17 +55,31 @@ final class RegionCounts {
     return 100.0 * (operations.get() - failed) / Math.max(1, operations.get());
   }
 
-  /// Records a write to one of the owner's items.
-  synchronized void recordWrite(String owner) {
+  @Override
+  public void record(Outcome outcome, String owner, Duration latency) {
+    operations.incrementAndGet();
+    switch (outcome) {
+      case WRITTEN -> recordWrite(owner);
+      case REJECTED -> conditionsFailed.incrementAndGet();
+      case READ -> reads.incrementAndGet();
+      case EVENTUALLY_READ -> eventualReads.incrementAndGet();
+      case THROTTLED, SERVER_ERROR -> recordError(latency.toNanos());
+      case NO_RESPONSE, NOT_SENT -> broken.incrementAndGet();
+    }
+    if (!outcome.isFailure() && outcome != Outcome.THROTTLED) {
+      recordLatency(latency.toNanos());
+    }
+  }
+
+  private synchronized void recordWrite(String owner) {
     long now = System.nanoTime();
     gapNanosMax = Math.max(gapNanosMax, now - lastWrites.getOrDefault(owner, now));
     lastWrites.put(owner, now);
     writes.incrementAndGet();
   }
 
-  void recordError(long sentAt) {
+  private void recordError(long nanos) {
     errors.incrementAndGet();
-    long nanos = System.nanoTime() - sentAt;
     errorNanosMax.accumulateAndGet(nanos, Math::max);
     lateErrorNanos.accumulateAndGet(nanos, Math::max);
   }
@@ -76,9 +89,8 @@ final class RegionCounts {
     return lateErrorNanos.getAndSet(0) / 1_000_000;
   }
 
-  /// Records the latency of a completed request.
-  synchronized void recordLatency(long sentAt) {
-    latencies.add(System.nanoTime() - sentAt);
+  private synchronized void recordLatency(long nanos) {
+    latencies.add(nanos);
   }
 
   /// Returns the 99th percentile latency since the previous call, in milliseconds.
@@ -113,14 +125,13 @@ final class RegionCounts {
     return String.format(
         Locale.ROOT,
         "%d operations, %d acknowledged (%d writes, %d failed conditions, %d consistent and %d"
-            + " eventual reads), %d unknown, %d broken, %d errors, the latest after %d ms",
+            + " eventual reads), %d broken, %d errors, the latest after %d ms",
         operations.get(),
         acknowledged(),
         writes.get(),
         conditionsFailed.get(),
         reads.get(),
         eventualReads.get(),
-        unknown.get(),
         broken.get(),
         errors.get(),
         errorNanosMax.get() / 1_000_000);

@@ -22,24 +22,24 @@ class RegionPowerCutTest {
   void acknowledgedOperationsSurvivePowerCuts() throws Exception {
     cut(
         RegionSetup.plain(),
-        RegionLoad::new,
+        CheckedLoad::registers,
         List.of(ALL, List.of(0), List.of(1), ALL, List.of(2), List.of(1, 2), ALL));
   }
 
   @Test
   void moneySurvivesPowerCuts() throws Exception {
-    RegionSetup setup = RegionSetup.plain().withTables(Account.TABLES.size());
-    cut(setup, BankLoad::new, List.of(ALL, List.of(0, 1), ALL));
+    RegionSetup setup = RegionSetup.plain().withTables(CheckedLoad.BANK_TABLES.size());
+    cut(setup, CheckedLoad::bank, List.of(ALL, List.of(0, 1), ALL));
   }
 
   @Test
   void streamSurvivesPowerCuts() throws Exception {
-    cut(RegionSetup.plain(), StreamLoad::new, List.of(ALL, List.of(1, 2), ALL));
+    cut(RegionSetup.plain(), CheckedLoad::stream, List.of(ALL, List.of(1, 2), ALL));
   }
 
   /// @param cuts the nodes affected by each power cut
   private void cut(
-      RegionSetup setup, LongFunction<? extends Workload> load, List<List<Integer>> cuts)
+      RegionSetup setup, LongFunction<? extends RegionLoad> load, List<List<Integer>> cuts)
       throws Exception {
     RegionRun.of(
         RegionPowerCutTest.class,

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ final class RegionProcesses implements AutoCloseable {
     }
     for (int i = 0; i < count(); i++) {
       if (setup.usesVolatileDisks()) {
-        disks.add(VolatileDisk.in(directory.resolve("machine-" + (i + 1))));
+        disks.add(VolatileDisks.in(directory.resolve("machine-" + (i + 1))));
       }
       peerPorts[i] = ServerProcess.freePort();
     }

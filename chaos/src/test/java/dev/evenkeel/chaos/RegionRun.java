@@ -18,16 +18,14 @@ final class RegionRun {
   static void of(
       Class<?> test,
       RegionProcesses region,
-      LongFunction<? extends Workload> workload,
+      LongFunction<? extends RegionLoad> workload,
       Scenario scenario)
       throws Exception {
     long seed = Seed.choose();
-    Workload load = workload.apply(seed);
+    RegionLoad load = workload.apply(seed);
     try (region) {
       region.start();
-      try (Connection connection = region.node(0).connect()) {
-        load.prepare(connection);
-      }
+      load.prepare(region);
       load.start(region);
       RegionFaults faults = new RegionFaults(region, load.counts(), new Random(seed));
       try {
@@ -50,7 +48,7 @@ final class RegionRun {
   }
 
   /// Stops the workload and attaches any client failure to `failure`, which it may have caused.
-  private static void stopAfter(Throwable failure, Workload load) {
+  private static void stopAfter(Throwable failure, RegionLoad load) {
     try {
       load.stop();
     } catch (Exception | AssertionError e) {

@@ -8,7 +8,7 @@ import java.util.List;
 /// @param tables the number of tables that the test will create, not counting indexes
 /// @param networks the network of each node
 /// @param arguments the extra command-line arguments of each node
-/// @param usesVolatileDisks whether each node runs on a [VolatileDisk]
+/// @param usesVolatileDisks whether each node runs on a disk of [VolatileDisks]
 record RegionSetup(
     int tables,
     List<? extends ProcessNetwork> networks,

@@ -21,7 +21,7 @@ class RegionTest {
     RegionRun.of(
         RegionTest.class,
         new RegionProcesses(directory),
-        RegionLoad::new,
+        CheckedLoad::registers,
         faults -> {
           do {
             faults.killEach();

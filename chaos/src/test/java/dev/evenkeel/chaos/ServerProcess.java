@@ -1,6 +1,7 @@
 package dev.evenkeel.chaos;
 
 import dev.evenkeel.platform.runtime.ReservedPort;
+import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -203,6 +204,10 @@ final class ServerProcess implements AutoCloseable {
 
   boolean exitsWithin(Duration limit) throws InterruptedException {
     return process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  long pid() {
+    return process.pid();
   }
 
   boolean isAlive() {

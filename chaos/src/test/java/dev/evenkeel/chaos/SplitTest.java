@@ -27,7 +27,7 @@ class SplitTest {
       RegionRun.of(
           SplitTest.class,
           new RegionProcesses(directory, RegionSetup.plain().in(network.networks())),
-          RegionLoad::new,
+          CheckedLoad::registers,
           faults -> {
             for (int others = 1; others < RegionProcesses.NODES; others++) {
               cut(faults, network, others, true);

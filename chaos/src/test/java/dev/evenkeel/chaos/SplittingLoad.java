@@ -2,13 +2,14 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.tools.workload.ClientThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
 /// Wraps a workload with a client that repeatedly splits the largest partition of the table or its
 /// index.
-final class SplittingLoad implements Workload {
+final class SplittingLoad implements RegionLoad {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /// The maximum number of splits, since each one adds a replication group.
@@ -16,19 +17,19 @@ final class SplittingLoad implements Workload {
 
   private static final int SPLITS_MIN = 3;
 
-  private final Workload load;
+  private final RegionLoad load;
   private final List<String> targets;
-  private final ClientThreads threads = new ClientThreads();
+  private final ClientThreads threads = new ClientThreads(Duration.ZERO);
   private final Random random;
   private final Duration pause;
 
   /// @param targets request bodies that name the table or index to split
-  SplittingLoad(long seed, Workload load, List<String> targets) {
+  SplittingLoad(long seed, RegionLoad load, List<String> targets) {
     this(seed, load, targets, PAUSE);
   }
 
   /// @param pause the time between splits
-  SplittingLoad(long seed, Workload load, List<String> targets, Duration pause) {
+  SplittingLoad(long seed, RegionLoad load, List<String> targets, Duration pause) {
     this.pause = pause;
     this.load = load;
     this.targets = targets;
@@ -36,18 +37,18 @@ final class SplittingLoad implements Workload {
   }
 
   @Override
-  public void prepare(Connection connection) throws Exception {
-    load.prepare(connection);
+  public void prepare(RegionProcesses region) throws Exception {
+    load.prepare(region);
   }
 
   @Override
   public void start(RegionProcesses region) {
     load.start(region);
-    threads.start("splits", () -> split(region));
+    threads.repeat("splits", () -> split(region));
   }
 
   private void split(RegionProcesses region) {
-    while (!threads.isStopped() && counts().splits.get() < SPLITS_MAX) {
+    if (counts().splits.get() < SPLITS_MAX) {
       int node = random.nextInt(region.processes());
       try (Session session = new Session(() -> region.connect(node))) {
         Response response =
@@ -58,8 +59,8 @@ final class SplittingLoad implements Workload {
           counts().splits.incrementAndGet();
         }
       }
-      Await.sleep(pause);
     }
+    Await.sleep(pause);
   }
 
   @Override

@@ -17,7 +17,7 @@ class StreamTest {
     RegionRun.of(
         StreamTest.class,
         new RegionProcesses(directory),
-        StreamLoad::new,
+        CheckedLoad::stream,
         faults -> {
           faults.killEach();
           while (faults.leadersKilled() < LEADERS) {

@@ -4,11 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Helpers for the main test table, which has partition key `owner`, sort key `name` and one
@@ -144,34 +142,6 @@ final class Table {
               : ", \"ExclusiveStartKey\": " + key(string(last, "owner"), string(last, "name"));
     } while (!start.isEmpty());
     return items;
-  }
-
-  /// Returns the contents of the table or one of its indexes, as `{owner, name, v}` items.
-  ///
-  /// @param index the index name, or empty for the table
-  static Set<String> entries(Connection connection, String index) throws IOException {
-    Set<String> entries = new HashSet<>();
-    String from = index.isEmpty() ? "\"ConsistentRead\": true" : "\"IndexName\": \"" + index + "\"";
-    String start = "";
-    do {
-      Response response =
-          connection.call("Scan", "{\"TableName\": \"chaos\", " + from + start + "}");
-      if (!response.isSuccess()) {
-        throw new AssertionError("Scan: " + response);
-      }
-      for (Object item : list(response.json(), "Items")) {
-        entries.add(item(string(item, "owner"), string(item, "name"), string(item, "v")));
-      }
-      Object last = response.json().get("LastEvaluatedKey");
-      start = last == null ? "" : ", \"ExclusiveStartKey\": " + key(last, index);
-    } while (!start.isEmpty());
-    return entries;
-  }
-
-  private static String key(Object last, String index) {
-    return index.isEmpty()
-        ? key(string(last, "owner"), string(last, "name"))
-        : item(string(last, "owner"), string(last, "name"), string(last, "v"));
   }
 
   private static List<?> list(Map<?, ?> response, String name) {

@@ -4,6 +4,7 @@ import static dev.evenkeel.chaos.RollingRestart.Signal.SIGKILL;
 import static dev.evenkeel.chaos.RollingRestart.Signal.SIGTERM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.tools.workload.StreamWorkload;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,8 +32,9 @@ class UpgradeTest {
   private static final List<String> SPLIT =
       List.of(
           "{\"TableName\": \"" + Table.NAME + "\"}",
-          "{\"TableName\": \"%s\", \"IndexName\": \"%s\"}".formatted(Table.NAME, StreamLoad.INDEX),
-          "{\"TableName\": \"" + Account.TABLES.getFirst() + "\"}");
+          "{\"TableName\": \"%s\", \"IndexName\": \"%s\"}"
+              .formatted(Table.NAME, StreamWorkload.INDEX),
+          "{\"TableName\": \"" + CheckedLoad.BANK_TABLES.getFirst() + "\"}");
 
   @TempDir private Path directory;
 

@@ -2,7 +2,8 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
+import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ class VolatileDiskTest {
 
   @BeforeEach
   void createDisk() throws IOException {
-    disk = VolatileDisk.in(directory);
+    disk = VolatileDisks.in(directory);
   }
 
   @Test
@@ -137,7 +138,8 @@ class VolatileDiskTest {
 
   @Test
   void rejectsWritableSharedMapping() throws Exception {
-    Process program = disk.start(DiskProgram.class.getName(), "write a 0 text", "map a");
+    Process program =
+        VolatileDisks.start(disk, DiskProgram.class.getName(), "write a 0 text", "map a");
     assertThat(program.waitFor()).isEqualTo(99);
     assertThat(program.errorReader().readLine()).contains("unsupported writable shared mapping");
   }
@@ -147,7 +149,7 @@ class VolatileDiskTest {
   }
 
   private void run(String... operations) throws Exception {
-    Process program = disk.start(DiskProgram.class.getName(), operations);
+    Process program = VolatileDisks.start(disk, DiskProgram.class.getName(), operations);
     String output = String.join("\n", program.errorReader().readAllLines());
     boolean fails = operations[operations.length - 1].endsWith("fails");
     assertThat(program.waitFor()).as(output).isEqualTo(fails ? 1 : 0);

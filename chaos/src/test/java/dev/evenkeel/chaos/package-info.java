@@ -8,20 +8,17 @@
 ///   value, and a write without a response leaves two. All clients also increment one shared
 ///   counter.
 /// - [RegionProcesses] is a cluster, usually of three nodes, configured by a [RegionSetup].
-///   [RegionFaults] injects faults into it. [RegionRun] starts the cluster, runs a [Workload] and
+///   [RegionFaults] injects faults into it. [RegionRun] starts the cluster, runs a [RegionLoad] and
 ///   verifies the result.
-/// - [RegionLoad] reads and writes the same keys ([SharedKey]) through every node and checks each
-///   key's history with the simulation's linearizability checker. [BankLoad] transfers money
-///   between [Account]s in transactions. [StreamLoad] has a [StreamFollower] read the changes to
-///   items that each have a single writer.
+/// - [CheckedLoad] runs the workloads of `dev.evenkeel.tools.workload`, which game days use too.
 /// - [StreamConsumer] reads a table's stream with the Kinesis Client Library, and [Versions] writes
 ///   the changes it must receive.
 /// - A [ProcessNetwork] is the network that a process runs in: either the host's, or a
 ///   [NetworkNamespace] of a [SplitNetwork], which can drop packets in one direction.
-/// - Killing a process leaves its unsynced writes in the page cache. A [VolatileDisk] discards
-///   them, using the logs that a C library writes while the server runs: [UndoLog] for file
-///   contents and [NameLog] for directory entries. [VolatileDiskTest] verifies this with a
-///   [DiskProgram], and [LyingDiskTest] verifies that a missing sync is detected.
+/// - Killing a process leaves its unsynced writes in the page cache. The disks of [VolatileDisks]
+///   discard them. [VolatileDiskTest] verifies this with a [DiskProgram], and [LyingDiskTest]
+///   verifies that a missing sync is detected.
+/// - [RolloutTest], [GameDayTest] and [RealGameDayTest] run those commands, also with a [BadBuild].
 /// - Single-server tests: [KillTest], [PowerCutTest], [TerminationTest], [RefusedStartTest],
 ///   [FullDiskTest], [DamagedLogTest].
 /// - Cluster tests: [RegionTest], [RegionPowerCutTest], [FailOverTest], [PlannedStopTest],

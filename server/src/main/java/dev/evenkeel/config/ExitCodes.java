@@ -15,6 +15,9 @@ public final class ExitCodes {
   /// Some lines of a file were rejected; the rest were processed.
   public static final int PARTIAL = 6;
 
+  /// The work was started but is not finished, and needs the operator to continue.
+  public static final int INCOMPLETE = 7;
+
   /// An internal error; `EX_SOFTWARE` in sysexits.h.
   public static final int BUG = 70;
 

@@ -128,12 +128,26 @@ final class Blueprint {
     allow("tools.bench", "tools.client");
     allow("tools.canary", "tools.client", "data.monitoring");
     allow("tools.push", "tools.client", "data.monitoring");
-    allow("tools.cli.shell", "tools.transfer", "config");
+    allow("tools.cluster", "tools.client");
+    // Probes need the hash of a key to find its partition.
+    allow("tools.rollout", "tools.cluster", "data.monitoring");
+    allow("tools.workload", "tools.cluster");
+    allow("tools.gameday.disk", "platform.runtime");
+    allow("tools.gameday", "tools.workload", "tools.gameday.disk");
+    allow("tools.cli.shell", "tools.transfer", "tools.cluster", "config");
+    allow("tools.cli.rollout", "tools.cli.shell", "tools.rollout", "platform.runtime");
+    allow("tools.cli.gameday", "tools.cli.shell", "tools.gameday", "data.monitoring");
     allow("tools.cli.item", "tools.cli.shell");
     allow("tools.cli.admin", "tools.cli.shell", "tools.canary", "tools.push");
     allow("tools.cli.server", "tools.cli.admin", "frontend.auth");
     allow("tools.cli.init", "tools.cli.server");
-    allow("tools.cli", "tools.cli.init", "tools.cli.item", "tools.bench");
+    allow(
+        "tools.cli",
+        "tools.cli.init",
+        "tools.cli.rollout",
+        "tools.cli.gameday",
+        "tools.cli.item",
+        "tools.bench");
 
     allow("node.directory", "service.scrub", "platform.runtime", "config");
     allow("node.topology", "node.directory", "frontend.auth");

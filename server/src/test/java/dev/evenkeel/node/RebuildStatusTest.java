@@ -3,11 +3,11 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
-import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

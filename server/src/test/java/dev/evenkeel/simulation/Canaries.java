@@ -9,9 +9,9 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.tools.canary.Canary;
-import dev.evenkeel.tools.canary.Transport;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Transport;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -91,10 +91,6 @@ public final class Canaries {
     ClientResponse response =
         result.join().orElseThrow(() -> new ClientException("", "timed out", 0, true));
     timer.cancel();
-    if (!response.isOk()) {
-      int status = response.error().isEmpty() ? 0 : response.isServerError() ? 500 : 400;
-      throw new ClientException(response.error(), response.body(), status, false);
-    }
-    return response.json();
+    return response.jsonOrThrow();
   }
 }

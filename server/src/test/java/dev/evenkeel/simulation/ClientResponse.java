@@ -1,6 +1,7 @@
 package dev.evenkeel.simulation;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.SyntaxException;
@@ -35,6 +36,15 @@ public record ClientResponse(Kind kind, String error, String body) {
 
   public boolean isServerError() {
     return error.equals("InternalServerError") || error.equals("ServiceUnavailable");
+  }
+
+  /// Returns the members of the body, or throws what the product's client would.
+  public Map<String, AttributeValue> jsonOrThrow() throws ClientException {
+    if (!isOk()) {
+      throw new ClientException(
+          error, body, error.isEmpty() ? 0 : isServerError() ? 500 : 400, false);
+    }
+    return json();
   }
 
   /// Returns the members of the body.

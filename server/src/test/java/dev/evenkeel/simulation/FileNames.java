@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.FileNotFoundException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -10,6 +10,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Duration;

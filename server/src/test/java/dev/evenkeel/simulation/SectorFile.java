@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -1,6 +1,7 @@
 package dev.evenkeel.simulation;
 
 import dev.evenkeel.platform.environment.Disk;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.platform.environment.Disk;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -2,6 +2,7 @@ package dev.evenkeel.simulation;
 
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.function.Consumer;

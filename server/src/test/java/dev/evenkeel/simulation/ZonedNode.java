@@ -23,6 +23,7 @@ import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.archive.ScratchStore;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;

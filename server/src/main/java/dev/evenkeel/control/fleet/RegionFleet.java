@@ -87,6 +87,11 @@ public final class RegionFleet implements Fleet {
   }
 
   @Override
+  public HealthVerdict health() {
+    return verdicts.fresh();
+  }
+
+  @Override
   public @Nullable String reasonUnsafeToStop(int node) {
     if (region.connected().stream().noneMatch(each -> NodeIdentity.node(each) == node)) {
       requireKnown(node);

@@ -4,14 +4,13 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
 import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.platform.runtime.DirectoryTrees;
 import dev.evenkeel.service.archive.ScratchStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /// Opens temporary on-disk stores, each in a directory that is deleted when the store closes.
 /// Leftovers of a crashed process are deleted on the next start.
@@ -33,7 +32,7 @@ public final class ScratchDirectory implements ScratchStore.Opener {
   /// @param dataDirectory the process's data directory
   public ScratchDirectory(Path dataDirectory) throws IOException {
     this.root = dataDirectory.resolve(NAME);
-    delete(root);
+    DirectoryTrees.delete(root);
   }
 
   @Override
@@ -56,22 +55,11 @@ public final class ScratchDirectory implements ScratchStore.Opener {
         store.close();
         memory.close();
         try {
-          delete(directory);
+          DirectoryTrees.delete(directory);
         } catch (IOException e) {
           throw new UncheckedIOException(e);
         }
       }
     };
-  }
-
-  private static void delete(Path directory) throws IOException {
-    if (!Files.exists(directory)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    }
   }
 }

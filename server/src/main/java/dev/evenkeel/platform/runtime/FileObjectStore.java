@@ -14,11 +14,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Stores objects as files under a directory, which several processes may share. Partial files left
@@ -141,15 +139,7 @@ public final class FileObjectStore implements ObjectStore {
 
   @Override
   public void deleteAll(String directory) throws IOException {
-    Path top = path(directory);
-    if (!Files.isDirectory(top)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(top)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    }
+    DirectoryTrees.delete(path(directory));
     quota.onDeleted();
   }
 }

@@ -3,6 +3,7 @@ package dev.evenkeel.tools.canary;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

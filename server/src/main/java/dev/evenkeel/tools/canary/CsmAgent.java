@@ -5,6 +5,7 @@ import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.SyntaxException;
+import dev.evenkeel.tools.client.Transport;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

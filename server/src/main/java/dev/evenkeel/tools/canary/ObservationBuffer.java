@@ -3,6 +3,7 @@ package dev.evenkeel.tools.canary;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Transport;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;

@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.Transport;
 import java.util.List;
 import java.util.Map;
 

@@ -9,6 +9,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

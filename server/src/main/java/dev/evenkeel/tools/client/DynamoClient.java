@@ -11,7 +11,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLException;
 
@@ -25,12 +24,6 @@ public final class DynamoClient {
   private static final Backoff BACKOFF = Backoff.ofMillis(25, 5_000);
   private static final int OK = 200;
   private static final int SERVER_ERROR = 500;
-  private static final Set<String> THROTTLES =
-      Set.of(
-          "ProvisionedThroughputExceededException",
-          "ThrottlingException",
-          "RequestLimitExceeded",
-          "LimitExceededException");
 
   static {
     // By default, the JDK keeps only five idle connections, however many threads use them.
@@ -126,7 +119,7 @@ public final class DynamoClient {
       if (!hasResponded) {
         throw failure;
       }
-      throw new TransientFailure(failure, e instanceof ConnectException);
+      throw new TransientFailure(failure, !failure.wasSent());
     }
     if (status == OK) {
       hasResponded = true;
@@ -163,11 +156,11 @@ public final class DynamoClient {
           case ConnectException _ -> "connection refused";
           default -> String.valueOf(e.getMessage());
         };
-    return new ClientException(
-        ClientException.UNREACHABLE,
-        "cannot reach a server at " + target.endpoint() + " (" + reason + ")",
-        0,
-        e instanceof SocketTimeoutException);
+    String message = "cannot reach a server at " + target.endpoint() + " (" + reason + ")";
+    return e instanceof ConnectException || e instanceof UnknownHostException
+        ? ClientException.notSent(message)
+        : new ClientException(
+            ClientException.UNREACHABLE, message, 0, e instanceof SocketTimeoutException);
   }
 
   /// Converts an error response to a failure.
@@ -192,7 +185,7 @@ public final class DynamoClient {
                 : reason,
             status,
             false);
-    if (THROTTLES.contains(code)) {
+    if (failure.isThrottled()) {
       throw new TransientFailure(failure, true);
     }
     if (status >= SERVER_ERROR) {

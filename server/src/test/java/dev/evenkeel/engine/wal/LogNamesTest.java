@@ -2,9 +2,9 @@ package dev.evenkeel.engine.wal;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.PowerLoss;
 import dev.evenkeel.simulation.SimulatedDisk;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.SplittableRandom;

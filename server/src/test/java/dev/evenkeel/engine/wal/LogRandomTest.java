@@ -3,9 +3,9 @@ package dev.evenkeel.engine.wal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.DiskFaults.Operation;
 import dev.evenkeel.simulation.PowerLoss;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.simulation.CrashLoss;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;

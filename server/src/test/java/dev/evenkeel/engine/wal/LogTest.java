@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.DiskFaults.Operation;
 import dev.evenkeel.simulation.SimulatedDisk;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -7,9 +7,9 @@ import static dev.evenkeel.simulation.campaign.ObservedRegion.total;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -2,7 +2,6 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.fault.Kills;
 import dev.evenkeel.simulation.fault.Moves;
@@ -10,6 +9,7 @@ import dev.evenkeel.simulation.fault.StoreTrouble;
 import dev.evenkeel.simulation.fault.UnreliableObjects;
 import dev.evenkeel.simulation.fault.ZonePowerLosses;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

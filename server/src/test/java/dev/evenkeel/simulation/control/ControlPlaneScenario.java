@@ -91,7 +91,7 @@ public final class ControlPlaneScenario {
 
   private void run() {
     ZonedRegion region = calls.region;
-    int version = isUpgraded() ? Rollout.PREVIOUS : Feature.NEWEST;
+    int version = isUpgraded() ? Upgrade.PREVIOUS : Feature.NEWEST;
     region.nodes().forEach(node -> node.runVersion(version));
     FormatsAreGated formats = isUpgraded() ? new FormatsAreGated(region, version) : null;
     if (formats == null && seed % 3 == 0) {
@@ -117,17 +117,18 @@ public final class ControlPlaneScenario {
     Operator operator = new Operator(calls, witness);
     @Nullable OftenSplitTable oftenSplit =
         seed % OFTEN_SPLIT_ONE_IN == 1 ? new OftenSplitTable(calls) : null;
-    Rollout rollout = new Rollout(calls, operator);
+    Upgrade upgrade = new Upgrade(calls, operator);
     ContestedTables tables = new ContestedTables(calls);
     region.injectRepeatedly("router lags", Calls.SECOND, this::delayRouter);
     for (int round = 0; round < ROUNDS; round++) {
       routersLag = true;
       tables.start();
       if (isUpgraded() && round == 0) {
-        rollout.upgradeAndRollBack();
+        upgrade.rollOut(routers.getFirst());
+        upgrade.upgradeAndRollBack();
         operator.actAmidUpgrade();
       } else if (formats != null) {
-        rollout.upgradeAndFinalize(formats);
+        upgrade.upgradeAndFinalize(formats);
         operator.act();
       } else if (round == 0 && startsWithOneNode()) {
         operator.outgrowFounder();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ClientResponse;
-import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -131,6 +131,8 @@ final class Operator {
           response -> response.body().contains("\"alarm\":\"CanarySilent\""));
     }
     calls.ok("DescribeCanaries", "{}");
+    calls.until(
+        "DescribeHealth", "{}", response -> response.body().contains("\"state\":\"sound\""));
   }
 
   private static String requestOf(ClientResponse status) {

@@ -2,10 +2,10 @@ package dev.evenkeel.simulation.fault;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.FaultTarget;
 import dev.evenkeel.simulation.Region;
 import dev.evenkeel.simulation.SimulatedDisk;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.FileNotFoundException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

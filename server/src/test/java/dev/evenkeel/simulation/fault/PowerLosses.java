@@ -1,9 +1,9 @@
 package dev.evenkeel.simulation.fault;
 
 import dev.evenkeel.node.Database;
-import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.FaultTarget;
 import dev.evenkeel.simulation.SimulatedNode;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.List;
 import java.util.random.RandomGenerator;
 

@@ -1,8 +1,8 @@
 package dev.evenkeel.simulation.fault;
 
-import dev.evenkeel.simulation.CrashLoss;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

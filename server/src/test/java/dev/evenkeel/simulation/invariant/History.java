@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation.invariant;
 
+import dev.evenkeel.tools.workload.Linearizability;
+import dev.evenkeel.tools.workload.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

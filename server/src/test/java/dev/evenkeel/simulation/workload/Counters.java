@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.workload;
 
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.invariant.History;
-import dev.evenkeel.simulation.invariant.Operation;
+import dev.evenkeel.tools.workload.Operation;
 import org.jspecify.annotations.Nullable;
 
 /// Increments, reads and conditionally advances counters. The model state is the counter's value.

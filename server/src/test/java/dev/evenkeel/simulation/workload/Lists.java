@@ -1,7 +1,7 @@
 package dev.evenkeel.simulation.workload;
 
 import dev.evenkeel.simulation.invariant.History;
-import dev.evenkeel.simulation.invariant.Operation;
+import dev.evenkeel.tools.workload.Operation;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

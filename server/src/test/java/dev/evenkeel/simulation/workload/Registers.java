@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.workload;
 
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.invariant.History;
-import dev.evenkeel.simulation.invariant.Operation;
+import dev.evenkeel.tools.workload.Operation;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -8,6 +8,7 @@ import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

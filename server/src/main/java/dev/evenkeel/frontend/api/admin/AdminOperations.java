@@ -29,6 +29,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/keep", SERVICE + ".KeepNode"),
           Map.entry("/admin/v1/decommission", SERVICE + ".DecommissionNode"),
           Map.entry("/admin/v1/safe-to-stop", SERVICE + ".DescribeSafeToStop"),
+          Map.entry("/admin/v1/health", SERVICE + ".DescribeHealth"),
           Map.entry("/admin/v1/jobs", SERVICE + ".ListJobs"),
           Map.entry("/admin/v1/move", SERVICE + ".MovePartition"),
           Map.entry("/admin/v1/transfer", SERVICE + ".TransferPartition"),
@@ -85,6 +86,7 @@ public final class AdminOperations {
     all.add(new ListNodes(fleet));
     all.add(new ListJobs(fleet));
     all.add(new DescribeSafeToStop(fleet));
+    all.add(new DescribeHealth(fleet));
     return all.stream()
         .map(operation -> Operation.onVirtualThread(operation, environment.tasks()))
         .toList();

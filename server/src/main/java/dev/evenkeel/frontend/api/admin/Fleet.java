@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.admin;
 
 import dev.evenkeel.cluster.catalogue.JobStatus;
+import dev.evenkeel.cluster.message.HealthVerdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,9 @@ public interface Fleet {
 
   /// Returns the running and recently finished jobs.
   List<JobStatus> jobs();
+
+  /// Computes the cluster's health.
+  HealthVerdict health();
 
   /// Returns the reason why the node must not be stopped now, or null if it is safe to stop.
   @Nullable String reasonUnsafeToStop(int node);

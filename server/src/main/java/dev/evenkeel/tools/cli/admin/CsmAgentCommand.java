@@ -2,11 +2,11 @@ package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.tools.canary.CsmAgent;
-import dev.evenkeel.tools.canary.HttpTransport;
-import dev.evenkeel.tools.canary.Transport;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.HttpTransport;
+import dev.evenkeel.tools.client.Transport;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -46,6 +46,11 @@ public abstract class ClientCommand implements Callable<Integer> {
     return RETRY_TIMEOUT;
   }
 
+  /// Whether `--endpoint` is on the command line.
+  protected final boolean hasEndpointOption() {
+    return server.hasEndpoint();
+  }
+
   public final CommandContext context() {
     return context;
   }

@@ -41,6 +41,10 @@ final class ServerOptions {
       description = "Profile in ~/.aws to take credentials from (default: same as the AWS CLI).")
   private @Nullable String profile;
 
+  boolean hasEndpoint() {
+    return endpoint != null;
+  }
+
   /// @param retryTimeout how long to retry transient failures
   DynamoClient client(Map<String, String> variables, Duration retryTimeout)
       throws CommandException {

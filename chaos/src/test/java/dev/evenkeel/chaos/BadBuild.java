@@ -1,0 +1,84 @@
+package dev.evenkeel.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.tools.ToolProvider;
+
+/// A build of the current sources with one injected bug.
+///
+/// @param file the source file below `dev/evenkeel`
+/// @param original text that occurs once in the file
+record BadBuild(String name, String file, String original, String replacement) {
+  private static final String WRITES = "replication/replica/Writes.java";
+  private static final String WRITE = "void write(ItemWrite write, Caller done) {";
+
+  /// The bugs are in the leader, so every endpoint shows the same share of bad requests.
+  static final BadBuild FAILS_WRITES =
+      new BadBuild(
+          "fails-writes",
+          WRITES,
+          WRITE,
+          WRITE
+              + """
+              if (Math.random() < 0.05) {
+                done.accept(new WriteOutcome.Rejected(ApiException.internal("injected")));
+                return;
+              }
+              """);
+
+  static final BadBuild TEN_TIMES_SLOWER =
+      new BadBuild(
+          "ten-times-slower",
+          WRITES,
+          WRITE,
+          """
+          void write(ItemWrite write, Caller caller) {
+            long start = System.nanoTime();
+            Caller done = new Caller(
+                outcome -> environment.tasks().after(
+                    Duration.ofNanos(9 * (System.nanoTime() - start)),
+                    () -> replica.serial().execute(() -> caller.accept(outcome))),
+                caller.deadline());
+          """);
+
+  static final BadBuild SKIPS_FSYNC =
+      new BadBuild(
+          "skips-fsync",
+          "platform/runtime/ChannelFile.java",
+          "channel.force(false);",
+          "channel.size();");
+
+  /// Compiles the changed file into a directory.
+  Executable compile(Path directory) throws IOException {
+    Path classes = Files.createDirectories(directory.resolve(name));
+    String source = Files.readString(Path.of("../server/src/main/java/dev/evenkeel", file));
+    assertThat(source).containsOnlyOnce(original);
+    Path changed =
+        Files.writeString(
+            classes.resolve(Path.of(file).getFileName()), source.replace(original, replacement));
+    int status =
+        ToolProvider.getSystemJavaCompiler()
+            .run(
+                null,
+                null,
+                null,
+                "-proc:none",
+                "-cp",
+                ServerProcess.classPath(),
+                "-d",
+                classes.toString(),
+                changed.toString());
+    assertThat(status).as("the exit status of the compiler").isZero();
+    Executable current = Executable.CURRENT.shortLived().monitored();
+    return new Executable(
+        name,
+        current.version(),
+        classes + File.pathSeparator + current.classPath(),
+        current.options(),
+        true);
+  }
+}

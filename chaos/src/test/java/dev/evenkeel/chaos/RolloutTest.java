@@ -1,0 +1,213 @@
+package dev.evenkeel.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.tools.workload.ClientThreads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs `evenkeel rollout` against three nodes and a router under load.
+@Tag("chaos")
+class RolloutTest {
+  private static final int ROUTER = RegionProcesses.NODES;
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Executable CURRENT = Executable.CURRENT.shortLived().monitored();
+
+  /// Leaves a request for the test, which owns the processes, and waits until it is carried out.
+  private static final String RESTART =
+      "echo $EVENKEEL_ROLLOUT_URL $EVENKEEL_ROLLOUT_VERSION >next && mv next request"
+          + " && while [ -e request ]; do sleep 0.1; done";
+
+  @TempDir private Path directory;
+
+  private final Map<String, Executable> builds = new ConcurrentHashMap<>();
+
+  /// The node number and the version of each restart. The router counts as node 4.
+  private final List<String> restarts = new CopyOnWriteArrayList<>();
+
+  private final List<Process> processes = new ArrayList<>();
+  private RegionProcesses region;
+
+  @BeforeEach
+  void createCluster() throws IOException {
+    region = new RegionProcesses(directory, RegionSetup.plain(), 1);
+  }
+
+  /// The rollout is killed during the second restart, and paused during a later stage.
+  @Test
+  void aGoodBuildReplacesThePreviousReleaseWithoutAFailedRequest() throws Exception {
+    builds.putAll(Map.of("old", Executable.previous().shortLived(), "new", CURRENT));
+    run(() -> {
+      try (SdkLoad application = new SdkLoad(region.node(ROUTER))) {
+        assertEnds(start("--dry-run"), 0, "stage 3 of 3: node 3 (zone c)", "Nothing was changed");
+        assertThat(restarts).isEmpty();
+
+        Process first = start("--bake", "20s");
+        Await.until(LIMIT, "the second restart", () -> restarts.size() == 2 || !first.isAlive());
+        assertThat(first.isAlive()).as(output()).isTrue();
+        first.destroyForcibly().waitFor();
+        assertEnds(cli("status"), 0, "No process is running it", "restarting");
+        assertEnds(start(), 1, "has not ended");
+
+        Process resumed = cli("resume");
+        Await.until(
+            LIMIT, "the last stage", () -> restarts.contains("3 new") || !resumed.isAlive());
+        assertEnds(cli("resume"), 1, "another process is running the rollout");
+        assertEnds(cli("pause"), 0);
+        assertEnds(resumed, 7, "the operator paused the rollout");
+        assertEnds(cli("resume"), 0, "stage 3 passed", "The rollout of new is complete");
+
+        assertThat(restarts).containsExactly("1 new", "2 new", "2 new", "3 new");
+        System.out.println("chaos: none of " + application.stop() + " SDK calls failed");
+        assertThat(call("DescribeUpgrade"))
+            .contains("\"clusterVersion\":2", "\"rollbackPossible\":true");
+      }
+    });
+  }
+
+  @Test
+  void aBuildThatFailsSomeWritesIsRolledBackAtTheFirstStage() throws Exception {
+    assertRolledBack(BadBuild.FAILS_WRITES, "failed (");
+  }
+
+  @Test
+  void aSlowBuildIsRolledBackAtTheFirstStage() throws Exception {
+    assertRolledBack(BadBuild.TEN_TIMES_SLOWER, "latency of");
+  }
+
+  @Test
+  void anAbortRollsBackNodesAndRouters() throws Exception {
+    builds.putAll(Map.of("old", CURRENT, "new", CURRENT));
+    run(() -> {
+      Process rollout = start("--bake", "10s", "--router", region.node(ROUTER).endpoint());
+      Await.until(LIMIT, "the last stage", () -> restarts.contains("4 new") || !rollout.isAlive());
+      assertEnds(cli("abort"), 0, "All processes run old again");
+      assertEnds(rollout, 1, "rolled back to old: the operator aborted the rollout");
+      assertThat(restarts)
+          .containsExactly("1 new", "2 new", "3 new", "4 new", "4 old", "3 old", "2 old", "1 old");
+    });
+  }
+
+  private void assertRolledBack(BadBuild build, String reason) throws Exception {
+    builds.putAll(Map.of("old", CURRENT, "new", build.compile(directory)));
+    run(() -> {
+      assertEnds(start("--bake", "40s"), 1, "rolled back to old: ", reason);
+      assertThat(restarts).containsExactly("1 new", "1 old");
+    });
+  }
+
+  private void run(ClientThreads.Step scenario) throws Exception {
+    IntStream.range(0, RegionProcesses.NODES).forEach(node -> region.install(node, build("old")));
+    region.install(ROUTER, CURRENT);
+    ClientThreads operator = new ClientThreads(Duration.ofMillis(50));
+    RegionRun.of(
+        RolloutTest.class,
+        region,
+        seed -> CheckedLoad.registers(seed, Duration.ofMillis(150)),
+        _ -> {
+          operator.repeat("restarts", this::restartIfRequested);
+          try {
+            Await.until(LIMIT, "a healthy cluster", () -> region.state(ROUTER).equals("sound"));
+            if (build("old").equals(CURRENT)) {
+              Await.until(
+                  LIMIT,
+                  "the endpoints are known",
+                  () -> call("DescribeCanaries").split("\"url\"", -1).length > 4);
+            }
+            scenario.run();
+          } finally {
+            processes.forEach(Process::destroyForcibly);
+            operator.stop();
+            output().lines().forEach(line -> System.out.println("chaos: " + line));
+          }
+          assertThat(call("ListTables")).doesNotContain("evenkeel-rollout");
+        });
+  }
+
+  private void restartIfRequested() throws Exception {
+    Path request = directory.resolve("request");
+    if (!Files.exists(request)) {
+      return;
+    }
+    String[] words = Files.readString(request).strip().split(" ", 2);
+    int process =
+        IntStream.range(0, region.processes())
+            .filter(each -> region.node(each).endpoint().equals(words[0]))
+            .findFirst()
+            .orElseThrow();
+    restarts.add((process + 1) + " " + words[1]);
+    region.node(process).terminate();
+    assertThat(region.node(process).exitsWithin(LIMIT)).isTrue();
+    region.kill(process);
+    region.install(process, build(words[1]));
+    region.launch(process);
+    Files.delete(request);
+  }
+
+  private Executable build(String version) {
+    return Objects.requireNonNull(builds.get(version));
+  }
+
+  private String call(String operation) throws IOException {
+    try (Connection connection = region.connect(ROUTER)) {
+      return connection.call(operation, "{}").body();
+    }
+  }
+
+  private Process start(String... more) throws IOException {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "--from",
+                "old",
+                "--to",
+                "new",
+                "--restart",
+                RESTART,
+                "--timeout",
+                "2m",
+                "--endpoint",
+                region.node(ROUTER).endpoint()));
+    // The previous release does not announce its client URL.
+    for (int node = 0;
+        build("old").version() < CURRENT.version() && node < RegionProcesses.NODES;
+        node++) {
+      arguments.addAll(List.of("--node-url", (node + 1) + "=" + region.node(node).endpoint()));
+    }
+    arguments.addAll(List.of(more));
+    return cli(arguments.toArray(String[]::new));
+  }
+
+  private Process cli(String... arguments) throws IOException {
+    List<String> command = new ArrayList<>(List.of("rollout"));
+    command.addAll(List.of(arguments));
+    processes.add(CURRENT.start(directory, command));
+    return processes.getLast();
+  }
+
+  private String output() throws IOException {
+    Path output = directory.resolve("output");
+    return Files.exists(output) ? Files.readString(output) : "";
+  }
+
+  private void assertEnds(Process process, int status, String... texts) throws Exception {
+    assertThat(process.waitFor(LIMIT)).as("the command ends").isTrue();
+    assertThat(process.exitValue()).as(output()).isEqualTo(status);
+    for (String text : texts) {
+      assertThat(output()).contains(text);
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package dev.evenkeel.tools.cli.gameday;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.gameday.Fault;
+import dev.evenkeel.tools.gameday.LocalCluster;
+import dev.evenkeel.tools.gameday.Scenario;
+import dev.evenkeel.tools.gameday.Site;
+import dev.evenkeel.tools.gameday.disk.PreloadLibrary;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options for a game day on a disposable local cluster, and that cluster's life cycle.
+final class LocalSite {
+  private static final int NODES_DEFAULT = 3;
+  private static final int NODES_MAX = 9;
+  private static final Set<Fault.Kind> NEED_LIBRARY =
+      EnumSet.of(Fault.Kind.POWER_OFF, Fault.Kind.FILL_DISK);
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "Number of local nodes, from 3 to 9 (default: 3).")
+  private int nodes = NODES_DEFAULT;
+
+  @Option(
+      names = "--executable",
+      paramLabel = "FILE",
+      description = "Evenkeel executable for the local nodes (default: this one).")
+  private @Nullable Path executable;
+
+  /// Runs the game day, and returns its exit status.
+  interface Body {
+    int run(Site site, Scenario scenario) throws ClientException, IOException, InterruptedException;
+  }
+
+  void requireUnused() throws CommandException {
+    if (nodes != NODES_DEFAULT || executable != null) {
+      throw CommandException.usage(
+          "--nodes and --executable are only for a local cluster, and cannot be used with --fault-command");
+    }
+  }
+
+  /// Starts a cluster for the body, and deletes it afterwards unless it is evidence of a failure.
+  ///
+  /// @param mayAdapt whether faults that this machine cannot inject may be left out
+  int run(Scenario scenario, boolean mayAdapt, Consumer<String> log, Body body)
+      throws ClientException, CommandException, IOException, InterruptedException {
+    if (nodes < NODES_DEFAULT || nodes > NODES_MAX) {
+      throw CommandException.usage("--nodes: must be from " + NODES_DEFAULT + " to " + NODES_MAX);
+    }
+    List<String> command = command();
+    Path directory = Files.createTempDirectory("evenkeel-gameday-").toRealPath();
+    boolean isEvidence = false;
+    try (LocalCluster cluster = new LocalCluster(directory, scenario.seed())) {
+      @Nullable Path library = null;
+      Scenario adapted = scenario;
+      try {
+        library = PreloadLibrary.build(directory);
+      } catch (IOException e) {
+        adapted = withoutLibrary(scenario, mayAdapt, String.valueOf(e.getMessage()), log);
+      }
+      cluster.start(command, nodes, library);
+      int status = body.run(cluster, adapted);
+      isEvidence = status == ExitCodes.FAILURE;
+      return status;
+    } finally {
+      if (isEvidence) {
+        log.accept("the nodes' data and logs remain in " + directory);
+      } else {
+        DirectoryTrees.delete(directory);
+      }
+    }
+  }
+
+  private static Scenario withoutLibrary(
+      Scenario scenario, boolean mayAdapt, String reason, Consumer<String> log)
+      throws CommandException {
+    if (scenario.faults().stream().noneMatch(NEED_LIBRARY::contains)) {
+      return scenario;
+    }
+    String problem = "power-off and fill-disk need Linux and a C compiler, but " + reason;
+    if (!mayAdapt) {
+      throw CommandException.failure(problem + "; the fault 'crash' needs neither");
+    }
+    log.accept("running crash instead: " + problem);
+    List<Fault.Kind> possible =
+        Stream.of(Fault.Kind.values()).filter(kind -> !NEED_LIBRARY.contains(kind)).toList();
+    return new Scenario(
+        possible, scenario.seed(), scenario.hold(), scenario.timeout(), scenario.rate());
+  }
+
+  /// Returns the command that starts Evenkeel: by default, with this JVM's options and class path.
+  private List<String> command() throws CommandException {
+    if (executable != null) {
+      if (!Files.isRegularFile(executable) || !Files.isExecutable(executable)) {
+        throw CommandException.usage("--executable: " + executable + " is not an executable file");
+      }
+      return List.of(executable.toAbsolutePath().toString());
+    }
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.add("-cp");
+    command.add(
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .map(entry -> Path.of(entry).toAbsolutePath().toString())
+            .collect(Collectors.joining(File.pathSeparator)));
+    command.add("dev.evenkeel.node.Main");
+    return command;
+  }
+}

@@ -1,0 +1,39 @@
+package dev.evenkeel.tools.cluster;
+
+import dev.evenkeel.platform.environment.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/// The clock of a tool, and its way to wait.
+public record Timing(Clock clock, Sleep sleeper) {
+  /// Blocks the calling thread.
+  @FunctionalInterface
+  public interface Sleep {
+    void sleep(Duration time) throws InterruptedException;
+  }
+
+  /// Something that a tool waits for.
+  @FunctionalInterface
+  public interface Obstacle<E extends Exception> {
+    /// Returns what is still missing, or nothing once the awaited state is reached.
+    Optional<String> find() throws E, InterruptedException;
+  }
+
+  public void sleep(Duration time) throws InterruptedException {
+    sleeper.sleep(time);
+  }
+
+  /// Returns a supplier of the time that has passed since this call.
+  public Supplier<Duration> stopwatch() {
+    long start = clock.monotonicNanos();
+    return () -> Duration.ofNanos(clock.monotonicNanos() - start);
+  }
+
+  /// Returns a check for whether the given time has passed since this call.
+  public BooleanSupplier timer(Duration time) {
+    Supplier<Duration> elapsed = stopwatch();
+    return () -> elapsed.get().compareTo(time) >= 0;
+  }
+}
