@@ -88,7 +88,7 @@ class RealGameDayTest {
   @Test
   void stopsAndUndoesItsFaultWhenAnAlarmFires() throws Exception {
     assertEnds(
-        start("FROZEN='2 3'\n" + FREEZE, "freeze:3", "--hold", "10m", "--confirm", id),
+        start("FROZEN='2 3'\n" + FREEZE, "freeze:3", "--hold", "8m", "--confirm", id),
         7,
         "stopped after 1 of 3 faults: the alarm");
 
@@ -99,7 +99,7 @@ class RealGameDayTest {
   @Test
   void undoesItsFaultWhenItIsTerminatedOrKilled() throws Exception {
     call("SilenceAlarm", "{\"Alarm\": \"ErrorBudgetBurn\", \"Seconds\": 600}");
-    Process terminated = start(FREEZE, "freeze", "--hold", "10m", "--confirm", id);
+    Process terminated = start(FREEZE, "freeze", "--hold", "8m", "--confirm", id);
     awaitCalls(1);
     terminated.destroy();
     assertEnds(terminated, 143, "stopped after 1 of 1 faults: interrupted");
@@ -107,7 +107,7 @@ class RealGameDayTest {
     assertOnlyTheCustomersTableRemains();
 
     Await.until(LIMIT, "a healthy cluster", () -> region.state(ROUTER).equals("sound"));
-    Process killed = start(FREEZE, "freeze", "--hold", "10m", "--confirm", id);
+    Process killed = start(FREEZE, "freeze", "--hold", "8m", "--confirm", id);
     awaitCalls(3);
     killed.destroyForcibly();
     awaitCalls(4);

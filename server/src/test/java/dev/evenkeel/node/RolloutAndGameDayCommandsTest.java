@@ -37,8 +37,8 @@ class RolloutAndGameDayCommandsTest extends NodeCommands {
           gameday flood                                          | 2 | unknown fault 'flood'; choose from power-off, crash
           gameday freeze:0                                       | 2 | invalid count in 'freeze:0'
           gameday freeze:600 crash:401                           | 2 | at most 1000 faults
-          gameday freeze:1000 --hold 10m                         | 2 | more than 5 million requests
-          gameday --hold 31m                                     | 2 | --hold
+          gameday freeze:1000 --hold 8m                          | 2 | more than 5 million requests
+          gameday --hold 9m                                      | 2 | --hold
           gameday --rate 0                                       | 2 | --rate
           gameday --nodes 2                                      | 2 | --nodes
           gameday --executable /no/such/file                     | 2 | is not an executable file

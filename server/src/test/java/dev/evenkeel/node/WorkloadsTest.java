@@ -25,10 +25,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,6 +73,25 @@ class WorkloadsTest extends NodeCommands {
     assertThatThrownBy(() ->
             run(name, (write, send) -> write > 100 && write <= 100 + lost ? Map.of() : send.call()))
         .isInstanceOf(Violation.class);
+  }
+
+  /// A request can wait in a frozen node, and commit after its retry was canceled.
+  @Test
+  void acceptsATransactionThatCommitsAfterItsRetryWasCanceled() throws Exception {
+    Map<Long, Integer> attempts = new ConcurrentHashMap<>();
+    Tampering delays =
+        (write, send) ->
+            switch (write >= WRITES
+                ? 0
+                : attempts.merge(Thread.currentThread().threadId(), 1, Integer::sum)) {
+              case 1 -> throw new ClientException("", "timed out", 0, true);
+              case 2 -> {
+                send.call();
+                throw new ClientException("TransactionCanceledException", "", 400, false);
+              }
+              default -> send.call();
+            };
+    assertThat(run("bank", delays)).isNotEmpty();
   }
 
   private String run(String name, Tampering tampering) throws Exception {

@@ -154,6 +154,10 @@ public final class GameDay {
       note = String.valueOf(e.getMessage());
       stopReason = fault + ": " + note;
       log.accept(stopReason);
+      // Nobody will repair a disposable cluster, and its state now says nothing about the build.
+      if (site.isDisposable()) {
+        interrupt();
+      }
     }
     Duration undone = timeline.now();
     boolean hasRecovered = awaitRecovery();

@@ -111,11 +111,11 @@ public final class Rollout {
   }
 
   private void upgrade() throws RolloutException, InterruptedException {
+    context.machine.checkRequests();
     @Nullable Restart interrupted = progress.restart();
     if (interrupted != null) {
       upgrade(interrupted.member());
     }
-    context.machine.checkRequests();
     createProbeTable();
     if (progress.reference().isEmpty()) {
       log("measuring the cluster with " + plan.from());

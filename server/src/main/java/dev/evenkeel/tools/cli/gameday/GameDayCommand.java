@@ -48,7 +48,8 @@ public final class GameDayCommand extends ClientCommand {
   /// Longer than the time after which a server gives up on a request.
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(6);
 
-  private static final Duration HOLD_MAX = Duration.ofMinutes(30);
+  /// A request that waits in a frozen node must not outlive its idempotency token.
+  private static final Duration HOLD_MAX = Duration.ofMinutes(8);
 
   /// Together these bound the memory for the stream's history.
   private static final int RATE_MAX = 2_000;

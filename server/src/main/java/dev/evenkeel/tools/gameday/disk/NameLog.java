@@ -90,6 +90,10 @@ record NameLog(List<Change> changes) {
   private static void undo(Change change, Path root, Function<String, Path> kept)
       throws IOException {
     Path path = root.resolve(change.path);
+    if (!Files.isDirectory(root.resolve(change.directory()))) {
+      // The removal of the directory itself reached the disk.
+      return;
+    }
     switch (change.kind) {
       case "create" -> Files.deleteIfExists(path);
       case "mkdir" -> DirectoryTrees.delete(path);
