@@ -21,7 +21,7 @@ final class TimelineChart {
   private static final int CHART_HEIGHT = 84;
   private static final int TITLE_HEIGHT = 34;
   private static final int COLUMNS_MAX = 480;
-  private static final int CHARACTER_WIDTH = 7;
+  private static final int CHARACTER_WIDTH = 8;
   private static final int TICKS_MAX = 10;
   private static final List<Integer> TICK_SECONDS =
       List.of(5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 10_800);
