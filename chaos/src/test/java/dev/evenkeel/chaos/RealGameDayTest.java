@@ -123,8 +123,12 @@ class RealGameDayTest {
     Await.until(LIMIT, count + " calls", () -> read("calls").lines().count() >= count);
   }
 
-  private void assertOnlyTheCustomersTableRemains() throws IOException {
-    assertThat(call("ListTables", "{}").json().get("TableNames")).isEqualTo(List.of(Table.NAME));
+  private void assertOnlyTheCustomersTableRemains() throws Exception {
+    // The router's list can lag by a few seconds.
+    Await.until(
+        Duration.ofSeconds(20),
+        "only the customer's table is listed",
+        () -> List.of(Table.NAME).equals(call("ListTables", "{}").json().get("TableNames")));
     try (Connection connection = region.connect(ROUTER)) {
       assertThat(Table.scan(connection, Table.NAME)).hasSize(1);
     }

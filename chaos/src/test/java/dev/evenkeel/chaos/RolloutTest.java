@@ -133,7 +133,10 @@ class RolloutTest {
             operator.stop();
             output().lines().forEach(line -> System.out.println("chaos: " + line));
           }
-          assertThat(call("ListTables")).doesNotContain("evenkeel-rollout");
+          Await.until(
+              LIMIT,
+              "the rollout's table is gone",
+              () -> !call("ListTables").contains("evenkeel-rollout"));
         });
   }
 

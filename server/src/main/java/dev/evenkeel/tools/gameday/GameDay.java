@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a scenario: injects each fault, undoes it and waits for the recovery, then verifies the
@@ -261,9 +262,16 @@ public final class GameDay {
     return checks;
   }
 
+  /// A process that lags may not list every table yet.
+  private List<String> tableNames() {
+    return scenario.faults().contains(Fault.Kind.OVERLOAD)
+        ? Stream.concat(traffic.tables().stream(), Stream.of(prefix + "overload")).toList()
+        : traffic.tables();
+  }
+
   private void cleanUp(OwnTables tables, boolean keepsTables) throws InterruptedException {
     try {
-      for (String table : tables.list(prefix)) {
+      for (String table : tableNames()) {
         if (keepsTables) {
           log.accept("keeping the table " + table + " as evidence");
         } else {

@@ -599,7 +599,7 @@ EXPORT int renameat2(int from_at, const char *from, int to_at, const char *to, u
   size_t folder = folder_length(paths[0]);
   if (flags != 0 || name == NULL || other == NULL || S_ISDIR(status.st_mode) ||
       folder != folder_length(paths[1]) || strncmp(paths[0], paths[1], folder) != 0) {
-    die("unsupported rename", paths[0]);
+    die("cannot simulate this rename; a node that finds its files damaged moves them", paths[0]);
   }
   pthread_mutex_lock(&lock);
   uint64_t replaced = exists(paths[1], &status) ? keep(paths[1], &status) : 0;
