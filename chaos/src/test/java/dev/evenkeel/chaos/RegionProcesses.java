@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.platform.runtime.DirectoryTrees;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -264,11 +265,7 @@ final class RegionProcesses implements AutoCloseable {
   }
 
   void wipe(int node) throws IOException {
-    try (Stream<Path> files = Files.walk(directory(node))) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    DirectoryTrees.delete(directory(node));
   }
 
   /// Flips a bit near the start of several blocks of a node's log. Batches are zero-padded to a

@@ -8,6 +8,8 @@ import java.util.function.Supplier;
 
 /// The clock of a tool, and its way to wait.
 public record Timing(Clock clock, Sleep sleeper) {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
   /// Blocks the calling thread.
   @FunctionalInterface
   public interface Sleep {
@@ -23,6 +25,19 @@ public record Timing(Clock clock, Sleep sleeper) {
 
   public void sleep(Duration time) throws InterruptedException {
     sleeper.sleep(time);
+  }
+
+  /// Polls until the obstacle is gone, and returns it if it remains after the timeout.
+  public <E extends Exception> Optional<String> await(Duration timeout, Obstacle<E> obstacle)
+      throws E, InterruptedException {
+    BooleanSupplier isLate = timer(timeout);
+    while (true) {
+      Optional<String> found = obstacle.find();
+      if (found.isEmpty() || isLate.getAsBoolean()) {
+        return found.map(reason -> "after " + timeout.toSeconds() + " s, " + reason);
+      }
+      sleep(POLL_INTERVAL);
+    }
   }
 
   /// Returns a supplier of the time that has passed since this call.

@@ -225,18 +225,15 @@ public final class GameDay {
 
   private Optional<String> await(Timing.Obstacle<InterruptedException> obstacle)
       throws InterruptedException {
-    BooleanSupplier isLate = timing.timer(scenario.timeout());
-    while (true) {
-      Optional<String> fatal = isInterrupted ? Optional.of("interrupted") : site.unexpectedExit();
-      Optional<String> problem = fatal.isPresent() ? fatal : obstacle.find();
-      if (fatal.isPresent() || problem.isEmpty()) {
-        return problem;
-      }
-      if (isLate.getAsBoolean()) {
-        return Optional.of("after " + scenario.timeout().toSeconds() + " s, " + problem.get());
-      }
-      timing.sleep(POLL_INTERVAL);
-    }
+    Optional<String> remaining =
+        timing.await(
+            scenario.timeout(),
+            () -> fatalEvent().isPresent() ? Optional.empty() : obstacle.find());
+    return fatalEvent().or(() -> remaining);
+  }
+
+  private Optional<String> fatalEvent() {
+    return isInterrupted ? Optional.of("interrupted") : site.unexpectedExit();
   }
 
   private List<Check> verify(boolean isAvailable) throws InterruptedException {

@@ -12,20 +12,23 @@ import dev.evenkeel.tools.rollout.Progress.Phase;
 import dev.evenkeel.tools.rollout.Progress.Restart;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Restarts the processes of a plan with the new version, and rolls them back if it is worse.
 public final class Rollout {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
   private static final Duration BASELINE_MAX = Duration.ofMinutes(1);
 
   private final Context context;
@@ -127,7 +130,6 @@ public final class Rollout {
     for (int stage = progress.baked(); stage < plan.stages().size(); stage++) {
       log(plan.describe(stage));
       for (Member member : plan.members().subList(progress.changed().size(), plan.endOf(stage))) {
-        checkpoint();
         upgrade(member);
       }
       bake(stage);
@@ -201,23 +203,25 @@ public final class Rollout {
   private void rollBack() throws RolloutException, InterruptedException {
     requireSameClusterVersion();
     while (!progress.changed().isEmpty()) {
-      List<Member> chosen = new ArrayList<>();
-      haltIf(await(() -> chooseToRollBack(chosen)));
-      rollBack(chosen.getFirst());
+      AtomicReference<Member> chosen = new AtomicReference<>();
+      haltIf(await(() -> chooseToRollBack(chosen::set)));
+      rollBack(Objects.requireNonNull(chosen.get()));
     }
     haltIf(await(context.cluster::reasonNotHealthy));
   }
 
-  private Optional<String> chooseToRollBack(List<Member> chosen) throws InterruptedException {
-    latestDown(progress.changed()).ifPresent(chosen::add);
-    if (!chosen.isEmpty()) {
+  /// Passes on the next process to roll back, or returns the reason why none can be stopped.
+  private Optional<String> chooseToRollBack(Consumer<Member> choice) throws InterruptedException {
+    Optional<Member> down = latestDown(progress.changed());
+    if (down.isPresent()) {
+      choice.accept(down.get());
       return Optional.empty();
     }
     Optional<String> reason = Optional.empty();
     for (Member member : progress.changed().reversed()) {
       reason = context.reasonUnsafeToStop(member);
       if (reason.isEmpty()) {
-        chosen.add(member);
+        choice.accept(member);
         break;
       }
     }
@@ -245,7 +249,8 @@ public final class Rollout {
     }
     List<Member> remaining =
         progress.changed().stream().filter(each -> !each.equals(member)).toList();
-    // The process may need another one that is down to get a quorum.
+    haltIf(await(() -> reasonNotReplaced(started)));
+    // To serve requests, the process may need another one that is down.
     if (latestDown(remaining).isEmpty()) {
       haltIf(await(() -> reasonNotRestarted(started)));
     }
@@ -325,9 +330,21 @@ public final class Rollout {
       return Responses.objects(context.cluster.admin("ListNodes").get("Nodes")).stream()
           .filter(node -> Responses.number(node.get("node")) == member.node())
           .allMatch(node -> Responses.text(node.get("state")).equals("away"));
-    } catch (ClientException _) {
-      return true;
+    } catch (ClientException e) {
+      return e.isServerFailure() && !mayBeCutOff();
     }
+  }
+
+  /// Whether this machine's connection to the cluster may have failed, rather than the cluster. If
+  /// every process has the new version, all of them may have crashed. The rollback then restarts
+  /// one, and continues only if that one responds.
+  private boolean mayBeCutOff() throws InterruptedException {
+    for (Member member : plan.members()) {
+      if (!run(member).isEmpty()) {
+        return false;
+      }
+    }
+    return !progress.changed().equals(plan.members());
   }
 
   private Optional<String> reasonNotToRestart(Member member) throws InterruptedException {
@@ -341,33 +358,34 @@ public final class Rollout {
   }
 
   private Optional<String> reasonNotRestarted(Restart restart) throws InterruptedException {
+    Optional<String> reason = reasonNotReplaced(restart);
+    return reason.isPresent() ? reason : context.cluster.reasonNotServing(restart.member());
+  }
+
+  private Optional<String> reasonNotReplaced(Restart restart) throws InterruptedException {
     String run = run(restart.member());
     if (run.isEmpty()) {
       return Optional.of(restart.member() + " does not respond at " + restart.member().url());
     }
     return run.equals(restart.run())
         ? Optional.of("the restart command did not restart " + restart.member())
-        : context.cluster.reasonNotServing(restart.member());
+        : Optional.empty();
   }
 
   /// Returns the obstacle that remains after the timeout.
   private Optional<String> await(Timing.Obstacle<RolloutException> obstacle)
       throws RolloutException, InterruptedException {
-    Duration timeout = plan.limits().timeout();
-    BooleanSupplier isLate = context.timing.timer(timeout);
     BooleanSupplier isWorthLogging = context.timing.timer(Duration.ofSeconds(15));
-    boolean hasLogged = false;
-    while (true) {
-      Optional<String> found = obstacle.find();
-      if (found.isEmpty() || isLate.getAsBoolean()) {
-        return found.map(reason -> "after " + timeout.toSeconds() + " s, " + reason);
-      }
-      if (!hasLogged && isWorthLogging.getAsBoolean()) {
-        log("waiting: " + found.get());
-        hasLogged = true;
-      }
-      context.timing.sleep(POLL_INTERVAL);
-    }
+    AtomicBoolean hasLogged = new AtomicBoolean();
+    return context.timing.await(
+        plan.limits().timeout(),
+        () -> {
+          Optional<String> found = obstacle.find();
+          if (found.isPresent() && isWorthLogging.getAsBoolean() && !hasLogged.getAndSet(true)) {
+            log("waiting: " + found.get());
+          }
+          return found;
+        });
   }
 
   private static void failIf(Optional<String> reason) throws RolloutException {

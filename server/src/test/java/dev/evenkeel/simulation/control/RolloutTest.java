@@ -12,6 +12,7 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.rollout.Progress;
 import dev.evenkeel.tools.rollout.Progress.Phase;
 import dev.evenkeel.tools.rollout.RolloutException;
@@ -297,6 +298,69 @@ class RolloutTest {
           }
         };
     assertRolledBack(rollout, BAKE, "", "1 new", "2 new", "3 new", "2 old", "1 old", "3 old");
+  }
+
+  /// Aborts the rollout after the given restart, from when every request fails in the given way.
+  private final class CutOff extends SimulatedRollout {
+    private final String after;
+    private ClientException failure;
+
+    CutOff(String after, ClientException failure) {
+      super(RolloutTest.this.calls);
+      this.after = after;
+      this.failure = failure;
+    }
+
+    private boolean isCutOff() {
+      return failure != null && log.contains("aborted");
+    }
+
+    @Override
+    public void checkRequests() throws RolloutException {
+      if (restarts.contains(after)) {
+        log("aborted");
+        throw RolloutException.rollBack("aborted");
+      }
+    }
+
+    @Override
+    public Map<String, AttributeValue> call(
+        Endpoint endpoint, String operation, AttributeValue.M request) throws ClientException {
+      if (isCutOff()) {
+        throw failure;
+      }
+      return super.call(endpoint, operation, request);
+    }
+
+    @Override
+    public String metrics(Member member) throws IOException {
+      if (isCutOff() && failure.isServerFailure()) {
+        throw new IOException("no route to host");
+      }
+      return super.metrics(member);
+    }
+  }
+
+  @Test
+  void doesNotTakeItsOwnFailuresForProcessesThatAreDown() throws Exception {
+    for (ClientException failure :
+        List.of(
+            ClientException.notSent("no route to host"),
+            new ClientException("AccessDeniedException", "", 400, false))) {
+      CutOff rollout = new CutOff("2 new", failure);
+      assertThatThrownBy(() -> run(rollout, BAKE)).hasMessageContaining("cannot check whether");
+      assertThat(rollout.restarts).containsExactly("1 new", "2 new");
+
+      rollout.failure = null;
+      assertThat(rollout.run().phase()).isEqualTo(Phase.ROLLED_BACK);
+    }
+  }
+
+  @Test
+  void restartsOnlyOneProcessWhileNoneResponds() {
+    CutOff rollout = new CutOff("3 new", ClientException.notSent("no route to host"));
+    assertThatThrownBy(() -> run(rollout, BAKE)).hasMessageContaining("node 3 does not respond");
+    assertThat(rollout.restarts).containsExactly("1 new", "2 new", "3 new", "3 old");
   }
 
   @Test
