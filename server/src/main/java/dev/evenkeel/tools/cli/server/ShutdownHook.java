@@ -17,7 +17,8 @@ final class ShutdownHook {
 
   private final PrintStream err;
 
-  private volatile Runnable delay = () -> {};
+  /// Delays the shutdown, and returns the part of the allowed delay that it has not used.
+  private volatile Supplier<Duration> delay = () -> Duration.ZERO;
 
   /// The action that stops the node; null if there is no node or it has stopped on its own.
   private volatile @Nullable Runnable stop;
@@ -40,12 +41,13 @@ final class ShutdownHook {
     stop = newStop;
   }
 
-  /// Delays the shutdown for up to `limit`, while `objection` returns a reason.
+  /// Delays the shutdown for up to `limit`, while `objection` returns a reason. The time that
+  /// remains is added to the shutdown's own timeout.
   void delayWhile(Supplier<Optional<String>> objection, Duration limit) {
     delay = () -> awaitSafety(objection, limit);
   }
 
-  private void awaitSafety(Supplier<Optional<String>> objection, Duration limit) {
+  private Duration awaitSafety(Supplier<Optional<String>> objection, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     Optional<String> reason = objection.get();
     reason.ifPresent(text ->
@@ -57,6 +59,7 @@ final class ShutdownHook {
     }
     reason.ifPresent(
         text -> err.println("evenkeel: shutting down although it is not safe: " + text));
+    return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
   }
 
   /// Unregisters a node that has stopped on its own, so that the process exits with its command's
@@ -70,13 +73,14 @@ final class ShutdownHook {
     if (action == null) {
       return;
     }
+    Duration timeout = SHUTDOWN_TIMEOUT;
     try {
-      delay.run();
+      timeout = timeout.plus(delay.get());
     } catch (RuntimeException e) {
       err.println("evenkeel: cannot check whether stopping is safe: " + e.getMessage());
     }
     Thread closing = Thread.ofPlatform().name("closing").daemon().start(action);
-    boolean closed = waitFor(closing);
+    boolean closed = waitFor(closing, timeout);
     if (!closed) {
       err.println("evenkeel: timed out waiting for in-flight requests to finish");
     }
@@ -84,9 +88,9 @@ final class ShutdownHook {
     Runtime.getRuntime().halt(closed ? ExitCodes.OK : ExitCodes.FAILURE);
   }
 
-  private static boolean waitFor(Thread closing) {
+  private static boolean waitFor(Thread closing, Duration timeout) {
     try {
-      return closing.join(SHUTDOWN_TIMEOUT);
+      return closing.join(timeout);
     } catch (InterruptedException e) {
       return false;
     }
