@@ -284,7 +284,12 @@ final class ArchiveWiring {
     ScrubStore.Verified last = scrubs.verified().cached();
     String full = objects.fullReason();
     String problem =
-        Stream.of(full.isEmpty() ? "" : "the archive is full: " + full, audit, alarm, difference())
+        Stream.of(
+                full.isEmpty() ? "" : "the archive is full: " + full,
+                audit,
+                alarm,
+                difference(),
+                archiver.problem())
             .filter(each -> !each.isEmpty())
             .findFirst()
             .orElse("");

@@ -74,6 +74,10 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
   private volatile int groups;
 
   private volatile long snapshotsUpTo;
+  private volatile String problem = "";
+
+  /// Whether the latest upload failed. Accessed only by the log task.
+  private boolean hasFailed;
 
   /// When the archive was last fully caught up. This field and the next two use the monotonic
   /// clock.
@@ -113,6 +117,11 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
     return (clock.monotonicNanos() - caughtUpAt) / 1e9;
   }
 
+  /// Describes why uploads keep failing, or returns an empty string.
+  public String problem() {
+    return problem;
+  }
+
   /// Returns the latest request for snapshots that this process has fulfilled.
   public long snapshotsUpTo() {
     return snapshotsUpTo;
@@ -135,7 +144,12 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
       archivedAt = now;
       try {
         archive();
+        hasFailed = false;
+        problem = "";
       } catch (IOException | RuntimeException e) {
+        // A single failure is not worth an operator's attention.
+        problem = hasFailed ? "cannot archive the log: " + e.getMessage() : "";
+        hasFailed = true;
         isUrgent.set(true);
         logs.failed("cannot archive the log", e);
         return;

@@ -303,7 +303,8 @@ class RolloutTest {
   /// Aborts the rollout after the given restart, from when every request fails in the given way.
   private final class CutOff extends SimulatedRollout {
     private final String after;
-    private ClientException failure;
+    private final ClientException failure;
+    private boolean isReconnected;
 
     CutOff(String after, ClientException failure) {
       super(RolloutTest.this.calls);
@@ -312,7 +313,7 @@ class RolloutTest {
     }
 
     private boolean isCutOff() {
-      return failure != null && log.contains("aborted");
+      return !isReconnected && log.contains("aborted");
     }
 
     @Override
@@ -351,7 +352,7 @@ class RolloutTest {
       assertThatThrownBy(() -> run(rollout, BAKE)).hasMessageContaining("cannot check whether");
       assertThat(rollout.restarts).containsExactly("1 new", "2 new");
 
-      rollout.failure = null;
+      rollout.isReconnected = true;
       assertThat(rollout.run().phase()).isEqualTo(Phase.ROLLED_BACK);
     }
   }
