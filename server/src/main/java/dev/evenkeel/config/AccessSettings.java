@@ -1,12 +1,19 @@
 package dev.evenkeel.config;
 
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// The settings that determine who can use a server that has no access keys yet.
+/// The settings that determine who can use a server, and how its use is recorded.
 ///
-/// @param allowsAnonymous whether such a server may listen on a non-loopback address
+/// @param allowsAnonymous whether a server without access keys may listen on a non-loopback address
 /// @param initialKey the key to add if the cluster has never had one, or null for none
-public record AccessSettings(boolean allowsAnonymous, @Nullable InitialKey initialKey) {
+/// @param isMonitoringPrivate whether `/status` and `/metrics` require an access key
+/// @param auditLog a file, `stderr` or `off`; null for the default
+public record AccessSettings(
+    boolean allowsAnonymous,
+    @Nullable InitialKey initialKey,
+    boolean isMonitoringPrivate,
+    @Nullable Path auditLog) {
   /// An access key that the operator supplies.
   public record InitialKey(String id, String secret) {
     /// Omits the secret.

@@ -307,6 +307,18 @@ public final class SettingKeys {
           "allow-anonymous",
           "Accept any credentials on a non-loopback address while there are no access keys. Use it only for local tests.");
 
+  public static final SettingKey<Boolean> PRIVATE_MONITORING =
+      toggle(
+          "private-monitoring",
+          "Require an access key for /status and /metrics, and omit the details of health checks.");
+
+  public static final SettingKey<Path> AUDIT_LOG =
+      optional(
+          "audit-log",
+          "FILE",
+          SettingValue::path,
+          "Write the audit log to this file, to 'stderr', or turn it 'off' (default: audit.log in the data directory).");
+
   public static final SettingKey<String> INITIAL_KEY_ID =
       optional(
           "initial-key-id",

@@ -11,6 +11,7 @@ import static dev.evenkeel.config.SettingKeys.ARCHIVE_ENDPOINT;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_FULL;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_INTERVAL;
 import static dev.evenkeel.config.SettingKeys.ARCHIVE_MAX;
+import static dev.evenkeel.config.SettingKeys.AUDIT_LOG;
 import static dev.evenkeel.config.SettingKeys.AVAILABILITY_DAYS;
 import static dev.evenkeel.config.SettingKeys.AVAILABILITY_TARGET;
 import static dev.evenkeel.config.SettingKeys.BIND;
@@ -46,6 +47,7 @@ import static dev.evenkeel.config.SettingKeys.OTLP_ENDPOINT;
 import static dev.evenkeel.config.SettingKeys.PARTITIONS;
 import static dev.evenkeel.config.SettingKeys.PARTITION_MAX;
 import static dev.evenkeel.config.SettingKeys.PORT;
+import static dev.evenkeel.config.SettingKeys.PRIVATE_MONITORING;
 import static dev.evenkeel.config.SettingKeys.READY_FILE;
 import static dev.evenkeel.config.SettingKeys.REGION;
 import static dev.evenkeel.config.SettingKeys.ROLES;
@@ -147,14 +149,18 @@ public final class SettingsReader {
     if (member != null) {
       rejectIfSet(List.of(ALLOW_ANONYMOUS), SINGLE_PROCESS_ONLY);
     }
+    @Nullable Path auditLog = isSet(AUDIT_LOG) ? get(AUDIT_LOG) : null;
     if (!isSet(INITIAL_KEY_ID)) {
       rejectIfSet(
           List.of(INITIAL_KEY_SECRET, INITIAL_KEY_SECRET_FILE), " requires --initial-key-id");
-      return new AccessSettings(get(ALLOW_ANONYMOUS), null);
+      return new AccessSettings(get(ALLOW_ANONYMOUS), null, get(PRIVATE_MONITORING), auditLog);
     }
     rejectIfSet(List.of(ALLOW_ANONYMOUS), " cannot be used with --initial-key-id");
     return new AccessSettings(
-        false, new AccessSettings.InitialKey(get(INITIAL_KEY_ID), initialSecret()));
+        false,
+        new AccessSettings.InitialKey(get(INITIAL_KEY_ID), initialSecret()),
+        get(PRIVATE_MONITORING),
+        auditLog);
   }
 
   private String initialSecret() throws CommandException {

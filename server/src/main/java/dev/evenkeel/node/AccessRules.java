@@ -6,6 +6,9 @@ import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.Authenticator;
+import dev.evenkeel.frontend.auth.Sessions;
+import dev.evenkeel.frontend.http.Gate;
+import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.environment.Clock;
@@ -14,6 +17,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a starting node needs access keys, and makes sure that it has them.
@@ -62,14 +66,19 @@ final class AccessRules {
   }
 
   /// Whether requests must be signed even if there are no keys.
-  boolean requiresKeys() {
+  private boolean requiresKeys() {
     return !isLoopback && !settings.access().allowsAnonymous();
   }
 
-  Authenticator authenticator(AccessKeys keys, Clock clock) {
-    return requiresKeys()
-        ? Authenticator.signatureV4(keys, settings.region(), clock)
-        : Authenticator.whenConfigured(keys, settings.region(), clock);
+  Gate gate(AccessKeys keys, Database database, Clock clock) {
+    Iam iam = database.iam();
+    BooleanSupplier needsSignature = () -> requiresKeys() || !keys.isEmpty();
+    return new Gate(
+        Authenticator.whenConfigured(needsSignature, iam.credentials(), settings.region(), clock),
+        new Sessions(iam.credentials(), iam.signOuts(), needsSignature, clock),
+        iam.dispatcher(),
+        settings.access().isMonitoringPrivate() ? iam.authorizer() : null,
+        (origin, error) -> iam.authorizer().audit().denial(origin, "evenkeel:SignIn", "", error));
   }
 
   /// Waits for the cluster's keys if the node needs them, and adds the initial key if none arrive.
@@ -87,6 +96,11 @@ final class AccessRules {
     }
     if (keys.isEmpty() && requiresKeys()) {
       throw missingKeys();
+    }
+    if (keys.isEmpty() && settings.access().isMonitoringPrivate()) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "private-monitoring has no effect until you add an access key");
     }
     if (keys.isEmpty() && !isLoopback) {
       LOGGER.log(

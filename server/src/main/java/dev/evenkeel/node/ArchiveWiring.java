@@ -1,6 +1,7 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
@@ -209,13 +210,14 @@ final class ArchiveWiring {
         windows::of);
   }
 
-  RegionRestorer restorer(Autoadmin autoadmin, Arns arns) {
+  RegionRestorer restorer(Autoadmin autoadmin, Arns arns, IamStore identities) {
     return new RegionRestorer(
         environment,
         region.catalogue(),
         autoadmin,
         new ArchivedRegions(objects, readers, options.stores),
         arns,
+        identities,
         this::timeline);
   }
 

@@ -17,6 +17,7 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.admin.Upgrades;
 import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -48,6 +49,7 @@ public final class Database implements AutoCloseable {
   private final Catalogue catalogue;
   private final LimitWarnings limits;
   private final Monitoring monitoring;
+  private final Iam iam;
 
   /// Settings for a database.
   ///
@@ -77,7 +79,8 @@ public final class Database implements AutoCloseable {
       int tablesMax,
       ScrubOptions scrub,
       List<NodeRepair> repairs,
-      MonitoringOptions monitoring) {}
+      MonitoringOptions monitoring,
+      Iam.Options iam) {}
 
   Database(
       Lifecycle lifecycle,
@@ -92,7 +95,9 @@ public final class Database implements AutoCloseable {
       Upgrades upgrades,
       Catalogue catalogue,
       LimitWarnings limits,
-      Monitoring monitoring) {
+      Monitoring monitoring,
+      Iam iam) {
+    this.iam = iam;
     this.monitoring = monitoring;
     this.limits = limits;
     this.upgrades = upgrades;
@@ -146,6 +151,10 @@ public final class Database implements AutoCloseable {
 
   public LocalNodes nodes() {
     return nodes;
+  }
+
+  public Iam iam() {
+    return iam;
   }
 
   public Readiness readiness() {

@@ -131,7 +131,9 @@ record MonitoringWiring(
                 URI.create(endpoint.url()),
                 settings.region(),
                 keys.list().stream()
+                    .filter(key -> key.grant() == null)
                     .findFirst()
+                    .or(() -> keys.clusterSecrets().stream().findFirst())
                     .map(key -> new Credentials(key.id(), key.secret(), null))
                     .orElse(null),
                 trusted.computeIfAbsent(endpoint.certificate(), this::trust)));

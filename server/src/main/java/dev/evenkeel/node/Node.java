@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.ServerTls;
@@ -14,13 +15,13 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
-import dev.evenkeel.frontend.auth.Sessions;
 import dev.evenkeel.frontend.http.AllowedOrigins;
 import dev.evenkeel.frontend.http.Backend;
 import dev.evenkeel.frontend.http.Health;
 import dev.evenkeel.frontend.http.HttpEndpoint;
 import dev.evenkeel.frontend.http.HttpOptions;
 import dev.evenkeel.frontend.http.NodeState;
+import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.topology.MultiProcessTopology;
 import dev.evenkeel.node.topology.SingleProcessTopology;
@@ -34,6 +35,7 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.scrub.ScrubOptions;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -56,7 +58,7 @@ import org.jspecify.annotations.Nullable;
 /// A running node. Opens its components from the bottom up.
 final class Node implements Launcher.Running {
   private static final System.Logger LOGGER = System.getLogger(Node.class.getName());
-  private static final Duration KEY_RELOAD_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration KEY_RELOAD_INTERVAL = Duration.ofSeconds(1);
 
   private static final String STOPPED_EARLY = "the node was stopped during startup";
 
@@ -150,21 +152,26 @@ final class Node implements Launcher.Running {
     // By now, a node with join addresses has the identity of any existing cluster.
     boolean isNewCluster =
         member != null && !member.joins().isEmpty() && opened.affiliation().identity().isEmpty();
+    AccessKeys accessKeys =
+        settings.isRouterOnly()
+            ? AccessKeys.inMemory(RealEnvironment.CLOCK)
+            : AccessKeys.open(directory.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK);
+    keys = accessKeys;
+    Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology);
     Database database =
         lifecycle.add(
             Database.over(
-                opened.environment(), opened.nodes(), topology.zones(), options(archive, opened)));
+                opened.environment(),
+                opened.nodes(),
+                topology.zones(),
+                options(archive, opened, iam)));
     lifecycle.add(topology);
     fleet = database.fleet();
     RealEnvironment environment = opened.environment();
     if (member == null && !settings.keepsVersion()) {
       finalizeUpgrade(database);
     }
-    AccessKeys accessKeys =
-        settings.isRouterOnly()
-            ? AccessKeys.inMemory(environment.clock())
-            : AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
-    keys = accessKeys;
+
     TaskRunner runner = lifecycle.add(new TaskRunner(environment, telemetry));
     if (member != null && !member.isMultiNode()) {
       lifecycle.add(
@@ -196,11 +203,7 @@ final class Node implements Launcher.Running {
     Backend backend =
         new Backend(
             database.dispatcher(),
-            access.authenticator(accessKeys, environment.clock()),
-            new Sessions(
-                accessKeys::find,
-                () -> access.requiresKeys() || !accessKeys.isEmpty(),
-                environment.clock()),
+            access.gate(accessKeys, database, environment.clock()),
             telemetry,
             new State(status, monitor, database),
             environment.clock(),
@@ -210,9 +213,13 @@ final class Node implements Launcher.Running {
     }
     // An early endpoint is added a second time, so that it closes before the database.
     endpoint = lifecycle.add(early == null ? HttpEndpoint.open(httpOptions(bind), backend) : early);
+    KeyChanges keyChanges = new KeyChanges(accessKeys, database.iam().authorizer().audit());
+    runner.start(BackgroundTask.every("access-key-auditor", KEY_RELOAD_INTERVAL, keyChanges::poll));
     runner.start(
         BackgroundTask.every(
-            "access-key-reloader", KEY_RELOAD_INTERVAL, () -> reloadKeys(accessKeys, topology)));
+            "access-key-reloader",
+            KEY_RELOAD_INTERVAL,
+            () -> reloadKeys(accessKeys, topology, database)));
     if (archive != null && settings.isArchiveConfigured() && !settings.isRouterOnly()) {
       ArchivedKeys archived = new ArchivedKeys(accessKeys, archive);
       runner.start(
@@ -281,15 +288,21 @@ final class Node implements Launcher.Running {
     return opening != null;
   }
 
-  private static void reloadKeys(AccessKeys keys, Topology topology) throws IOException {
-    if (keys.refresh()) {
-      LOGGER.log(System.Logger.Level.INFO, "access keys reloaded; {0} active", keys.list().size());
+  private void reloadKeys(AccessKeys accessKeys, Topology topology, Database database)
+      throws IOException {
+    if (accessKeys.refresh()) {
+      LOGGER.log(
+          System.Logger.Level.INFO, "access keys reloaded; {0} active", accessKeys.list().size());
       topology.keysChanged();
+    }
+    @Nullable StorageReplica system = database.storage().replica(SystemPartition.ID);
+    if (settings.member() != null && system != null && system.serves()) {
+      database.iam().prepareSecret();
     }
   }
 
-  private Database.Options options(@Nullable ObjectStore archive, Topology.Opened opened)
-      throws IOException {
+  private Database.Options options(
+      @Nullable ObjectStore archive, Topology.Opened opened, Iam.Options iam) throws IOException {
     LogOptions log = settings.inMemory() ? LogOptions.DEFAULT.inMemory() : LogOptions.DEFAULT;
     return new Database.Options(
         settings.region(),
@@ -307,7 +320,8 @@ final class Node implements Launcher.Running {
         new ScrubOptions(
             settings.scrubInterval(), settings.scrubbedPerSecond(), ScrubOptions.POLL_INTERVAL),
         opened.repairs(),
-        MonitoringWiring.options(settings));
+        MonitoringWiring.options(settings),
+        iam);
   }
 
   private HttpOptions httpOptions(InetSocketAddress bind) {

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.directory.DataDirectory;
@@ -39,6 +40,18 @@ public final class NodeLauncher implements Launcher {
       return AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
     } catch (IOException e) {
       throw CommandException.failure(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public void require(Feature feature, Settings settings) throws CommandException {
+    if (!feature.isIn(DataDirectory.clusterVersion(settings.dataDirectory()))) {
+      throw CommandException.failure(
+          "cluster version "
+              + feature.version()
+              + " is required for "
+              + feature.description()
+              + ": upgrade and start all nodes, then run 'evenkeel upgrade finalize'");
     }
   }
 

@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
@@ -38,6 +39,8 @@ import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.AuditLog;
+import dev.evenkeel.frontend.api.Authorizer;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.ErrorMembers;
 import dev.evenkeel.frontend.api.MeteredDispatcher;
@@ -56,9 +59,11 @@ import dev.evenkeel.frontend.api.item.ItemService;
 import dev.evenkeel.frontend.api.scaling.ScalingOperations;
 import dev.evenkeel.frontend.api.statement.StatementOperations;
 import dev.evenkeel.frontend.api.stream.StreamOperations;
+import dev.evenkeel.frontend.api.table.PolicyRules;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
+import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.Database.Options;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -93,6 +98,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Constructs and starts the components of a [Database].
@@ -119,6 +125,8 @@ final class Wiring {
   private final @Nullable ArchiveWiring archiving;
   private final Autoadmin autoadmin;
   private final ScrubStore scrubs;
+  private final IamStore identities;
+  private final Iam iam;
 
   private final Lifecycle lifecycle;
   private final TaskRunner runner;
@@ -146,6 +154,11 @@ final class Wiring {
         lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
     this.refresher = new CatalogueRefresher(environment, catalogue);
     this.scrubs = new ScrubStore(system, catalogue);
+    this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version);
+    Authorizer authorizer =
+        new Authorizer(
+            catalogue, arns, environment.clock(), new AuditLog(environment, options.iam().audit()));
+    this.iam = new Iam(environment, options.iam(), identities, authorizer, Wiring::unexpected);
     this.archiving =
         options.archive() == null
             ? null
@@ -184,6 +197,7 @@ final class Wiring {
     transactions.start(runner);
     NodeRegistry nodeRegistry = followRegion();
     Upgrades upgrades = followVersion(nodeRegistry);
+    warnOfUnenforcedPolicies();
     Propagator propagator =
         new Propagator(
             environment,
@@ -219,7 +233,7 @@ final class Wiring {
                 autoadmin.splits(),
                 autoadmin.backups(),
                 scrub),
-            archiving == null ? null : archiving.restorer(autoadmin, arns));
+            archiving == null ? null : archiving.restorer(autoadmin, arns, identities));
     nodes.peers().serveVerdicts(fleet.verdicts()::respond);
     ItemService items =
         new ItemService(
@@ -250,7 +264,8 @@ final class Wiring {
         upgrades,
         catalogue,
         new LimitWarnings(catalogue, options.tablesMax()),
-        monitoring);
+        monitoring,
+        iam);
   }
 
   /// Starts tracking catalogue changes made by other processes and the region's node list.
@@ -276,6 +291,14 @@ final class Wiring {
     nodes.first().dispatcher().register(UpgradeMessage.class, service);
     runner.start(service.task());
     return service;
+  }
+
+  private void warnOfUnenforcedPolicies() {
+    for (Table table : catalogue.tables()) {
+      if (table.policy() != null && !table.policy().isEnforced()) {
+        LOGGER.log(System.Logger.Level.WARNING, Iam.unenforced(table));
+      }
+    }
   }
 
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
@@ -339,7 +362,13 @@ final class Wiring {
     all.addAll(StatementOperations.of(items, transactions.coordinator(), tasks));
     all.addAll(StreamOperations.of(streams, arns, tasks));
     List<Operation> control = new ArrayList<>();
-    control.addAll(TableOperations.of(tables, options.endpoint(), startupState.enforces));
+    control.addAll(
+        TableOperations.of(
+            tables,
+            options.endpoint(),
+            new PolicyRules(
+                options.endpoint().requiresAccessKey(), startupState.version, iam.authorizer()),
+            startupState.enforces));
     control.addAll(
         BackupOperations.of(tables, archiving == null ? null : archiving.forBackups(autoadmin)));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
@@ -355,7 +384,8 @@ final class Wiring {
             archives,
             new ScrubOperations(
                 scrubs, catalogue, startupState.version, zones, nodes.peers().time()),
-            monitoring.operations()));
+            Stream.concat(monitoring.operations().stream(), iam.adminOperations().stream())
+                .toList()));
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
     if (isMultiProcess) {
       all.replaceAll(each -> new StaleCatalogueRetry(each, tasks, refresher));
@@ -363,7 +393,8 @@ final class Wiring {
     }
     all.addAll(control);
     return new MeteredDispatcher(
-        new Operations(all, ErrorMembers::write, Wiring::unexpected), admission.meters());
+        new Operations(all, iam.authorizer(), ErrorMembers::write, Wiring::unexpected),
+        admission.meters());
   }
 
   private LongFunction<List<KeyUsage>> hotKeys(TableAdmission admission) {

@@ -19,7 +19,8 @@ final class Blueprint {
 
   /// Packages that are exempt from the determinism rules, including their subpackages: the real
   /// environment and the system's edges. All others run in the simulation. `RocksBulk` is exempt
-  /// because it writes files for RocksDB, which simulations do not use.
+  /// because it writes files for RocksDB, which simulations do not use. `Operand` is exempt because
+  /// it parses IP address literals, which involves no lookup.
   static final Set<String> OUTSIDE =
       Set.of(
           "node",
@@ -28,6 +29,7 @@ final class Blueprint {
           "frontend.http",
           "frontend.auth",
           "engine.storage.RocksBulk",
+          "frontend.policy.Operand",
           "platform.runtime",
           "platform.pem");
 
@@ -84,7 +86,8 @@ final class Blueprint {
 
     allow("frontend.api.wire", "data.expression");
     allow("frontend.api.capacity", "cluster.admission");
-    allow("frontend.api", "frontend.api.wire", "cluster.catalogue");
+    allow("frontend.policy", "frontend.api.wire");
+    allow("frontend.api", "frontend.policy", "cluster.catalogue");
     allow("frontend.api.admin", "frontend.api");
     allow("frontend.api.scaling", "frontend.api");
     allow("frontend.api.schema", "frontend.api");
@@ -93,7 +96,8 @@ final class Blueprint {
     allow("frontend.api.backup", "frontend.api.table");
     allow("frontend.api.item", "frontend.api", "frontend.api.capacity", "service.transaction");
     allow("frontend.api.statement", "frontend.api.item", "data.partiql");
-    allow("frontend.auth", "platform.text");
+    allow("frontend.auth", "frontend.policy", "platform.text");
+    allow("frontend.iam", "frontend.api.admin", "frontend.auth");
     allowOnly("frontend.console");
     allow("frontend.http", "frontend.api.admin", "frontend.auth", "frontend.console");
 
@@ -162,6 +166,8 @@ final class Blueprint {
         Set.of(
             "frontend.api",
             "frontend.auth",
+            "frontend.iam",
+            "frontend.policy",
             "tools.bench",
             "tools.client",
             "tools.push",
@@ -169,7 +175,10 @@ final class Blueprint {
     LIBRARIES.put("picocli", Set.of("tools.cli", "tools.bench"));
     LIBRARIES.put("io.micrometer", Set.of("platform.telemetry", "frontend.http", "node"));
     LIBRARIES.put("io.prometheus", Set.of("platform.telemetry"));
-    LIBRARIES.put("com.github.benmanes.caffeine", Set.of("data.expression", "frontend.auth"));
+    LIBRARIES.put(
+        "com.github.benmanes.caffeine",
+        Set.of("data.expression", "frontend.auth", "frontend.iam", "frontend.policy"));
+    LIBRARIES.put("com.nimbusds", Set.of("frontend.iam"));
   }
 
   private Blueprint() {}

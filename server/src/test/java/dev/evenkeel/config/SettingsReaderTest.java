@@ -59,7 +59,7 @@ class SettingsReaderTest {
                     null,
                     List.of(),
                     null),
-                new AccessSettings(false, null)));
+                new AccessSettings(false, null, false, null)));
   }
 
   @Test

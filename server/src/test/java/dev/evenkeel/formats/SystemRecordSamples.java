@@ -39,6 +39,8 @@ final class SystemRecordSamples {
           Map.entry("scrub-findings", "cluster.catalogue.ScrubStore#FINDINGS"),
           Map.entry("scrub-files", "cluster.catalogue.ScrubStore#FILES"),
           Map.entry("scrub-claim", "cluster.catalogue.ScrubStore#CLAIM"),
+          Map.entry("iam/*/*", "cluster.catalogue.IamItem#CODEC"),
+          Map.entry("sign-outs/*", "cluster.catalogue.SignOuts#CODEC"),
           Map.entry("alarms", "control.alarm.AlarmBook#CODEC"),
           Map.entry("jobs", "cluster.catalogue.JobStore#CODEC"),
           Map.entry("region", "cluster.catalogue.RegionId#CODEC"),

@@ -51,6 +51,8 @@ final class TokenSamples {
       case "auto scaling page" ->
           new Decoded(
               Internals.call(Internals.type("frontend.api.scaling.Pagination"), "read", text));
+      case "role session" -> KeySamples.roleSession(text);
+      case "IAM access key" -> KeySamples.iamSecret(text);
       case "session" -> KeySamples.session(text);
       default -> throw Sample.unknown("the token " + kind);
     };

@@ -13,8 +13,12 @@ import dev.evenkeel.engine.rpc.RpcLimits;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.frontend.auth.Issuer;
+import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -138,7 +142,25 @@ public final class DatabaseBuilder {
         Limits.TABLES_MAX,
         scrub,
         List.of(),
-        monitoring);
+        monitoring,
+        iam());
+  }
+
+  /// Every database has the same cluster secret, as if the nodes had shared it.
+  private static Iam.Options iam() {
+    AccessKeys keys = AccessKeys.inMemory(RealEnvironment.CLOCK);
+    try {
+      keys.merge("iam.TEST 1 0 0123456789abcdef0123456789abcdef monitoring\n");
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+    return new Iam.Options(
+        keys,
+        new Issuer(keys, null),
+        url -> {
+          throw new IOException("cannot reach " + url);
+        },
+        null);
   }
 
   /// Opens a single-zone region on one disk, recovering the state of any previous run. Blocks.

@@ -35,7 +35,9 @@ public record ClientResponse(Kind kind, String error, String body) {
   }
 
   public boolean isServerError() {
-    return error.equals("InternalServerError") || error.equals("ServiceUnavailable");
+    return error.equals("InternalServerError")
+        || error.equals("ServiceUnavailable")
+        || error.equals("ServiceFailure");
   }
 
   /// Returns the members of the body, or throws what the product's client would.

@@ -14,8 +14,11 @@ import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.RpcLimits;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.table.TableOperations;
+import dev.evenkeel.frontend.auth.Credential;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.platform.environment.Environment;
@@ -23,6 +26,7 @@ import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.archive.ScratchStore;
+import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,10 +71,35 @@ public final class ZonedNode {
     private final long startNanos = region.simulator().nowNanos();
     private final String operation;
     private final Consumer<ClientResponse> reply;
+    private Origin origin = Origin.LOCAL;
 
     Request(String operation, Consumer<ClientResponse> reply) {
       this.operation = operation;
       this.reply = reply;
+    }
+
+    void dispatch(Database database, @Nullable Credentials caller, String body) {
+      Dispatcher dispatcher =
+          operation.contains(":") ? database.iam().dispatcher() : database.dispatcher();
+      try {
+        if (caller != null) {
+          @Nullable Credential found =
+              database.iam().credentials().find(caller.accessKey(), caller.sessionToken());
+          if (found == null) {
+            throw ApiException.of(ApiException.Kind.UNRECOGNIZED_CLIENT, "");
+          }
+          origin = origin.as(found.principal());
+        }
+      } catch (ApiException e) {
+        dispatcher.deny(operation, e, this);
+        return;
+      }
+      dispatcher.dispatch(operation, body.getBytes(UTF_8), this);
+    }
+
+    @Override
+    public Origin origin() {
+      return origin;
     }
 
     @Override
@@ -249,6 +278,13 @@ public final class ZonedNode {
   }
 
   void call(String operation, String body, Consumer<ClientResponse> reply) {
+    call(null, operation, body, reply);
+  }
+
+  /// @param caller the access key ID and session token, or null for the root principal
+  /// @param operation may be an action of IAM or STS, whose body is a form
+  public void call(
+      @Nullable Credentials caller, String operation, String body, Consumer<ClientResponse> reply) {
     Request request = new Request(operation, reply);
     Database database = closing ? null : machine.service();
     if (database == null) {
@@ -261,7 +297,7 @@ public final class ZonedNode {
     machine.run(
         region.random().nextLong(ROUND_TRIP_NANOS_MAX),
         operation,
-        () -> database.dispatcher().dispatch(operation, body.getBytes(UTF_8), request));
+        () -> request.dispatch(database, caller, body));
   }
 
   /// Requests a fresh health verdict, as `GET /status` does.

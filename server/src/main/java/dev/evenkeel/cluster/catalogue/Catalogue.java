@@ -84,6 +84,8 @@ public final class Catalogue {
   /// The keys of `partitionings`, in order.
   private final NavigableSet<Long> numbers = new ConcurrentSkipListSet<>();
 
+  private final IamView iam = new IamView();
+
   private volatile Partitioning ledger = new Partitioning(ReservedGroups.LEDGER, 1);
 
   private Catalogue(SystemTable items) {
@@ -122,7 +124,10 @@ public final class Catalogue {
     writeLock.lock();
     try {
       SystemTable.Updates updates =
-          items.updatesOrAll(position, () -> byName.keySet().stream().map(TableItem::key).toList());
+          items.updatesOrAll(
+              position,
+              () ->
+                  Stream.concat(byName.keySet().stream().map(TableItem::key), iam.keys()).toList());
       hasUpdates = apply(updates) || position != updates.position();
       position = updates.position();
     } finally {
@@ -138,6 +143,7 @@ public final class Catalogue {
     boolean isChanged = false;
     List<String> keys = new ArrayList<>(updates.deleted());
     for (String key : updates.deleted()) {
+      iam.apply(key, null);
       @Nullable Stored<Table> entry = cached(key);
       if (entry != null) {
         evict(entry.value());
@@ -147,6 +153,7 @@ public final class Catalogue {
     for (BinaryItem item : updates.changed()) {
       String key = SystemTable.key(item);
       keys.add(key);
+      iam.apply(key, item);
       @Nullable Stored<Table> before = cached(key);
       if (key.startsWith(TableItem.PREFIX) && (before == null || !before.item().equals(item))) {
         cache(records.decode(item));
@@ -172,6 +179,10 @@ public final class Catalogue {
   /// Returns the system table position that the view reflects, or 0 if unknown.
   long position() {
     return position;
+  }
+
+  public IamView iam() {
+    return iam;
   }
 
   /// Returns the partitioning of the transaction ledger; see [LedgerRecord].

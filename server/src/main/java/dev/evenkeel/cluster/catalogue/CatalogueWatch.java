@@ -36,7 +36,11 @@ public final class CatalogueWatch {
   private void runOnce() {
     task.wakeAfter(POLL_INTERVAL);
     long now = applied.applyAsLong(this::onChange);
-    if (isChanged.getAndSet(false) || now < 0 || now > catalogue.position()) {
+    // A revocation must not wait for a local replica that lags.
+    if (isChanged.getAndSet(false)
+        || now < 0
+        || now > catalogue.position()
+        || !catalogue.iam().isEmpty()) {
       try {
         refresher.catchUp();
       } catch (ApiException e) {

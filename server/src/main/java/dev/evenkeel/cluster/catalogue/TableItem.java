@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Encodes a table's catalogue entry as an item of the system table.
 ///
@@ -31,8 +32,9 @@ import java.util.function.ToIntFunction;
 /// `uuid`, `arn`, `created`, `status`, `keys` [name…], `definitions` [[name, type]…], `indexes`
 /// [{…}…], `capacity` {…}, `pending` {…}?, `history` [4 numbers], `class` [name, changed]?,
 /// `protected`, `keyed`?, `recovery` [days, since]?, `insights` [[number, throttled only, changed]
-/// …]?, the attributes of [PartitioningItem], `tags` {…}, `policy` [document, revision]?,
-/// `derivation` {…}? (see [DerivedStateItem]). Readers ignore unknown attributes.
+/// …]?, the attributes of [PartitioningItem], `tags` {…}, `policy` [document, revision,
+/// {`principals`}?]?, `derivation` {…}? (see [DerivedStateItem]). Readers ignore unknown
+/// attributes.
 ///
 /// Format 2 marks a table whose partitions, or whose index partitions, have been split. Versions
 /// that do not support splits must not route by such an entry.
@@ -81,7 +83,7 @@ final class TableItem implements PagedCodec<Table> {
     item.putList("indexes", table.schema().localIndexes(), TableItem::index);
     settings(table.settings(), item);
     return item.putTexts("tags", table.tags())
-        .put("policy", table.policy(), it -> tuple(new S(it.document()), N.of(it.revision())))
+        .put("policy", table.policy(), TableItem::policy)
         .put("derivation", DerivedStateItem.of(table.derivedState(), paged))
         .put("restoration", table.restoreState(), TableItem::restore);
   }
@@ -198,7 +200,21 @@ final class TableItem implements PagedCodec<Table> {
 
   private static ResourcePolicy policy(AttributeValue stored) {
     List<AttributeValue> policy = asList(stored);
-    return new ResourcePolicy(asText(policy.get(0)), asNumber(policy.get(1)));
+    return new ResourcePolicy(
+        asText(policy.get(0)),
+        asNumber(policy.get(1)),
+        policy.size() > 2 ? ItemFields.of(policy.get(2)).texts("principals") : null);
+  }
+
+  private static AttributeValue policy(ResourcePolicy policy) {
+    S document = new S(policy.document());
+    @Nullable Map<String, String> ids = policy.principalIds();
+    return ids == null
+        ? tuple(document, N.of(policy.revision()))
+        : tuple(
+            document,
+            N.of(policy.revision()),
+            new ItemFields().putTexts("principals", ids).toValue());
   }
 
   private static TableSettings.ChosenClass chosenClass(List<AttributeValue> chosen) {

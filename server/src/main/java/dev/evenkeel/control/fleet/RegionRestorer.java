@@ -2,6 +2,8 @@ package dev.evenkeel.control.fleet;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.IamEntity;
+import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.control.autoadmin.Autoadmin;
@@ -42,6 +44,7 @@ public final class RegionRestorer {
   private final Autoadmin autoadmin;
   private final ArchivedRegions archive;
   private final Arns arns;
+  private final IamStore identities;
 
   /// Returns the ID of this region's timeline.
   private final Supplier<String> ownId;
@@ -52,7 +55,9 @@ public final class RegionRestorer {
       Autoadmin autoadmin,
       ArchivedRegions archive,
       Arns arns,
+      IamStore identities,
       Supplier<String> ownId) {
+    this.identities = identities;
     this.environment = environment;
     this.catalogue = catalogue;
     this.autoadmin = autoadmin;
@@ -85,6 +90,11 @@ public final class RegionRestorer {
     Partitioning ledger = LedgerBootstrap.decide(newest, 1);
     requireLog(source, system, ledger, micros);
     Backup.Moment moment = Backup.Moment.of(source.id(), ledger, micros);
+    // The latest identities, so that a restore to an earlier time does not undo a revocation.
+    List<IamEntity> entities = identities.missingFrom(newest);
+    if (!isDryRun) {
+      entities.forEach(identities::create);
+    }
     List<String> names = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     for (Table table : system.tables()) {
@@ -110,6 +120,9 @@ public final class RegionRestorer {
         + time(micros)
         + (names.isEmpty() ? "" : ": " + String.join(", ", names))
         + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
+        + (entities.isEmpty()
+            ? ""
+            : "; IAM users, roles, policies and providers: " + entities.size())
         + (source.coverage().isEstimated()
             ? "; a progress object is damaged, so the writes of the last seconds may be incomplete"
             : "");

@@ -35,6 +35,7 @@ public final class ApiException extends RuntimeException {
     INCOMPLETE_SIGNATURE("IncompleteSignatureException", CORAL_SERVICE, 400),
     INVALID_SIGNATURE("InvalidSignatureException", CORAL_SERVICE, 400),
     UNRECOGNIZED_CLIENT("UnrecognizedClientException", CORAL_SERVICE, 400),
+    EXPIRED_TOKEN("ExpiredTokenException", CORAL_SERVICE, 400),
     SERVICE_UNAVAILABLE("ServiceUnavailable", CORAL_SERVICE, 503),
     REQUEST_TOO_LARGE("RequestEntityTooLarge", CORAL_SERVICE, 413),
     INTERNAL("InternalServerError", SERVICE, 500),
@@ -71,7 +72,15 @@ public final class ApiException extends RuntimeException {
     INVALID_NEXT_TOKEN("InvalidNextTokenException", "", 400),
     TOO_MANY_TAGS("TooManyTagsException", "", 400),
     /// The table or index to be scaled does not exist.
-    SCALED_NOT_FOUND("ValidationException", "", 400);
+    SCALED_NOT_FOUND("ValidationException", "", 400),
+    // IAM and STS errors.
+    NO_SUCH_ENTITY("NoSuchEntity", "", 404),
+    ENTITY_ALREADY_EXISTS("EntityAlreadyExists", "", 409),
+    DELETE_CONFLICT("DeleteConflict", "", 409),
+    IAM_LIMIT_EXCEEDED("LimitExceeded", "", 409),
+    MALFORMED_POLICY_DOCUMENT("MalformedPolicyDocument", "", 400),
+    INVALID_IDENTITY_TOKEN("InvalidIdentityToken", "", 400),
+    IDP_COMMUNICATION_ERROR("IDPCommunicationError", "", 400);
 
     private final String shape;
     private final String prefix;

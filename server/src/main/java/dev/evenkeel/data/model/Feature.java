@@ -17,7 +17,8 @@ public enum Feature {
   LEDGER_SPLITS(3, "a transaction ledger that has been split"),
   ARCHIVE_JOURNAL(3, "archive journals, timelines and audits"),
   SCRUB(3, "scrub"),
-  AVAILABILITY(3, "availability history, canaries and stored alarms");
+  AVAILABILITY(3, "availability history, canaries and stored alarms"),
+  ACCESS_CONTROL(3, "IAM users, roles and enforced policies");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

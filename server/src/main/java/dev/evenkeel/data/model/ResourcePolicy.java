@@ -1,7 +1,17 @@
 package dev.evenkeel.data.model;
 
-/// A table's resource-based policy. It is stored and returned, but not enforced.
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// A table's resource-based policy.
 ///
 /// @param document the JSON policy document, as the API returns it
 /// @param revision increases with each new policy for the table
-public record ResourcePolicy(String document, long revision) {}
+/// @param principalIds the unique IDs of the users and roles that the document names, by ARN. Null
+///   if the policy was stored before policies were enforced; such a policy has no effect.
+public record ResourcePolicy(
+    String document, long revision, @Nullable Map<String, String> principalIds) {
+  public boolean isEnforced() {
+    return principalIds != null;
+  }
+}

@@ -2,8 +2,10 @@ package dev.evenkeel.frontend.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.policy.Principal;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,7 +15,7 @@ import java.util.regex.Pattern;
 ///
 /// @param region the configured region name, such as `local`
 public record Arns(String region) {
-  static final String ACCOUNT = "000000000000";
+  static final String ACCOUNT = Principal.ACCOUNT;
   private static final String INVALID = "One or more parameter values were invalid: ";
   private static final String ARN = "arn:";
   private static final String TABLE = "table/";
@@ -33,6 +35,10 @@ public record Arns(String region) {
   /// Returns the ARN of a resource in a related service.
   public String of(String service, String resource) {
     return "arn:aws:" + service + ":" + region + ":" + ACCOUNT + ":" + resource;
+  }
+
+  public static String of(IamEntity entity) {
+    return Principal.IAM + entity.kind().resourceType() + entity.path() + entity.name();
   }
 
   /// Returns the ARN of an IAM role. Roles have no region.

@@ -8,6 +8,11 @@ import org.jspecify.annotations.Nullable;
 /// Receives the response to one request. Thread-safe.
 @FunctionalInterface
 public interface Caller extends Consumer<Response> {
+  /// Returns the authenticated sender. The HTTP endpoint overrides this.
+  default Origin origin() {
+    return Origin.LOCAL;
+  }
+
   /// Returns the memory budget for the response.
   default ResponseBudget budget() {
     return ResponseBudget.UNBOUNDED;

@@ -25,6 +25,11 @@ public record MeteredDispatcher(Dispatcher operations, RequestMeters meters) imp
     operations.reject(operation, error, reply);
   }
 
+  @Override
+  public void deny(String operation, ApiException error, Caller reply) {
+    operations.deny(operation, error, reply);
+  }
+
   private void count(String operation, Caller caller) {
     @Nullable MeteredRequest request = caller.metered();
     if (request != null && DataOperations.contains(operation)) {

@@ -26,6 +26,16 @@ public interface Operation {
   /// Returns the input shape, as defined in the service model.
   Structure input();
 
+  /// Declares the permissions that a request needs. Must not block.
+  void needs(Members members, Needs needs);
+
+  /// Checks the caller's permissions against the current view of the catalogue, and runs the
+  /// request.
+  default void authorizeAndRun(Members members, Reply reply) {
+    reply.authorize(this, members);
+    run(members, reply);
+  }
+
   /// Runs one request whose members satisfy the input constraints. Must not block. A thrown
   /// exception is handled as if it had been passed to [Reply#fail].
   ///
@@ -45,6 +55,8 @@ public interface Operation {
     }
 
     Structure input();
+
+    void needs(Members members, Needs needs);
 
     /// Runs one request on a virtual thread.
     Response run(Members members);
@@ -88,6 +100,11 @@ public interface Operation {
       @Override
       public Structure input() {
         return operation.input();
+      }
+
+      @Override
+      public void needs(Members members, Needs needs) {
+        operation.needs(members, needs);
       }
 
       @Override

@@ -1,11 +1,14 @@
 package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.wire.Members;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The registry of supported operations. Dispatches each request to its operation.
@@ -16,20 +19,44 @@ public final class Operations implements Dispatcher {
     void unexpected(String operation, Throwable cause);
   }
 
-  private final Map<String, Operation> byId;
+  /// @param action the operation's name in policies
+  private record Entry(Operation operation, String action, boolean isAudited) {}
+
+  /// The prefix of actions, by `X-Amz-Target` service.
+  private static final Map<String, String> ACTION_PREFIXES =
+      Map.of(
+          Operation.DYNAMODB,
+          "dynamodb:",
+          "DynamoDBStreams_20120810",
+          "dynamodb:",
+          "AnyScaleFrontendService",
+          "application-autoscaling:",
+          "EvenkeelAdmin_1",
+          "evenkeel:");
+
+  private final Map<String, Entry> byId;
 
   /// Operation IDs, keyed by `<service>.<name>`.
   private final Map<String, String> byTarget;
 
   private final Failures failures;
+  private final Authorizer authorizer;
 
   /// @param values the writer for non-string error members
-  public Operations(Collection<Operation> operations, ErrorBody.ValueWriter values, Faults faults) {
+  public Operations(
+      Collection<Operation> operations,
+      Authorizer authorizer,
+      ErrorBody.ValueWriter values,
+      Faults faults) {
+    this.authorizer = authorizer;
     this.failures = new Failures(values, faults);
     this.byId = HashMap.newHashMap(operations.size());
     this.byTarget = HashMap.newHashMap(operations.size());
     for (Operation operation : operations) {
-      if (byId.put(operation.id(), operation) != null) {
+      String action =
+          Objects.requireNonNull(ACTION_PREFIXES.get(operation.service())) + operation.name();
+      Entry entry = new Entry(operation, action, AuditLog.isChange(operation.name()));
+      if (byId.put(operation.id(), entry) != null) {
         throw new IllegalArgumentException("duplicate operation ID: " + operation.id());
       }
       byTarget.put(operation.service() + "." + operation.name(), operation.id());
@@ -48,17 +75,49 @@ public final class Operations implements Dispatcher {
 
   @Override
   public void dispatch(String operation, byte[] body, Caller reply) {
-    Reply once = new Reply(operation, failures, reply);
-    @Nullable Operation called = byId.get(operation);
+    @Nullable Entry called = byId.get(operation);
     if (called == null) {
-      once.fail(ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null));
+      reply.accept(error(ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null)));
       return;
     }
+    Reply once = new Reply(operation, called.action, this, reply, reply);
     try {
-      called.run(called.input().read(body), once);
+      Members members = called.operation.input().read(body);
+      if (called.isAudited) {
+        once = new Reply(operation, called.action, this, reply, audited(called, members, reply));
+      }
+      called.operation.authorizeAndRun(members, once);
     } catch (Throwable cause) {
       once.fail(cause);
     }
+  }
+
+  private Consumer<Response> audited(Entry called, Members members, Caller caller) {
+    return response ->
+        authorizer
+            .audit()
+            .change(
+                caller.origin(),
+                called.action,
+                members.toTree(),
+                response.error(),
+                () -> caller.accept(response));
+  }
+
+  @Override
+  public void deny(String operation, ApiException error, Caller reply) {
+    authorizer
+        .audit()
+        .denial(reply.origin(), Objects.requireNonNull(byId.get(operation)).action, "", error);
+    reply.accept(error(error));
+  }
+
+  Failures failures() {
+    return failures;
+  }
+
+  Authorizer authorizer() {
+    return authorizer;
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.evenkeel.frontend.api;
 
+import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -9,6 +11,13 @@ public final class Reply {
   private final String operation;
   private final Failures failures;
   private final Caller caller;
+  private final Authorizer authorizer;
+
+  /// The operation's action in policies.
+  private final String action;
+
+  /// Receives the response.
+  private final Consumer<Response> receiver;
 
   /// Intercepts failures. Returns true if it handles the failure itself.
   private final Predicate<Throwable> interceptor;
@@ -16,22 +25,39 @@ public final class Reply {
   /// Whether the request is still being validated on its own, without its table.
   private boolean isRequestValidation = true;
 
-  Reply(String operation, Failures failures, Caller caller) {
-    this(operation, failures, caller, _ -> false);
+  Reply(
+      String operation,
+      String action,
+      Operations operations,
+      Caller caller,
+      Consumer<Response> receiver) {
+    this.operation = operation;
+    this.action = action;
+    this.failures = operations.failures();
+    this.authorizer = operations.authorizer();
+    this.caller = caller;
+    this.receiver = receiver;
+    this.interceptor = _ -> false;
   }
 
-  private Reply(
-      String operation, Failures failures, Caller caller, Predicate<Throwable> interceptor) {
-    this.operation = operation;
-    this.failures = failures;
-    this.caller = caller;
+  private Reply(Reply other, Predicate<Throwable> interceptor) {
+    this.operation = other.operation;
+    this.action = other.action;
+    this.failures = other.failures;
+    this.authorizer = other.authorizer;
+    this.caller = other.caller;
+    this.receiver = other.receiver;
     this.interceptor = interceptor;
+  }
+
+  void authorize(Operation called, Members members) {
+    authorizer.check(caller.origin(), action, needs -> called.needs(members, needs));
   }
 
   /// Returns a reply to the same request that offers each failure to `interceptor` first. If that
   /// returns true, nothing is sent and the interceptor must respond.
   Reply withInterceptor(Predicate<Throwable> interceptor) {
-    return new Reply(operation, failures, caller, interceptor);
+    return new Reply(this, interceptor);
   }
 
   /// See [Caller#hasDisconnected].
@@ -54,14 +80,14 @@ public final class Reply {
   }
 
   public void send(Response response) {
-    caller.accept(response);
+    receiver.accept(response);
   }
 
   /// Responds with the error if the cause is an [dev.evenkeel.data.model.ApiException]. Any other
   /// cause is reported and returned as an InternalServerError.
   public void fail(Throwable cause) {
     if (!interceptor.test(cause)) {
-      caller.accept(failures.response(operation, cause, isRequestValidation));
+      receiver.accept(failures.response(operation, cause, isRequestValidation));
     }
   }
 

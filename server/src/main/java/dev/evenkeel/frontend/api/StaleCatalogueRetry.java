@@ -31,7 +31,7 @@ public final class StaleCatalogueRetry implements Operation {
   public static StaleCatalogueRetry ofControlPlane(
       Operation operation, Tasks tasks, CatalogueRefresher catalogue) {
     boolean isReadOnly =
-        Stream.of("Describe", "List", "Get").anyMatch(operation.name()::startsWith);
+        Stream.of("Describe", "List", "Get", "Check").anyMatch(operation.name()::startsWith);
     return new StaleCatalogueRetry(operation, tasks, catalogue, !isReadOnly);
   }
 
@@ -64,6 +64,17 @@ public final class StaleCatalogueRetry implements Operation {
   }
 
   @Override
+  public void needs(Members members, Needs needs) {
+    operation.needs(members, needs);
+  }
+
+  /// Each attempt is authorized against the view that it runs on.
+  @Override
+  public void authorizeAndRun(Members members, Reply reply) {
+    run(members, reply);
+  }
+
+  @Override
   public void run(Members members, Reply reply) {
     if (refreshesFirst) {
       refreshAndRun(members, reply);
@@ -77,7 +88,7 @@ public final class StaleCatalogueRetry implements Operation {
 
   private void attempt(Members members, Reply reply) {
     try {
-      operation.run(members, reply);
+      operation.authorizeAndRun(members, reply);
     } catch (Throwable cause) {
       reply.fail(cause);
     }

@@ -3,7 +3,7 @@
 /// text and precedence of every [dev.evenkeel.data.model.ApiException] they throw.
 ///
 /// Checks run in this order: target → authentication (done by the HTTP endpoint) → JSON syntax →
-/// member shapes → semantics → table existence → condition.
+/// member shapes → authorization → semantics → table existence → condition.
 ///
 /// Shapes follow the AWS service model and are declared at the top of each operation. Semantic
 /// checks are code: each operation's `run` performs them in the same order as AWS, and an error

@@ -1,11 +1,11 @@
 package dev.evenkeel.frontend.auth;
 
+import dev.evenkeel.frontend.policy.BuiltInPolicy;
 import dev.evenkeel.platform.environment.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +41,9 @@ public final class AccessKeys {
   /// The active keys in `ring`, by ID, in insertion order.
   private volatile Map<String, AccessKey> keys = Map.of();
 
+  /// The keys without the cluster secrets of the [Issuer].
+  private volatile List<AccessKey> listed = List.of();
+
   /// The version of the key file when it was last read. Guarded by `lock`.
   private @Nullable Object version;
 
@@ -70,13 +73,19 @@ public final class AccessKeys {
   ///
   /// @throws IOException for the same reasons as [#open]
   public static boolean existIn(Path directory) throws IOException {
-    return !new KeyFiles(directory, new SecureRandom()).read().keys().isEmpty();
+    return new KeyFiles(directory, new SecureRandom())
+        .read().keys().keySet().stream().anyMatch(AccessKeys::isListed);
   }
 
   /// Adds a key with a random ID (`AKIA` plus 16 characters) and a random 40-character secret.
   public AccessKey add() throws IOException {
+    return add(null);
+  }
+
+  /// @param grant null for a root key
+  public AccessKey add(AccessKey.@Nullable Grant grant) throws IOException {
     String id = ID_PREFIX + random(ID_ALPHABET, ID_CHARS - ID_PREFIX.length());
-    return add(id, random(SECRET_ALPHABET, SECRET_CHARS));
+    return add(id, random(SECRET_ALPHABET, SECRET_CHARS), grant);
   }
 
   /// Adds a key with the given ID and secret.
@@ -86,7 +95,17 @@ public final class AccessKeys {
   /// @throws IllegalArgumentException with a message for the operator if either value is malformed
   ///   or the ID already exists
   public AccessKey add(String id, String secret) throws IOException {
-    AccessKey key = create(id, secret);
+    return add(id, secret, null);
+  }
+
+  /// @param grant null for a root key
+  public AccessKey add(String id, String secret, AccessKey.@Nullable Grant grant)
+      throws IOException {
+    validate(id, secret);
+    if (grant != null) {
+      grant.validate();
+    }
+    AccessKey key = create(id, secret, grant);
     change(all -> {
       require(!all.keys().containsKey(id), "access key " + id + " already exists");
       return all.with(key, clock.wallMillis());
@@ -99,14 +118,36 @@ public final class AccessKeys {
   ///
   /// @throws IllegalArgumentException see [#validate]
   public boolean addInitial(String id, String secret) throws IOException {
-    AccessKey key = create(id, secret);
-    return change(all -> all.changes().isEmpty() ? all.with(key, EARLIEST_MILLIS) : all);
+    validate(id, secret);
+    AccessKey key = create(id, secret, null);
+    return change(all ->
+        all.changes().keySet().stream().anyMatch(AccessKeys::isListed)
+            ? all
+            : all.with(key, EARLIEST_MILLIS));
   }
 
-  private AccessKey create(String id, String secret) {
-    validate(id, secret);
+  /// The built-in canary signs with a cluster secret if there is no root key, hence the grant.
+  void addClusterSecret() throws IOException {
+    AccessKey key =
+        create(
+            Issuer.ID_PREFIX + random(ID_ALPHABET, ID_CHARS),
+            random(SECRET_ALPHABET, SECRET_CHARS),
+            new AccessKey.Grant(BuiltInPolicy.MONITORING.policyName(), List.of()));
+    change(all -> all.with(key, clock.wallMillis()));
+  }
+
+  /// Returns the secrets of the [Issuer].
+  public List<AccessKey> clusterSecrets() {
+    return keys.values().stream().filter(key -> !isListed(key.id())).toList();
+  }
+
+  private static boolean isListed(String id) {
+    return !Issuer.isClusterSecret(id);
+  }
+
+  private AccessKey create(String id, String secret, AccessKey.@Nullable Grant grant) {
     return new AccessKey(
-        id, secret, Instant.ofEpochSecond(Math.floorDiv(clock.wallMillis(), 1_000L)));
+        id, secret, Instant.ofEpochSecond(Math.floorDiv(clock.wallMillis(), 1_000L)), grant);
   }
 
   /// @throws IllegalArgumentException with a message for the operator if either value is malformed
@@ -120,7 +161,7 @@ public final class AccessKeys {
 
   /// Returns all keys in the order they were added.
   public List<AccessKey> list() {
-    return new ArrayList<>(keys.values());
+    return listed;
   }
 
   /// Removes a key. Returns false if no key has this ID.
@@ -129,7 +170,7 @@ public final class AccessKeys {
   }
 
   public boolean isEmpty() {
-    return keys.isEmpty();
+    return listed.isEmpty();
   }
 
   KeyRing ring() {
@@ -177,14 +218,18 @@ public final class AccessKeys {
       if (Objects.equals(current, version)) {
         return false;
       }
-      KeyRing read = files.read();
-      ring = read;
-      keys = read.keys();
+      load(files.read());
       version = current;
       return true;
     } finally {
       lock.unlock();
     }
+  }
+
+  private void load(KeyRing next) {
+    ring = next;
+    keys = next.keys();
+    listed = keys.values().stream().filter(key -> isListed(key.id())).toList();
   }
 
   /// Applies a change under the file lock. Returns whether it modified the keys.
@@ -194,8 +239,7 @@ public final class AccessKeys {
     try {
       if (files == null) {
         KeyRing before = ring;
-        ring = change.apply(before);
-        keys = ring.keys();
+        load(change.apply(before));
         return !ring.equals(before);
       }
       files.exclusively(() -> {

@@ -1,36 +1,43 @@
 package dev.evenkeel.frontend.auth;
 
+import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.platform.environment.Clock;
+import java.util.function.BooleanSupplier;
 
 /// Authenticates a request before it is served.
 @FunctionalInterface
 public interface Authenticator {
-  /// Returns normally if the request is authenticated.
+  /// Returns the caller.
   ///
   /// @param body the body as received, before any decoding
   /// @throws dev.evenkeel.data.model.ApiException if authentication fails
-  void authenticate(RequestHead head, byte[] body);
+  Principal authenticate(RequestHead head, byte[] body);
 
-  /// Accepts every request. Use only for a server that listens on loopback.
-  static Authenticator anyCaller() {
-    return (head, body) -> {};
-  }
-
-  /// Requires a valid signature from one of `keys`. Rejects every request if there are no keys.
+  /// Requires a valid signature for the service that the request addresses.
   ///
-  /// @param region the region that signatures must be scoped to
-  static Authenticator signatureV4(AccessKeys keys, String region, Clock clock) {
-    return SignatureV4.forTargetService(keys::find, region, clock);
+  /// @param region the region that signatures must be scoped to, except those for IAM, STS and the
+  ///   monitoring pages
+  static Authenticator signatureV4(Credential.Source credentials, String region, Clock clock) {
+    Authenticator tables = new SignatureV4(credentials, Scope.tables(region), clock);
+    Authenticator scaling = new SignatureV4(credentials, Scope.scaling(region), clock);
+    Authenticator pages = new SignatureV4(credentials, Scope.tables(Scope.ANY_REGION), clock);
+    Authenticator identities = new SignatureV4(credentials, Scope.IDENTITIES, clock);
+    return (head, body) ->
+        (!head.method().equals("POST")
+                ? pages
+                : Scope.isScaling(head) ? scaling : Scope.isIdentities(head) ? identities : tables)
+            .authenticate(head, body);
   }
 
-  /// Accepts every request while there are no keys, and requires a signature once a key exists. Use
-  /// only for a server that listens on loopback.
-  static Authenticator whenConfigured(AccessKeys keys, String region, Clock clock) {
-    Authenticator signed = signatureV4(keys, region, clock);
-    return (head, body) -> {
-      if (!keys.isEmpty()) {
-        signed.authenticate(head, body);
-      }
-    };
+  /// Requires a signature once there are keys. Until then, every caller is the root principal,
+  /// except one that uses credentials from IAM or STS, so that policies can be tried out.
+  static Authenticator whenConfigured(
+      BooleanSupplier hasKeys, Credential.Source credentials, String region, Clock clock) {
+    Authenticator signed = signatureV4(credentials, region, clock);
+    Authenticator issued = signatureV4(credentials, Scope.ANY_REGION, clock);
+    return (head, body) ->
+        hasKeys.getAsBoolean()
+            ? signed.authenticate(head, body)
+            : Issuer.isClaimedBy(head) ? issued.authenticate(head, body) : Principal.ANONYMOUS_ROOT;
   }
 }

@@ -17,6 +17,10 @@ import tools.jackson.core.json.JsonFactory;
 /// Reads and writes `access-keys.json`. The package documentation describes the format.
 final class KeyFileFormat {
   private static final int VERSION = 1;
+
+  /// Marks a file with restricted keys. A release that would take them for root keys rejects it.
+  private static final int VERSION_WITH_GRANTS = 2;
+
   private static final JsonFactory JSON = new JsonFactory();
 
   private KeyFileFormat() {}
@@ -25,7 +29,8 @@ final class KeyFileFormat {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
       json.writeStartObject();
-      json.writeNumberProperty("version", VERSION);
+      boolean hasGrants = ring.keys().values().stream().anyMatch(key -> key.grant() != null);
+      json.writeNumberProperty("version", hasGrants ? VERSION_WITH_GRANTS : VERSION);
       json.writeArrayPropertyStart("keys");
       for (KeyRing.Change change : ring.changes().values()) {
         if (change.key() != null) {
@@ -52,6 +57,9 @@ final class KeyFileFormat {
     json.writeStringProperty("id", key.id());
     json.writeNumberProperty("created", key.created().getEpochSecond());
     json.writeNumberProperty("changed", changed);
+    if (key.grant() != null) {
+      json.writeStringProperty("grant", key.grant().toString());
+    }
     json.writeBinaryProperty("nonce", sealed.nonce());
     json.writeBinaryProperty("secret", sealed.text());
     json.writeEndObject();
@@ -77,7 +85,9 @@ final class KeyFileFormat {
           default -> json.skipChildren();
         }
       }
-      require(version == VERSION, "unsupported format version " + version + " (expected 1)");
+      require(
+          version == VERSION || version == VERSION_WITH_GRANTS,
+          "unsupported format version " + version + " (expected 1 or 2)");
       require(hasKeys, "'keys' is missing");
       return new KeyRing(changes);
     } catch (JacksonException e) {
@@ -110,6 +120,7 @@ final class KeyFileFormat {
     long changed = 0;
     byte[] nonce = null;
     byte[] secret = null;
+    AccessKey.Grant grant = null;
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.currentName();
       json.nextToken();
@@ -117,6 +128,7 @@ final class KeyFileFormat {
         case "id" -> id = json.getString();
         case "created" -> created = json.getLongValue();
         case "changed" -> changed = json.getLongValue();
+        case "grant" -> grant = AccessKey.Grant.parse(json.getString());
         case "nonce" -> nonce = json.getBinaryValue();
         case "secret" -> secret = json.getBinaryValue();
         default -> json.skipChildren();
@@ -125,7 +137,8 @@ final class KeyFileFormat {
     String owner = required(id, "id");
     SecretBox.Sealed sealed =
         new SecretBox.Sealed(required(nonce, "nonce"), required(secret, "secret"));
-    AccessKey key = new AccessKey(owner, box.open(sealed, owner), Instant.ofEpochSecond(created));
+    AccessKey key =
+        new AccessKey(owner, box.open(sealed, owner), Instant.ofEpochSecond(created), grant);
     return changed == 0 ? KeyRing.Change.created(key) : new KeyRing.Change(key, changed);
   }
 

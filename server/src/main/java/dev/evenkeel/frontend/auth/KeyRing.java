@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Nodes exchange key rings as text, with one line per ID:
 ///
 /// ```
-/// <id> <changed, epoch ms> <created, epoch s> <secret>
+/// <id> <changed, epoch ms> <created, epoch s> <secret> [<policy>,<table>,…]
 /// <id> <removed, epoch ms>
 /// ```
 ///
@@ -31,7 +31,8 @@ record KeyRing(Map<String, Change> changes) {
   private static final Comparator<Change> BY_TIME =
       Comparator.comparingLong(Change::millis)
           .thenComparing(change -> change.key == null)
-          .thenComparing(change -> change.key == null ? "" : change.key.secret());
+          .thenComparing(
+              change -> change.key == null ? "" : change.key.secret() + " " + change.key.grant());
 
   /// The latest change to an access key ID.
   ///
@@ -89,7 +90,8 @@ record KeyRing(Map<String, Change> changes) {
     Map<String, Change> changes = new LinkedHashMap<>();
     for (String line : text.lines().toList()) {
       String[] fields = line.split(" ", -1);
-      if (fields.length != REMOVED_FIELDS && fields.length != KEY_FIELDS) {
+      boolean hasGrant = fields.length == KEY_FIELDS + 1;
+      if (fields.length != REMOVED_FIELDS && fields.length != KEY_FIELDS && !hasGrant) {
         throw new IllegalArgumentException(
             "malformed access key entry with " + fields.length + " fields");
       }
@@ -97,7 +99,10 @@ record KeyRing(Map<String, Change> changes) {
           fields.length == REMOVED_FIELDS
               ? null
               : new AccessKey(
-                  fields[0], fields[3], Instant.ofEpochSecond(Long.parseLong(fields[2])));
+                  fields[0],
+                  fields[3],
+                  Instant.ofEpochSecond(Long.parseLong(fields[2])),
+                  hasGrant ? AccessKey.Grant.parse(fields[KEY_FIELDS]) : null);
       changes.put(fields[0], new Change(key, Long.parseLong(fields[1])));
     }
     return new KeyRing(changes);
@@ -115,6 +120,9 @@ record KeyRing(Map<String, Change> changes) {
       if (change.key != null) {
         text.append(' ').append(change.key.created().getEpochSecond());
         text.append(' ').append(change.key.secret());
+        if (change.key.grant() != null) {
+          text.append(' ').append(change.key.grant());
+        }
       }
       text.append('\n');
     }

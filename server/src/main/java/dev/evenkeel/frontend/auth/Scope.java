@@ -7,6 +7,14 @@ record Scope(String region, String service) {
   /// The last element of every credential scope.
   static final String TERMINATOR = "aws4_request";
 
+  static final String ANY_REGION = "";
+
+  /// Bounds the cache of signing keys, whose entries contain the region.
+  private static final int REGION_CHARS_MAX = 64;
+
+  /// The scope of IAM and STS, which are global services. Either service name is accepted.
+  static final Scope IDENTITIES = new Scope(ANY_REGION, "iam");
+
   /// The `X-Amz-Target` prefix of Application Auto Scaling operations.
   private static final String SCALING = "AnyScaleFrontendService.";
 
@@ -17,6 +25,21 @@ record Scope(String region, String service) {
 
   static Scope scaling(String region) {
     return new Scope(region, "application-autoscaling");
+  }
+
+  boolean hasRegion(String claimed) {
+    return region.equals(ANY_REGION)
+        ? claimed.length() <= REGION_CHARS_MAX
+        : region.equals(claimed);
+  }
+
+  boolean hasService(String claimed) {
+    return service.equals(claimed) || (equals(IDENTITIES) && claimed.equals("sts"));
+  }
+
+  /// IAM and STS name the operation in the body.
+  static boolean isIdentities(RequestHead head) {
+    return head.header("x-amz-target") == null && head.path().equals("/");
   }
 
   static boolean isScaling(RequestHead head) {

@@ -1,13 +1,13 @@
 package dev.evenkeel.frontend.auth;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.platform.environment.Clock;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -22,23 +22,52 @@ import tools.jackson.core.json.JsonFactory;
 /// evenkeel-session=<access key id>.<expiry, epoch s>.<hex HMAC-SHA-256 of both under the secret>
 /// ```
 ///
-/// Sessions are stateless, so any node that has the key can verify them. A session ends when it
-/// expires or its key is removed.
+/// Any node that has the key can verify a session. It has the key's permissions, and ends when it
+/// expires, when its key is removed, or when the user signs out.
 public final class Sessions implements Authenticator {
   private static final JsonFactory JSON = new JsonFactory();
   private static final String COOKIE = "evenkeel-session=";
   private static final Duration SESSION_DURATION = Duration.ofHours(12);
   private static final String PURPOSE = "evenkeel console session\n";
 
-  private final Function<String, @Nullable AccessKey> keys;
+  private final Credential.Source credentials;
+  private final Revocations revocations;
   private final BooleanSupplier signInRequired;
   private final Clock clock;
 
-  /// @param keys returns the access key for an ID, or null
+  /// The sessions that have ended early. A key's sessions are identified by their expiry times.
+  public interface Revocations {
+    /// For an endpoint that has no sessions.
+    Revocations NONE =
+        new Revocations() {
+          @Override
+          public boolean contains(String keyId, long expiry) {
+            return false;
+          }
+
+          @Override
+          public void add(String keyId, long expiry) {}
+        };
+
+    /// Does not block.
+    boolean contains(String keyId, long expiry);
+
+    /// Blocks.
+    ///
+    /// @throws ApiException if other nodes cannot be notified
+    void add(String keyId, long expiry);
+  }
+
+  private record Session(Credential credential, long expiry) {}
+
   /// @param signInRequired whether sign-in is currently required
   public Sessions(
-      Function<String, @Nullable AccessKey> keys, BooleanSupplier signInRequired, Clock clock) {
-    this.keys = keys;
+      Credential.Source credentials,
+      Revocations revocations,
+      BooleanSupplier signInRequired,
+      Clock clock) {
+    this.credentials = credentials;
+    this.revocations = revocations;
     this.signInRequired = signInRequired;
     this.clock = clock;
   }
@@ -61,16 +90,35 @@ public final class Sessions implements Authenticator {
   public NewSession signIn(RequestHead head, byte[] body) {
     requireSameOrigin(head);
     Credentials sent = Credentials.read(body);
-    AccessKey key = keys.apply(sent.id());
-    if (key == null || !constantTimeEquals(key.secret(), sent.secret())) {
-      throw AuthErrors.unknownKey();
-    }
+    AccessKey key = verify(sent.id(), sent.secret()).key();
     long expiry = clock.wallMillis() / 1_000 + SESSION_DURATION.toSeconds();
+    while (revocations.contains(key.id(), expiry)) {
+      expiry++;
+    }
     return new NewSession(key.id(), cookie(key.id() + "." + expiry + "." + mac(key, expiry)));
   }
 
-  /// Returns the `Set-Cookie` value that ends a browser's session.
-  public static String signOut() {
+  /// Checks an access key ID and secret that were sent as they are.
+  ///
+  /// @throws ApiException if they are invalid
+  public Credential verify(String id, String secret) {
+    @Nullable Credential found = credentials.find(id, null);
+    if (found == null || !constantTimeEquals(found.key().secret(), secret)) {
+      throw AuthErrors.unknownKey();
+    }
+    return found;
+  }
+
+  /// Revokes the request's session, if it has one. Blocks.
+  public void signOut(RequestHead head) {
+    @Nullable Session session = session(head);
+    if (session != null) {
+      revocations.add(session.credential.key().id(), session.expiry);
+    }
+  }
+
+  /// Returns the `Set-Cookie` value that deletes a browser's cookie.
+  public static String expiredCookie() {
     return cookie("") + "; Max-Age=0";
   }
 
@@ -82,28 +130,34 @@ public final class Sessions implements Authenticator {
 
   /// Returns the ID of the signed-in access key, or null if the request has no valid session.
   public @Nullable String user(RequestHead head) {
+    @Nullable Session session = session(head);
+    return session != null ? session.credential.key().id() : null;
+  }
+
+  private @Nullable Session session(RequestHead head) {
     for (String header : head.headers("Cookie")) {
       for (String cookie : header.split("; ?", -1)) {
         if (cookie.startsWith(COOKIE)) {
-          return verifiedKeyId(cookie.substring(COOKIE.length()));
+          return verified(cookie.substring(COOKIE.length()));
         }
       }
     }
     return null;
   }
 
-  private @Nullable String verifiedKeyId(String value) {
+  private @Nullable Session verified(String value) {
     String[] parts = value.split("\\.", -1);
     if (parts.length != 3 || !parts[1].matches("\\d{1,12}")) {
       return null;
     }
-    AccessKey key = keys.apply(parts[0]);
+    @Nullable Credential found = credentials.find(parts[0], null);
     long expiry = Long.parseLong(parts[1]);
-    boolean valid =
-        key != null
+    return found != null
             && expiry > clock.wallMillis() / 1_000
-            && constantTimeEquals(mac(key, expiry), parts[2]);
-    return valid ? parts[0] : null;
+            && constantTimeEquals(mac(found.key(), expiry), parts[2])
+            && !revocations.contains(parts[0], expiry)
+        ? new Session(found, expiry)
+        : null;
   }
 
   private static String mac(AccessKey key, long expiry) {
@@ -121,11 +175,16 @@ public final class Sessions implements Authenticator {
 
   /// Accepts same-origin requests, provided that the user is signed in if sign-in is required.
   @Override
-  public void authenticate(RequestHead head, byte[] body) {
+  public Principal authenticate(RequestHead head, byte[] body) {
     requireSameOrigin(head);
-    if (isSignInRequired() && user(head) == null) {
+    @Nullable Session session = session(head);
+    if (session != null) {
+      return session.credential.principal();
+    }
+    if (isSignInRequired()) {
       throw AuthErrors.missingToken();
     }
+    return Principal.ANONYMOUS_ROOT;
   }
 
   /// Guards against cross-site requests. A page served from another port of this machine can even

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.auth;
 
+import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.platform.environment.Clock;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -11,7 +12,6 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Verifies AWS Signature Version 4 in the `Authorization` header or the query string.
@@ -23,34 +23,23 @@ final class SignatureV4 implements Authenticator {
   private static final String BODY_HASH_HEADER = "x-amz-content-sha256";
   private static final String SIGNED_PREFIX = "x-amz-";
 
-  private final Function<String, @Nullable AccessKey> keys;
+  private final Credential.Source credentials;
   private final Scope scope;
   private final Clock clock;
-  private final SigningKeys signingKeys;
+  private final SigningKeys signingKeys = new SigningKeys();
 
-  /// @param keys returns the access key for an ID, or null
-  SignatureV4(Function<String, @Nullable AccessKey> keys, Scope scope, Clock clock) {
-    this.keys = keys;
+  SignatureV4(Credential.Source credentials, Scope scope, Clock clock) {
+    this.credentials = credentials;
     this.scope = scope;
     this.clock = clock;
-    this.signingKeys = new SigningKeys(scope);
-  }
-
-  /// Returns an authenticator that requires each request to be signed for the service named by its
-  /// `X-Amz-Target` header.
-  static Authenticator forTargetService(
-      Function<String, @Nullable AccessKey> keys, String region, Clock clock) {
-    Authenticator tables = new SignatureV4(keys, Scope.tables(region), clock);
-    Authenticator scaling = new SignatureV4(keys, Scope.scaling(region), clock);
-    return (head, body) -> (Scope.isScaling(head) ? scaling : tables).authenticate(head, body);
   }
 
   @Override
-  public void authenticate(RequestHead head, byte[] body) {
+  public Principal authenticate(RequestHead head, byte[] body) {
     SignatureClaim claim = SignatureParser.read(head);
     requireScope(claim);
-    AccessKey key = keys.apply(claim.keyId());
-    if (key == null) {
+    Credential credential = credentials.find(claim.keyId(), sessionToken(head, claim));
+    if (credential == null) {
       throw AuthErrors.unknownKey();
     }
     requireInTime(claim);
@@ -60,18 +49,26 @@ final class SignatureV4 implements Authenticator {
     if (stated != null && !stated.equals(bodyHash)) {
       throw AuthErrors.mismatch();
     }
-    requireSignature(claim, CanonicalRequest.of(head, claim.signedHeaders(), bodyHash), key);
+    requireSignature(
+        claim, CanonicalRequest.of(head, claim.signedHeaders(), bodyHash), credential.key());
+    return credential.principal();
+  }
+
+  private static @Nullable String sessionToken(RequestHead head, SignatureClaim claim) {
+    return claim.presigned()
+        ? QueryParameters.parse(head.query()).value("X-Amz-Security-Token")
+        : head.header("x-amz-security-token");
   }
 
   private void requireScope(SignatureClaim claim) {
     StringBuilder problems = new StringBuilder();
-    if (!claim.region().equals(scope.region())) {
+    if (!scope.hasRegion(claim.region())) {
       problems
           .append("Credential should be scoped to a valid region, not '")
           .append(claim.region())
           .append("'. ");
     }
-    if (!claim.service().equals(scope.service())) {
+    if (!scope.hasService(claim.service())) {
       problems
           .append("Credential should be scoped to correct service: '")
           .append(scope.service())
@@ -163,7 +160,10 @@ final class SignatureV4 implements Authenticator {
             + claim.scope()
             + "\n"
             + digests.sha256(canonicalRequest.getBytes(StandardCharsets.ISO_8859_1));
-    byte[] expected = digests.hmac(signingKeys.of(key, claim.scopeDate()), toSign);
+    byte[] expected =
+        digests.hmac(
+            signingKeys.of(key, claim.scopeDate(), new Scope(claim.region(), claim.service())),
+            toSign);
     byte[] expectedText = HexFormat.of().formatHex(expected).getBytes(StandardCharsets.US_ASCII);
     byte[] sentText = claim.signature().getBytes(StandardCharsets.ISO_8859_1);
     if (!MessageDigest.isEqual(expectedText, sentText)) {

@@ -14,20 +14,15 @@ final class SigningKeys {
   /// Each cache entry takes about 200 bytes.
   private static final int CACHED_MAX = 10_000;
 
-  private final Scope scope;
   private final Cache<CacheKey, SecretKeySpec> cache =
       Caffeine.newBuilder().maximumSize(CACHED_MAX).executor(Runnable::run).build();
 
   /// Includes the whole access key, so that an ID added again with a new secret gets a new entry.
-  private record CacheKey(AccessKey key, String date) {}
-
-  SigningKeys(Scope scope) {
-    this.scope = scope;
-  }
+  private record CacheKey(AccessKey key, String date, Scope scope) {}
 
   /// @param date `yyyyMMdd`
-  SecretKeySpec of(AccessKey key, String date) {
-    CacheKey cacheKey = new CacheKey(key, date);
+  SecretKeySpec of(AccessKey key, String date, Scope scope) {
+    CacheKey cacheKey = new CacheKey(key, date, scope);
     SecretKeySpec signingKey = cache.getIfPresent(cacheKey);
     if (signingKey == null) {
       signingKey = derive(key.secret(), date, scope);

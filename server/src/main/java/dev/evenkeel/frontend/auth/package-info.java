@@ -1,9 +1,9 @@
 /// Request authentication: AWS Signature Version 4 and the access keys it is verified against.
 ///
 /// ```
-/// http ──▶ Authenticator ──┬─ anyCaller          no keys, loopback only: accepts every request
-///                          ├─ signatureV4        header or presigned query ──▶ AccessKeys
-///                          └─ whenConfigured     anyCaller until a key exists, then signatureV4
+/// http ──▶ Authenticator ──┬─ signatureV4        header or presigned query ──▶ Credential.Source
+///                          ├─ whenConfigured     anyone is root until a key exists
+///                          └─ Sessions           the console's cookie
 /// ```
 ///
 /// Requests are rejected with AWS's own errors and messages ([AuthErrors]). The checks run in this
@@ -20,6 +20,8 @@
 /// access-keys.json   {"version":1,"keys":[{"id":"AKIA…","created":<epoch s>,"changed":<epoch ms>,
 ///                     "nonce":"…","secret":"…"}],"removed":{"AKIA…":<epoch ms>}}
 /// ```
+///
+/// A restricted key also has `"grant":"<policy>,<table>,…"`, and the file then has version 2.
 ///
 /// `secret` is encrypted with AES-256-GCM under the master key, with the access key ID as
 /// associated data. The nonce and ciphertext are Base64-encoded. Secrets cannot be stored hashed,
@@ -38,8 +40,8 @@
 /// Threading: all event loops call an authenticator concurrently. Nothing blocks except the methods
 /// of [AccessKeys] that are documented as blocking.
 ///
-/// Out of scope: authorization policies and temporary credentials. A signed session token is
-/// accepted but ignored.
+/// Out of scope: policies, and the credentials of IAM and STS. For the latter, this package only
+/// holds the cluster secret; see [Issuer].
 ///
 /// Source: [Signature Version
 /// 4](https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_sigv-create-signed-request.html)

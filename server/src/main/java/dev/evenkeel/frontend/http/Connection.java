@@ -1,6 +1,8 @@
 package dev.evenkeel.frontend.http;
 
+import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.policy.Principal;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -12,6 +14,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -44,6 +47,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private final ArrayDeque<Exchange> inFlight = new ArrayDeque<>();
 
   private @Nullable ChannelHandlerContext context;
+  private @Nullable Origin origin;
   private boolean reading;
   private boolean paused;
   private boolean flushPending;
@@ -417,7 +421,21 @@ final class Connection extends ChannelInboundHandlerAdapter {
     return inputEnded;
   }
 
-  /// Whether the channel is still active. Thread-safe.
+  /// Whether the channel is still active. Thread-safe. Returns the origin of a request that has not
+  /// been authenticated.
+  Origin origin() {
+    if (origin == null) {
+      origin =
+          new Origin(
+              Principal.UNSIGNED,
+              context().channel().remoteAddress() instanceof InetSocketAddress peer
+                  ? peer.getAddress().getHostAddress().split("%", -1)[0]
+                  : null,
+              loop.service().options().tls() != null);
+    }
+    return origin;
+  }
+
   boolean isOpen() {
     return context().channel().isActive();
   }

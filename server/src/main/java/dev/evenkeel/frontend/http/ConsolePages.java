@@ -6,11 +6,15 @@ import dev.evenkeel.frontend.auth.Sessions;
 import dev.evenkeel.frontend.console.ConsoleFiles;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Serves the console's static files and sign-in session. Its API operations are routed like all
 /// others.
 final class ConsolePages {
+  private static final System.Logger LOG = System.getLogger(ConsolePages.class.getName());
+
   /// The path to which the console sends operations, instead of `/`.
   static final String API = "/console/api";
 
@@ -30,7 +34,8 @@ final class ConsolePages {
           + ConsoleFiles.CONTENT_SECURITY_POLICY;
 
   private final String region;
-  private final Supplier<Sessions> sessions;
+  private final Executor offloadExecutor;
+  private final Supplier<Gate> gate;
 
   /// Extra attributes appended to every cookie.
   private final String cookieAttributes;
@@ -38,9 +43,10 @@ final class ConsolePages {
   private final ConsoleFiles files = new ConsoleFiles();
 
   /// @param isEncrypted whether clients use TLS, in which case cookies are marked `Secure`
-  ConsolePages(String region, Supplier<Sessions> sessions, boolean isEncrypted) {
+  ConsolePages(String region, Supplier<Gate> gate, boolean isEncrypted, Executor offloadExecutor) {
+    this.offloadExecutor = offloadExecutor;
     this.region = region;
-    this.sessions = sessions;
+    this.gate = gate;
     this.cookieAttributes = isEncrypted ? "; Secure" : "";
   }
 
@@ -48,7 +54,9 @@ final class ConsolePages {
   boolean serve(Exchange exchange, HttpMethod method, ParsedHead head, byte[] body) {
     String path = head.path();
     boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
-    if (path.equals(SESSION)) {
+    if (path.equals(SESSION) && method.equals(HttpMethod.DELETE)) {
+      offloadExecutor.execute(() -> signOut(exchange, head));
+    } else if (path.equals(SESSION)) {
       session(exchange, method, head, body);
     } else if (reads && path.equals(HOME)) {
       exchange.setHeaders("Location: /console/");
@@ -72,26 +80,43 @@ final class ConsolePages {
   }
 
   private void session(Exchange exchange, HttpMethod method, ParsedHead head, byte[] body) {
-    String user = sessions.get().user(head);
+    String user = gate.get().sessions().user(head);
     String headers = "Cache-Control: no-store";
     if (method.equals(HttpMethod.POST)) {
       try {
-        Sessions.NewSession session = sessions.get().signIn(head, body);
+        Sessions.NewSession session = gate.get().sessions().signIn(head, body);
         user = session.user();
         headers += "\r\nSet-Cookie: " + session.cookie() + cookieAttributes;
       } catch (ApiException error) {
+        gate.get().onFailedSignIn().accept(exchange.origin(), error);
         exchange.respond(FORBIDDEN, MediaTypes.TEXT, utf8(error.getMessage() + "\n"));
         return;
       }
-    } else if (method.equals(HttpMethod.DELETE)) {
-      user = null;
-      headers += "\r\nSet-Cookie: " + Sessions.signOut() + cookieAttributes;
     }
+    respond(exchange, headers, user);
+  }
+
+  /// The browser forgets the session even if other nodes cannot be notified.
+  private void signOut(Exchange exchange, ParsedHead head) {
+    try {
+      gate.get().sessions().signOut(head);
+    } catch (ApiException error) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "a console session was ended only on this node: " + error.getMessage());
+    }
+    respond(
+        exchange,
+        "Cache-Control: no-store\r\nSet-Cookie: " + Sessions.expiredCookie() + cookieAttributes,
+        null);
+  }
+
+  private void respond(Exchange exchange, String headers, @Nullable String user) {
     exchange.setHeaders(headers);
     JsonOut out =
         JsonOut.start()
             .string("region", region)
-            .bool("keys", sessions.get().isSignInRequired())
+            .bool("keys", gate.get().sessions().isSignInRequired())
             .string("user", user == null ? "" : user);
     exchange.respond(OK, MediaTypes.JSON, out.toLine());
   }

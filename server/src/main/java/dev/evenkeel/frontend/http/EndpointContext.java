@@ -31,7 +31,8 @@ record EndpointContext(
         responses,
         new HttpMetrics(backends.get().telemetry(), bodies, responses),
         new StatusPages(options.region(), backends, offloadExecutor),
-        new ConsolePages(options.region(), () -> backends.get().sessions(), options.tls() != null),
+        new ConsolePages(
+            options.region(), () -> backends.get().gate(), options.tls() != null, offloadExecutor),
         new RequestDecompressor(options.limits().bodyBytesMax(), bodies, offloadExecutor),
         offloadExecutor);
   }

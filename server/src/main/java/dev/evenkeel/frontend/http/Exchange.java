@@ -2,9 +2,11 @@ package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.frontend.api.wire.ResponseBuffer;
+import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.platform.telemetry.OperationMeter;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -50,6 +52,7 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   private boolean continueOwed;
 
   private byte[] mediaType;
+  private Origin origin;
   private @Nullable Preflight preflight;
   private @Nullable String headers;
   private ContentCoding coding = ContentCoding.IDENTITY;
@@ -77,6 +80,7 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
 
   Exchange(Connection connection, HttpRequest request) {
     this.connection = connection;
+    origin = connection.origin();
     HttpHeaders headers = request.headers();
     bodyless = request.method().equals(HttpMethod.HEAD);
     acceptEncoding = headers.get(HttpHeaderNames.ACCEPT_ENCODING);
@@ -113,6 +117,19 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
     } else {
       connection.loop().service().offloadExecutor().execute(() -> complete(compressed(toSend)));
     }
+  }
+
+  @Override
+  public Origin origin() {
+    return origin;
+  }
+
+  void setPrincipal(Principal principal) {
+    origin = origin.as(principal);
+  }
+
+  void setMediaType(byte[] type) {
+    mediaType = type;
   }
 
   @Override

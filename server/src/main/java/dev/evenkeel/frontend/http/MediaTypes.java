@@ -15,6 +15,7 @@ final class MediaTypes {
   private static final String AMZ_JSON_TEXT = "application/x-amz-json-1.0";
   private static final String AMZ_JSON_1_1_TEXT = "application/x-amz-json-1.1";
   private static final String JSON_TEXT = "application/json";
+  private static final String FORM_TEXT = "application/x-www-form-urlencoded";
 
   private MediaTypes() {}
 
@@ -31,6 +32,11 @@ final class MediaTypes {
     return type.equalsIgnoreCase(AMZ_JSON_TEXT)
         || type.equalsIgnoreCase(AMZ_JSON_1_1_TEXT)
         || type.equalsIgnoreCase(JSON_TEXT);
+  }
+
+  static boolean isForm(@Nullable String contentType) {
+    return contentType != null
+        && contentType.regionMatches(true, 0, FORM_TEXT, 0, FORM_TEXT.length());
   }
 
   /// Returns the response media type for a request with this `Content-Type`.

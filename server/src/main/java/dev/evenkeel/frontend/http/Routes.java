@@ -4,12 +4,14 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
 import dev.evenkeel.frontend.auth.Authenticator;
+import dev.evenkeel.frontend.policy.Principal;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 
 /// Routes a complete request to its handler.
 final class Routes {
@@ -54,9 +56,11 @@ final class Routes {
     } else if (method.equals(HttpMethod.POST)
         && isApiPath(head.path())
         && isOperation(request, body)) {
-      operation(exchange, request.headers(), head, body, backend.authenticator());
+      operation(exchange, request.headers(), head, body, backend.gate().authenticator());
+    } else if (method.equals(HttpMethod.POST) && isQuery(head)) {
+      query(exchange, head, body, backend.gate());
     } else if (method.equals(HttpMethod.POST) && head.path().equals(ConsolePages.API)) {
-      operation(exchange, request.headers(), head, body, backend.sessions());
+      operation(exchange, request.headers(), head, body, backend.gate().sessions());
     } else if (method.equals(HttpMethod.OPTIONS)) {
       exchange.allowPreflight(preflight(request.headers()));
     } else if (!servePage(exchange, method, head, body)) {
@@ -67,7 +71,7 @@ final class Routes {
   /// With access keys, a page needs a signature or a session, so every origin is allowed.
   private boolean isFromForbiddenOrigin(HttpHeaders headers, Backend backend) {
     return headers.contains(HttpHeaderNames.ORIGIN)
-        && !backend.sessions().isSignInRequired()
+        && !backend.gate().sessions().isSignInRequired()
         && !loop.service().options().origins().allow(headers.getAll(HttpHeaderNames.ORIGIN));
   }
 
@@ -76,7 +80,7 @@ final class Routes {
       return loop.service().console().serve(exchange, method, head, body);
     }
     return isRead(method)
-        ? pages.serve(exchange, head.path())
+        ? pages.serve(exchange, head)
         : method.equals(HttpMethod.POST) && pages.serveAction(exchange, head.path(), head.query());
   }
 
@@ -93,6 +97,50 @@ final class Routes {
         || MediaTypes.isOperation(request.headers().get(HttpHeaderNames.CONTENT_TYPE));
   }
 
+  private static boolean isQuery(ParsedHead head) {
+    return head.path().equals("/")
+        && head.header("x-amz-target") == null
+        && MediaTypes.isForm(head.header("content-type"));
+  }
+
+  /// Serves IAM and STS, whose requests name the operation in a form.
+  private void query(Exchange exchange, ParsedHead head, byte[] body, Gate gate) {
+    exchange.setMediaType(MediaTypes.XML);
+    String target =
+        new String(body, 0, Math.min(body.length, OFFLOAD_BYTES_MIN), StandardCharsets.ISO_8859_1);
+    String operation = gate.identities().operation(target);
+    if (admit(
+        exchange,
+        gate.identities(),
+        operation,
+        () -> gate.authenticator().authenticate(head, body))) {
+      gate.identities().dispatch(operation, body, exchange);
+    }
+  }
+
+  /// Starts counting a request, and authenticates it. Returns false if it has been rejected.
+  private boolean admit(
+      Exchange exchange,
+      Dispatcher dispatcher,
+      String operation,
+      Supplier<Principal> authentication) {
+    boolean known = !operation.isEmpty();
+    exchange.start(loop.meter(known ? operation : UNKNOWN_OPERATION), loop.nanos());
+    if (!known) {
+      exchange.accept(dispatcher.error(ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null)));
+      return false;
+    }
+    try {
+      if (dispatcher.needsSignature(operation)) {
+        exchange.setPrincipal(authentication.get());
+      }
+      return true;
+    } catch (ApiException error) {
+      dispatcher.deny(operation, error, exchange);
+      return false;
+    }
+  }
+
   private void operation(
       Exchange exchange,
       HttpHeaders headers,
@@ -101,16 +149,7 @@ final class Routes {
       Authenticator authenticator) {
     String target = AdminOperations.PATHS.getOrDefault(head.path(), headers.get(TARGET));
     String operation = target == null ? "" : dispatcher().operation(target);
-    boolean known = !operation.isEmpty();
-    exchange.start(loop.meter(known ? operation : UNKNOWN_OPERATION), loop.nanos());
-    if (!known) {
-      fail(exchange, ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null));
-      return;
-    }
-    try {
-      authenticator.authenticate(head, body);
-    } catch (ApiException error) {
-      fail(exchange, error);
+    if (!admit(exchange, dispatcher(), operation, () -> authenticator.authenticate(head, body))) {
       return;
     }
     String coding = headers.get(HttpHeaderNames.CONTENT_ENCODING);

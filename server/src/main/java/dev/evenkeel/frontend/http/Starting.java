@@ -1,9 +1,9 @@
 package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.frontend.api.ErrorMembers;
-import dev.evenkeel.frontend.api.Operations;
+import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.auth.Authenticator;
 import dev.evenkeel.frontend.auth.Sessions;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -23,12 +23,18 @@ final class Starting {
 
   /// Returns a backend that has no operations and rejects every caller.
   static Backend backend(Telemetry telemetry, Clock clock) {
-    return new Backend(
-        new Operations(List.of(), ErrorMembers::write, (_, _) -> {}),
+    Authenticator nobody =
         (_, _) -> {
           throw error();
-        },
-        new Sessions(_ -> null, () -> true, clock),
+        };
+    return new Backend(
+        Dispatcher.NONE,
+        new Gate(
+            nobody,
+            new Sessions((_, _) -> null, Sessions.Revocations.NONE, () -> true, clock),
+            Dispatcher.NONE,
+            null,
+            (_, _) -> {}),
         telemetry,
         STATE,
         clock,

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.auth.RequestHead;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.function.Supplier;
 final class StatusPages {
   private static final System.Logger LOG = System.getLogger(StatusPages.class.getName());
   private static final int OK = 200;
+  private static final int UNAUTHORIZED = 401;
+  private static final int FORBIDDEN = 403;
   private static final int FAILED = 500;
   private static final int UNAVAILABLE = 503;
   private static final String TABLE = "table=";
@@ -35,16 +38,36 @@ final class StatusPages {
   }
 
   /// Serves a read-only page. Returns false if the path is unknown.
-  boolean serve(Exchange exchange, String path) {
-    switch (path) {
+  boolean serve(Exchange exchange, RequestHead head) {
+    switch (head.path()) {
       case "/" -> exchange.respond(OK, MediaTypes.TEXT, healthLine);
-      case "/status" -> offloadExecutor.execute(() -> status(exchange));
-      case "/metrics" -> metrics(exchange);
+      case "/status" ->
+          guarded(
+              exchange,
+              head,
+              "evenkeel:GetStatus",
+              () -> offloadExecutor.execute(() -> status(exchange)));
+      case "/metrics" -> guarded(exchange, head, "evenkeel:GetMetrics", () -> metrics(exchange));
       default -> {
-        return serveHealth(exchange, path);
+        return serveHealth(exchange, head.path());
       }
     }
     return true;
+  }
+
+  private void guarded(Exchange exchange, RequestHead head, String action, Runnable page) {
+    try {
+      backend.get().gate().checkReader(exchange, head, action);
+    } catch (ApiException error) {
+      boolean isKnown = error.kind() == ApiException.Kind.ACCESS_DENIED;
+      if (!isKnown) {
+        exchange.setHeaders("WWW-Authenticate: Basic realm=\"Evenkeel\"");
+      }
+      exchange.respond(
+          isKnown ? FORBIDDEN : UNAUTHORIZED, MediaTypes.TEXT, utf8(error.getMessage() + "\n"));
+      return;
+    }
+    page.run();
   }
 
   /// Serves the health pages, which are also available during startup. Returns false for other
@@ -95,15 +118,17 @@ final class StatusPages {
     exchange.respond(OK, MediaTypes.JSON, utf8(backend.get().state().status() + "\n"));
   }
 
-  private static void health(Exchange exchange, Health health, String passed, String failed) {
+  private void health(Exchange exchange, Health health, String passed, String failed) {
     JsonOut out = JsonOut.start().string("status", health.ready() ? passed : failed);
-    health.details().forEach((name, value) -> out.string(name, JsonOut.singleLine(value)));
+    // The details can name tables and nodes.
+    if (backend.get().gate().monitoring() == null) {
+      health.details().forEach((name, value) -> out.string(name, JsonOut.singleLine(value)));
+    }
     exchange.respond(health.ready() ? OK : UNAVAILABLE, MediaTypes.JSON, out.toLine());
   }
 
   /// Queues a metrics request. Rendering takes milliseconds, so it runs off the event loop. Because
-  /// the page is unauthenticated, only one rendering runs at a time and all waiting requests share
-  /// it.
+  /// the page may be public, only one rendering runs at a time and all waiting requests share it.
   private void metrics(Exchange exchange) {
     waiting.add(exchange);
     if (rendering.compareAndSet(false, true)) {

@@ -106,6 +106,19 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /// Returns the version of the cluster whose data is in a directory, without locking it. A cluster
+  /// that has not started yet will have the newest.
+  public static int clusterVersion(Path given) throws CommandException {
+    Path path = requireValid(given);
+    try {
+      return Files.exists(path.resolve(MARKER))
+          ? Math.max(Feature.OLDEST, readFormat(path))
+          : Feature.NEWEST;
+    } catch (IOException e) {
+      throw unusable(path, e);
+    }
+  }
+
   public Path path() {
     return path;
   }

@@ -33,6 +33,12 @@ public record ShardIterator(
         + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
   }
 
+  /// Returns the stream that an encoded iterator would read if it is valid.
+  public static String streamArn(String text) {
+    int end = text.indexOf(SEPARATOR);
+    return end < 0 ? text : text.substring(0, end);
+  }
+
   /// Parses an iterator, or returns null if it is malformed.
   static @Nullable ShardIterator parse(String text) {
     String[] parts = text.split("\\|", -1);

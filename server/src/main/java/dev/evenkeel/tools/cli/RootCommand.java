@@ -19,6 +19,7 @@ import dev.evenkeel.tools.cli.admin.JobsCommand;
 import dev.evenkeel.tools.cli.admin.MoveCommand;
 import dev.evenkeel.tools.cli.admin.NodesCommand;
 import dev.evenkeel.tools.cli.admin.PartitionsCommand;
+import dev.evenkeel.tools.cli.admin.PolicyCommand;
 import dev.evenkeel.tools.cli.admin.SafeToStopCommand;
 import dev.evenkeel.tools.cli.admin.ScrubCommand;
 import dev.evenkeel.tools.cli.admin.SplitCommand;
@@ -110,6 +111,7 @@ public final class RootCommand implements Runnable {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
     commands.put("start", () -> new StartCommand(launcher, context));
     commands.put("init", () -> InitCommand.line(launcher, context));
+    commands.put("policy", () -> PolicyCommand.line(context));
     commands.put("tables", () -> new TablesCommand(context));
     commands.put("create", () -> new CreateCommand(context));
     commands.put("drop", () -> new DropCommand(context));

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Helpers shared by all HTTP requests to a server.
 public final class Connections {
@@ -32,6 +33,20 @@ public final class Connections {
     boolean isSuccess = connection.getResponseCode() < BAD_REQUEST;
     try (InputStream in = isSuccess ? connection.getInputStream() : connection.getErrorStream()) {
       return in == null ? new byte[0] : in.readAllBytes();
+    }
+  }
+
+  /// Sets the headers that a signature covers.
+  ///
+  /// @param token the session token, or null
+  public static void sign(
+      HttpURLConnection connection, String target, Signer.Signed signed, @Nullable String token) {
+    connection.setRequestProperty("Content-Type", Signer.CONTENT_TYPE);
+    connection.setRequestProperty("X-Amz-Target", target);
+    connection.setRequestProperty("X-Amz-Date", signed.stamp());
+    connection.setRequestProperty("Authorization", signed.authorization());
+    if (token != null) {
+      connection.setRequestProperty("X-Amz-Security-Token", token);
     }
   }
 }

@@ -136,15 +136,7 @@ public final class DynamoClient {
     // Otherwise the JDK silently resends a request whose connection is lost.
     connection.setFixedLengthStreamingMode(body.length);
     String amzTarget = operation.indexOf('.') < 0 ? SERVICE + operation : operation;
-    connection.setRequestProperty("Content-Type", Signer.CONTENT_TYPE);
-    connection.setRequestProperty("X-Amz-Target", amzTarget);
-    Signer.Signed signed = signer.sign(amzTarget, body);
-    connection.setRequestProperty("X-Amz-Date", signed.stamp());
-    connection.setRequestProperty("Authorization", signed.authorization());
-    String token = signer.sessionToken();
-    if (token != null) {
-      connection.setRequestProperty("X-Amz-Security-Token", token);
-    }
+    Connections.sign(connection, amzTarget, signer.sign(amzTarget, body), signer.sessionToken());
     return connection;
   }
 

@@ -14,7 +14,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// Signs requests with Signature Version 4. Supports only the form that the API uses: `POST /`
+/// Signs requests with Signature Version 4. Supports only `POST /` and the monitoring pages,
 /// without a query string.
 ///
 /// Without credentials, it produces a header of the same size with an invalid signature, for
@@ -97,9 +97,13 @@ public final class Signer {
 
   /// Signs a request for the operation `target`.
   public Signed sign(String target, byte[] body) {
+    return sign("POST\n/", target, body);
+  }
+
+  private Signed sign(String request, String target, byte[] body) {
     while (true) {
       String at = stamp();
-      String authorization = authorization() + signature(target, body, 0);
+      String authorization = authorization() + signature(request, target, body, 0);
       // Retry if the clock moved on to the next second while signing.
       if (at.equals(stamp)) {
         return new Signed(at, authorization);
@@ -124,12 +128,23 @@ public final class Signer {
   /// Returns the signature of a request for `target` at time [#stamp], with the body `message[from,
   /// message.length)`.
   public String signature(String target, byte[] message, int from) {
+    return signature("POST\n/", target, message, from);
+  }
+
+  /// Signs a request for a page such as `/status`. It must have the same headers as an operation,
+  /// with the path as its target.
+  public Signed signPage(String path) {
+    return sign("GET\n" + path, path, new byte[0]);
+  }
+
+  /// @param request the method and the path, on separate lines
+  private String signature(String request, String target, byte[] message, int from) {
     if (credentials == null) {
       return UNSIGNED;
     }
     String at = stamp();
     sha256.update(message, from, message.length - from);
-    String canonical = canonicalRequest(target, at, hex(sha256.digest()));
+    String canonical = request + canonicalRequest(target, at, hex(sha256.digest()));
     String scope = day + '/' + region + "/dynamodb/aws4_request";
     String hash = hex(sha256.digest(canonical.getBytes(UTF_8)));
     return hex(hmac(signingKey, "AWS4-HMAC-SHA256\n" + at + '\n' + scope + '\n' + hash));
@@ -137,7 +152,7 @@ public final class Signer {
 
   private String canonicalRequest(String target, String at, String bodyHash) {
     String token = sessionToken();
-    return "POST\n/\n\ncontent-type:"
+    return "\n\ncontent-type:"
         + CONTENT_TYPE
         + "\nhost:"
         + host

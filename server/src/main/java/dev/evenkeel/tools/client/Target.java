@@ -28,7 +28,7 @@ public record Target(URI endpoint, String region, @Nullable Credentials credenti
 
   /// Returns the value of the `Host` header, which includes the port unless it is the scheme's
   /// default.
-  String host() {
+  public String host() {
     int port = endpoint.getPort();
     int defaultPort = "https".equals(endpoint.getScheme()) ? 443 : 80;
     if (endpoint.getHost() == null) {

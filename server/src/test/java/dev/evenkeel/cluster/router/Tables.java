@@ -54,7 +54,7 @@ public final class Tables {
             Map.of(5L, new TableSettings.Insights(true, 6))),
         derivation(schema.keys(), other, warm),
         new TreeMap<>(Map.of("team", "blue", "cost", "")),
-        new ResourcePolicy("{}", 17),
+        new ResourcePolicy("{}", 17, null),
         status);
   }
 

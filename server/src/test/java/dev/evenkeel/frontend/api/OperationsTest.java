@@ -20,6 +20,7 @@ final class OperationsTest {
   private Operations operations(Operation operation) {
     return new Operations(
         List.of(operation),
+        new TestTables().authorizer,
         (out, value) -> {},
         (name, cause) -> faults.add(name + " " + cause.getMessage()));
   }
@@ -30,6 +31,11 @@ final class OperationsTest {
 
   private static Operation thing(Body body) {
     return new Operation() {
+      @Override
+      public void needs(Members members, Needs needs) {
+        needs.unscoped();
+      }
+
       @Override
       public String name() {
         return "Thing";

@@ -165,13 +165,11 @@ final class ResourcePolicyTest {
 
   /// The policy would not be enforced, although the user would rely on it.
   @Test
-  void rejectsPolicyIfAccessKeysAreInUse() {
+  void rejectsPolicyThatCannotBeEnforcedYetIfAccessKeysAreInUse() {
     tables.create("abc");
     tables.requiresAccessKey = true;
     assertThat(tables.rejection("PutResourcePolicy", request(DENIES_SCANS, "")))
-        .isEqualTo(
-            "ValidationException: A resource policy combined with access keys is not supported by this"
-                + " version of Evenkeel");
+        .contains("evenkeel upgrade finalize");
     assertThat(tables.rejection("GetResourcePolicy", request("", ""))).isEqualTo(NOT_FOUND + ARN);
   }
 }

@@ -25,7 +25,7 @@ final class StaleCatalogueRetryTest {
                     new CatalogueRefresher(local.environment, local.catalogue)))
             .toList();
     CompletableFuture<Response> answer = new CompletableFuture<>();
-    new Operations(operations, (_, _) -> {}, (_, _) -> {})
+    new Operations(operations, local.authorizer, (_, _) -> {}, (_, _) -> {})
         .dispatch(
             "DescribeTable",
             ("{\"TableName\":\"" + table + "\"}").getBytes(StandardCharsets.UTF_8),

@@ -1,12 +1,14 @@
 package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
 import dev.evenkeel.cluster.router.InMemorySystemTable;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
+import dev.evenkeel.frontend.api.table.PolicyRules;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
@@ -26,6 +28,11 @@ public final class TestTables {
 
   /// Whether access keys are required.
   boolean requiresAccessKey;
+
+  final ClusterVersion version = new ClusterVersion(items);
+  final Authorizer authorizer =
+      new Authorizer(
+          catalogue, new Arns("local"), environment.clock(), new AuditLog(environment, null));
 
   private final TableStatistics statistics =
       new TableStatistics() {
@@ -59,6 +66,7 @@ public final class TestTables {
               TableOperations.of(
                   service,
                   new TableOperations.Endpoint(() -> "127.0.0.1:8000", () -> requiresAccessKey),
+                  new PolicyRules(() -> requiresAccessKey, version, authorizer),
                   false),
               BackupOperations.of(service, null))
           .flatMap(List::stream)
@@ -66,6 +74,7 @@ public final class TestTables {
   private final Operations operations =
       new Operations(
           all,
+          authorizer,
           (out, value) -> {
             throw new AssertionError("no table operation has such a member");
           },

@@ -192,8 +192,8 @@ class AccessKeysTest {
     Files.writeString(file, "{\"version\":1,\"keys\":[{\"id\"");
     assertThatThrownBy(running::refresh).hasMessageContaining(file + " cannot be used");
     assertThat(running.find("AAAA")).isNotNull();
-    Files.writeString(file, "{\"version\":2,\"keys\":[]}");
-    assertThatThrownBy(running::refresh).hasMessageContaining("format version 2");
+    Files.writeString(file, "{\"version\":3,\"keys\":[]}");
+    assertThatThrownBy(running::refresh).hasMessageContaining("format version 3");
     Files.delete(directory.resolve("master.key"));
     assertThatThrownBy(() -> AccessKeys.open(directory, CLOCK)).hasMessageContaining("is missing");
   }

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.formats.Decoded;
 import dev.evenkeel.formats.Internals;
 import dev.evenkeel.platform.runtime.RealEnvironment;
@@ -42,8 +43,30 @@ public final class KeySamples {
 
   public static Decoded session(String cookie) {
     Sessions sessions =
-        new Sessions(
+        TestCredentials.sessions(
             id -> new AccessKey(id, "secret", Instant.EPOCH), () -> true, RealEnvironment.CLOCK);
-    return new Decoded(Internals.call(sessions, "verifiedKeyId", cookie));
+    Object session = Internals.call(sessions, "verified", cookie);
+    return new Decoded(((Credential) Internals.call(session, "credential")).key().id());
+  }
+
+  /// Decodes a session token together with its secret, so that the derivation is pinned too.
+  public static Decoded roleSession(String token) throws IOException {
+    Issuer issuer = issuer();
+    return new Decoded(
+        Internals.call(Internals.type("frontend.iam.SessionToken"), "verify", token, issuer));
+  }
+
+  /// Derives the secret of an IAM access key.
+  public static Decoded iamSecret(String keyId) throws IOException {
+    IamEntity.Key key = new IamEntity.Key(keyId, "", 0, true);
+    return new Decoded(
+        Internals.call(
+            Internals.type("frontend.iam.Principals"), "secret", issuer().current(), key));
+  }
+
+  private static Issuer issuer() throws IOException {
+    AccessKeys keys = AccessKeys.inMemory(RealEnvironment.CLOCK);
+    keys.merge("iam.TEST 1 1 secret monitoring\n");
+    return new Issuer(keys, null);
   }
 }

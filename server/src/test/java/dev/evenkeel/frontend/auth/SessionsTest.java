@@ -17,7 +17,7 @@ class SessionsTest implements Clock {
 
   private final Map<String, AccessKey> keys =
       new HashMap<>(Map.of("AKIA1", new AccessKey("AKIA1", SECRET, Instant.EPOCH)));
-  private final Sessions sessions = new Sessions(keys::get, () -> true, this);
+  private final Sessions sessions = TestCredentials.sessions(keys::get, () -> true, this);
   private long micros = 1_764_000_000_000_000L;
 
   @Override

@@ -197,7 +197,8 @@ class SignatureV4Test {
 
   @Test
   void autoScalingRequestsRequireTheirOwnScope() {
-    Authenticator both = SignatureV4.forTargetService(keys()::get, REGION, clock());
+    Authenticator both =
+        Authenticator.signatureV4(TestCredentials.of(keys()::get), REGION, clock());
     SentRequest scaling =
         request()
             .without("X-Amz-Target")
@@ -346,7 +347,7 @@ class SignatureV4Test {
   }
 
   private SignatureV4 verifier(String service) {
-    return new SignatureV4(keys()::get, new Scope(REGION, service), clock());
+    return new SignatureV4(TestCredentials.of(keys()::get), new Scope(REGION, service), clock());
   }
 
   private static Map<String, AccessKey> keys() {

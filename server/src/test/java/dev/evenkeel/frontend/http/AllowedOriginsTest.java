@@ -3,7 +3,7 @@ package dev.evenkeel.frontend.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.frontend.auth.AccessKey;
-import dev.evenkeel.frontend.auth.Authenticator;
+import dev.evenkeel.frontend.auth.TestCredentials;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +31,7 @@ class AllowedOriginsTest {
   private static HttpHarness harness(String... listed) {
     return new HttpHarness(
         HttpHarness.limits(4, 1 << 20),
-        Authenticator.anyCaller(),
+        TestCredentials.ANY_CALLER,
         new AllowedOrigins(Set.of(listed)));
   }
 

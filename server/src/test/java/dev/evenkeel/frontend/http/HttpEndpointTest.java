@@ -3,8 +3,8 @@ package dev.evenkeel.frontend.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.frontend.auth.Authenticator;
-import dev.evenkeel.frontend.auth.Sessions;
+import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.auth.TestCredentials;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.ByteArrayOutputStream;
@@ -266,8 +266,12 @@ class HttpEndpointTest {
   private Backend backend() {
     return new Backend(
         dispatcher,
-        Authenticator.anyCaller(),
-        new Sessions(_ -> null, () -> false, systemClock()),
+        new Gate(
+            TestCredentials.ANY_CALLER,
+            TestCredentials.sessions(_ -> null, () -> false, systemClock()),
+            Dispatcher.NONE,
+            null,
+            (_, _) -> {}),
         telemetry,
         () -> Health.READY,
         systemClock(),

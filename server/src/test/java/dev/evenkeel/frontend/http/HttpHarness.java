@@ -1,9 +1,11 @@
 package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.Authenticator;
 import dev.evenkeel.frontend.auth.Sessions;
+import dev.evenkeel.frontend.auth.TestCredentials;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import io.netty.buffer.Unpooled;
@@ -37,7 +39,7 @@ final class HttpHarness implements Clock {
   }
 
   HttpHarness(HttpLimits limits) {
-    this(limits, Authenticator.anyCaller());
+    this(limits, TestCredentials.ANY_CALLER);
   }
 
   HttpHarness(HttpLimits limits, Authenticator authenticator) {
@@ -49,9 +51,15 @@ final class HttpHarness implements Clock {
         HttpOptions.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "local")
             .withLimits(limits)
             .withOrigins(origins);
-    Sessions sessions = new Sessions(keys::get, () -> !keys.isEmpty(), this);
+    Sessions sessions = TestCredentials.sessions(keys::get, () -> !keys.isEmpty(), this);
     Backend backend =
-        new Backend(dispatcher, authenticator, sessions, telemetry, new State(), this, _ -> {});
+        new Backend(
+            dispatcher,
+            new Gate(authenticator, sessions, Dispatcher.NONE, null, (_, _) -> {}),
+            telemetry,
+            new State(),
+            this,
+            _ -> {});
     EndpointContext service = EndpointContext.of(options, () -> backend, offloaded::add);
     loop = new EventLoopState(channel.eventLoop(), service, new SplittableRandom(1));
     HttpEndpoint.attach(channel, loop, limits.lineBytesMax());

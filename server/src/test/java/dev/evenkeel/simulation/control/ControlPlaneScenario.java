@@ -147,6 +147,7 @@ public final class ControlPlaneScenario {
     operator.checkArchive();
     operator.scrub();
     operator.checkAvailability();
+    new Tenant(calls).run(seed % 3 == 2 ? operator::act : () -> {});
     assertThat(calls.ok("DescribeUpgrade", "{}").body())
         .as("the version of a new or upgraded region")
         .contains("\"clusterVersion\":" + Feature.NEWEST);

@@ -47,6 +47,8 @@ public final class AdminOperations {
           Map.entry("/admin/v1/observations", SERVICE + ".ReportObservations"),
           Map.entry("/admin/v1/alarms", SERVICE + ".ListAlarms"),
           Map.entry("/admin/v1/alarm-silence", SERVICE + ".SilenceAlarm"),
+          Map.entry("/admin/v1/policy-check", SERVICE + ".CheckPolicy"),
+          Map.entry("/admin/v1/oidc-keys", SERVICE + ".PutOidcKeys"),
           Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
 
   private AdminOperations() {}
@@ -75,11 +77,11 @@ public final class AdminOperations {
       Upgrades upgrades,
       Archives archives,
       ScrubOperations scrub,
-      List<JsonOperation> monitoring) {
+      List<JsonOperation> others) {
     List<Operation.Blocking> all = new ArrayList<>(FleetOperation.all(fleet, upgrades));
     all.addAll(ArchiveOperations.all(archives));
     all.addAll(scrub.all());
-    all.addAll(monitoring);
+    all.addAll(others);
     all.add(new DescribeUpgrade(upgrades));
     all.add(new ListPartitions(catalogue, router, replicaLookup));
     all.add(new SplitPartition(environment, catalogue, router, planner));

@@ -1,20 +1,14 @@
 package dev.evenkeel.frontend.api.admin;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
-import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
 
 /// Reports the cluster's health and its problems, with the values that `/status` uses.
-record DescribeHealth(Fleet fleet) implements Operation.Blocking {
+record DescribeHealth(Fleet fleet) implements AdminOperation {
   private static final Structure SHAPE = Structure.of("DescribeHealthInput").build();
-
-  @Override
-  public String service() {
-    return AdminOperations.SERVICE;
-  }
 
   @Override
   public String name() {

@@ -1,6 +1,5 @@
 package dev.evenkeel.frontend.api.admin;
 
-import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
@@ -10,16 +9,11 @@ import dev.evenkeel.frontend.api.wire.Structure;
 import org.jspecify.annotations.Nullable;
 
 /// Reports whether a node can be stopped, or lose its disk, without stopping any replication group.
-record DescribeSafeToStop(Fleet fleet) implements Operation.Blocking {
+record DescribeSafeToStop(Fleet fleet) implements AdminOperation {
   private static final Structure.Builder INPUT = Structure.of("DescribeSafeToStopInput");
   private static final Member<Integer> NODE =
       INPUT.required("Node", Shape.integer(1, FleetOperation.NODE_MAX));
   private static final Structure SHAPE = INPUT.build();
-
-  @Override
-  public String service() {
-    return AdminOperations.SERVICE;
-  }
 
   @Override
   public String name() {

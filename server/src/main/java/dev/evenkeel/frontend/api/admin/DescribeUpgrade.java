@@ -1,19 +1,13 @@
 package dev.evenkeel.frontend.api.admin;
 
-import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
 
 /// Reports the cluster version, the version of each process, and whether a rollback is possible.
-record DescribeUpgrade(Upgrades upgrades) implements Operation.Blocking {
+record DescribeUpgrade(Upgrades upgrades) implements AdminOperation {
   private static final Structure SHAPE = Structure.of("DescribeUpgradeInput").build();
-
-  @Override
-  public String service() {
-    return AdminOperations.SERVICE;
-  }
 
   @Override
   public String name() {

@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.admin;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
@@ -15,7 +14,7 @@ import java.util.function.Function;
 ///
 /// @param step performs the action with the request's parameters; blocks
 record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan> step)
-    implements Operation.Blocking {
+    implements AdminOperation {
   static final int NODE_MAX = 65_535;
 
   private static final Structure.Builder NODE_BUILDER = Structure.of("NodeInput");
@@ -115,11 +114,6 @@ record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan
     } catch (NumberFormatException _) {
       throw ApiException.validation("Partition must be a number: " + text);
     }
-  }
-
-  @Override
-  public String service() {
-    return AdminOperations.SERVICE;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.evenkeel.frontend.api.admin;
 
-import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -11,11 +10,7 @@ import java.util.function.Function;
 ///
 /// @param action performs it and returns the response; blocks
 public record JsonOperation(String name, Structure input, Function<Members, JsonOut> action)
-    implements Operation.Blocking {
-  @Override
-  public String service() {
-    return AdminOperations.SERVICE;
-  }
+    implements AdminOperation {
 
   @Override
   public Response run(Members request) {

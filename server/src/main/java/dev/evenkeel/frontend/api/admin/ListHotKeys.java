@@ -2,7 +2,6 @@ package dev.evenkeel.frontend.api.admin;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.message.KeyUsage;
-import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
@@ -13,7 +12,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /// Lists a table's most used and most throttled partition keys.
-public final class ListHotKeys implements Operation.Blocking {
+public final class ListHotKeys implements AdminOperation {
   private static final Structure.Builder INPUT = Structure.of("ListHotKeysInput");
   private static final Member<String> TABLE_NAME =
       INPUT.required("TableName", Shape.itemsTableName());
@@ -25,11 +24,6 @@ public final class ListHotKeys implements Operation.Blocking {
   public ListHotKeys(Catalogue catalogue, LongFunction<List<KeyUsage>> keys) {
     this.catalogue = catalogue;
     this.keys = keys;
-  }
-
-  @Override
-  public String service() {
-    return AdminOperations.SERVICE;
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.admin;
 
 import dev.evenkeel.cluster.catalogue.JobStatus;
-import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -9,13 +8,8 @@ import dev.evenkeel.frontend.api.wire.Structure;
 import java.time.Instant;
 
 /// Lists the cluster's jobs and their progress.
-record ListJobs(Fleet fleet) implements Operation.Blocking {
+record ListJobs(Fleet fleet) implements AdminOperation {
   private static final Structure SHAPE = Structure.of("ListJobsInput").build();
-
-  @Override
-  public String service() {
-    return AdminOperations.SERVICE;
-  }
 
   @Override
   public String name() {

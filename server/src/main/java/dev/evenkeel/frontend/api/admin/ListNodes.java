@@ -1,24 +1,18 @@
 package dev.evenkeel.frontend.api.admin;
 
-import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
 
 /// Lists the cluster's nodes with their location, state and replica counts.
-final class ListNodes implements Operation.Blocking {
+final class ListNodes implements AdminOperation {
   private static final Structure SHAPE = Structure.of("ListNodesInput").build();
 
   private final Fleet fleet;
 
   ListNodes(Fleet fleet) {
     this.fleet = fleet;
-  }
-
-  @Override
-  public String service() {
-    return AdminOperations.SERVICE;
   }
 
   @Override

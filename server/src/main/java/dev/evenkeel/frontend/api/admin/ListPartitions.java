@@ -7,7 +7,6 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.ReplicaLocations;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partition;
-import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -15,7 +14,7 @@ import dev.evenkeel.frontend.api.wire.Structure;
 
 /// Lists the partitions of a table or global index, with each partition's key range, size and
 /// replica locations.
-final class ListPartitions implements Operation.Blocking {
+final class ListPartitions implements AdminOperation {
   private static final Structure.Builder INPUT = Structure.of("ListPartitionsInput");
   private static final TableOrIndex.Names NAMES = TableOrIndex.Names.in(INPUT);
   private static final Structure SHAPE = INPUT.build();
@@ -29,11 +28,6 @@ final class ListPartitions implements Operation.Blocking {
     this.catalogue = catalogue;
     this.router = router;
     this.replicaLookup = replicaLookup;
-  }
-
-  @Override
-  public String service() {
-    return AdminOperations.SERVICE;
   }
 
   @Override

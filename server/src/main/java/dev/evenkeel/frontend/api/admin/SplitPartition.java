@@ -14,7 +14,6 @@ import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
-import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.ItemJsonReader;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -32,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Splits a partition of a table or global index and waits until its children serve requests.
 /// Splits at the given key, or by default in the middle of the largest partition.
-final class SplitPartition implements Operation.Blocking {
+final class SplitPartition implements AdminOperation {
   private static final Structure.Builder INPUT = Structure.of("SplitPartitionInput");
   private static final TableOrIndex.Names NAMES = TableOrIndex.Names.in(INPUT);
-  private static final Member<String> AT = INPUT.optional("At", Shape.string(2, 8_192));
+  private static final Member<String> AT = INPUT.optional("At", Shape.string(2, 8_192)).sensitive();
   private static final Member<BinaryItem> KEY =
       INPUT.optional("Key", Shape.delegated("Key", ItemJsonReader::read));
   private static final Member<Boolean> BY_LOAD = INPUT.optional("ByLoad", Shape.bool());
@@ -60,11 +59,6 @@ final class SplitPartition implements Operation.Blocking {
     this.catalogue = catalogue;
     this.router = router;
     this.planner = planner;
-  }
-
-  @Override
-  public String service() {
-    return AdminOperations.SERVICE;
   }
 
   @Override

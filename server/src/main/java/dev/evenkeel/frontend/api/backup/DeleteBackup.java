@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.backup;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.table.TableResolver;
@@ -36,6 +37,11 @@ final class DeleteBackup implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.resource(request.need(ARN));
   }
 
   @Override

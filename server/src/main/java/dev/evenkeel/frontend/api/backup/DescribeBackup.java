@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.backup;
 
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -27,6 +28,11 @@ final class DescribeBackup implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.resource(request.need(ARN));
   }
 
   @Override

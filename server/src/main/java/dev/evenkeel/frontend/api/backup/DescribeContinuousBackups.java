@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.backup;
 
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.table.TableResolver;
@@ -30,6 +31,11 @@ final class DescribeContinuousBackups implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(request.need(TABLE_NAME));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.backup;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.table.TableResolver;
@@ -44,6 +45,11 @@ final class ListBackups implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.listing(request.get(TABLE), "/backup/*");
   }
 
   @Override

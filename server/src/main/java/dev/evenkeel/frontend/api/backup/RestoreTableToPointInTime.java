@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSettings;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.table.ResourceIds;
@@ -52,6 +53,12 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(source(request));
+    RestoredTables.needTarget(request.need(TARGET), needs);
   }
 
   @Override

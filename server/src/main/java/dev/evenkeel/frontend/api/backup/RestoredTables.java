@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.TableCapacity.BillingMode;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.model.TableSettings;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.CapacityRules;
 import dev.evenkeel.frontend.api.schema.EncryptionRules;
@@ -194,5 +195,14 @@ public final class RestoredTables {
               GlobalIndexRules.numbered(index, tables.catalogue().newTableId(count), count));
     }
     return derivation;
+  }
+
+  /// Declares what a restore needs on its target: as in AWS, full access to the items.
+  static void needTarget(String target, Needs needs) {
+    for (String action :
+        List.of(
+            "Scan", "Query", "GetItem", "PutItem", "UpdateItem", "DeleteItem", "BatchWriteItem")) {
+      needs.table("dynamodb:" + action, target, null, Needs.Keys.NONE);
+    }
   }
 }

@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.ItemJsonReader;
@@ -80,6 +81,17 @@ final class BatchGetItem implements Operation.WithCaller {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members in, Needs needs) {
+    in.need(REQUEST_ITEMS)
+        .forEach((table, keys) ->
+            new ProjectionParameters(service.expressions(), keys, PROJECTION)
+                .describe(new ItemAccess("dynamodb:BatchGetItem", table))
+                .items(() -> keys.need(KEYS).stream().map(WrittenKey::key).toList())
+                .consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY))
+                .declare(needs));
   }
 
   /// One key of the batch.

@@ -9,6 +9,7 @@ import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -67,6 +68,23 @@ final class BatchWriteItem implements Operation.WithCaller {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members in, Needs needs) {
+    in.need(REQUEST_ITEMS)
+        .forEach((table, writes) ->
+            new ItemAccess("dynamodb:BatchWriteItem", table)
+                .items(() -> writes.stream().map(BatchWriteItem::itemOrKey).toList())
+                .consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY))
+                .declare(needs));
+  }
+
+  private static BinaryItem itemOrKey(Members write) {
+    check(write);
+    return write.has(PUT_REQUEST)
+        ? write.need(PUT_REQUEST).need(ITEM)
+        : write.need(DELETE_REQUEST).need(KEY);
   }
 
   /// One put or delete in the batch.

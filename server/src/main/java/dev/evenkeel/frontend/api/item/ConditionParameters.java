@@ -10,7 +10,10 @@ import dev.evenkeel.data.expression.Update;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The parameters that specify a write's condition, as an expression or in legacy form.
@@ -86,6 +89,19 @@ public record ConditionParameters(Expressions expressions, Members in, Keys keys
     @Nullable Condition condition = condition(legacy, scope);
     scope.checkAllUsed();
     return new WithUpdate(condition, update);
+  }
+
+  /// Returns the attributes that an update changes or that its condition tests. As in AWS, this
+  /// omits the attributes that the update only reads.
+  Collection<String> attributes(
+      Member<String> updateExpression,
+      @Nullable Member<SequencedMap<String, Members>> attributeUpdates) {
+    WithUpdate parsed = withUpdate(updateExpression, attributeUpdates);
+    Set<String> names = new LinkedHashSet<>(parsed.update.topLevelNames());
+    if (parsed.condition != null) {
+      names.addAll(parsed.condition.attributes());
+    }
+    return names;
   }
 
   /// Validates a condition against the table's keys and returns it for the replica to evaluate.

@@ -4,12 +4,14 @@ import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.expression.Condition;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.List;
 import java.util.SequencedMap;
 
 /// Deletes an item by key.
@@ -60,6 +62,16 @@ final class DeleteItem implements Operation {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members in, Needs needs) {
+    new ItemAccess("dynamodb:DeleteItem", in.need(TABLE_NAME))
+        .items(() -> List.of(in.need(KEY)))
+        .condition(new ConditionParameters(service.expressions(), in, CONDITION)::condition)
+        .returns(in.get(RETURN_VALUES, "NONE"), in.get(RETURN_ON_FAILURE))
+        .consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY))
+        .declare(needs);
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.evenkeel.data.expression.Projection;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.Response;
@@ -62,6 +63,15 @@ public final class GetItem implements Operation {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members in, Needs needs) {
+    new ProjectionParameters(service.expressions(), in, PROJECTION)
+        .describe(new ItemAccess("dynamodb:GetItem", in.need(TABLE_NAME)))
+        .items(() -> List.of(in.need(KEY)))
+        .consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY))
+        .declare(needs);
   }
 
   @Override

@@ -49,6 +49,13 @@ record ProjectionParameters(Expressions expressions, Members in, Keys keys) {
     return projection;
   }
 
+  /// Adds the projection to the description of a read.
+  ItemAccess describe(ItemAccess access) {
+    boolean isGiven =
+        in.has(keys.expression) || (keys.attributesToGet != null && in.has(keys.attributesToGet));
+    return access.read(null, isGiven ? this::projection : null);
+  }
+
   /// Validates the projection against the table's keys.
   ///
   /// @throws dev.evenkeel.data.model.ApiException a ValidationException if it uses a nested path

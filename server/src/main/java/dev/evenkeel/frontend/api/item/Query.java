@@ -8,9 +8,11 @@ import dev.evenkeel.data.expression.IndexCondition;
 import dev.evenkeel.data.expression.KeyCondition;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.GlobalIndex;
+import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.Response;
@@ -94,6 +96,37 @@ public final class Query implements Operation {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members in, Needs needs) {
+    SEARCH
+        .describe(
+            new ItemAccess("dynamodb:Query", in.need(TABLE_NAME)).index(in.get(INDEX_NAME)),
+            service.expressions(),
+            in,
+            in.get(SELECT))
+        .partitionKeys(table -> List.of(partitionKey(table, in)))
+        .attributes(table ->
+            source(table, in).keyAttributes().stream().map(KeySchema.KeyAttribute::name).toList())
+        .consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY))
+        .declare(needs);
+  }
+
+  private SearchRange source(Table table, Members in) {
+    @Nullable GlobalIndex global = service.globalIndex(table, in.get(INDEX_NAME), false);
+    return global == null
+        ? new QueryRange(table.schema(), service.index(table.schema(), in.get(INDEX_NAME)))
+        : new GlobalRange(global);
+  }
+
+  private List<AttributeValue> partitionKey(Table table, Members in) {
+    SearchParameters parameters = new SearchParameters(service.expressions(), in, SEARCH);
+    parameters.requireKeys();
+    return switch (source(table, in)) {
+      case GlobalRange(var index) -> parameters.keyCondition(index).partition();
+      case QueryRange range -> List.of(parameters.keyCondition(range.keys()).partition());
+    };
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.Response;
@@ -89,6 +90,18 @@ final class Scan implements Operation {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members in, Needs needs) {
+    SEARCH
+        .describe(
+            new ItemAccess("dynamodb:Scan", in.need(TABLE_NAME)).index(in.get(INDEX_NAME)),
+            expressions,
+            in,
+            in.get(SELECT))
+        .consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY))
+        .declare(needs);
   }
 
   @Override

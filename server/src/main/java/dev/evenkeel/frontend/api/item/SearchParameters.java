@@ -19,6 +19,8 @@ import dev.evenkeel.frontend.api.wire.Members;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The key condition, filter and projection of a Query or Scan, as expressions or in legacy form.
@@ -44,6 +46,17 @@ final class SearchParameters {
       Member<BinaryItem> startKey,
       Member<SequencedMap<String, String>> names,
       Member<BinaryItem> values) {
+
+    /// Adds the projection, the filter and the start key to the description of a read.
+    ItemAccess describe(
+        ItemAccess access, Expressions expressions, Members in, @Nullable String select) {
+      Supplier<SearchParameters> parsed = () -> new SearchParameters(expressions, in, this);
+      boolean projects = in.has(projectionExpression) || in.has(attributesToGet);
+      return access
+          .read(select, projects ? () -> parsed.get().projection : null)
+          .condition(() -> parsed.get().filter)
+          .attributes(_ -> in.has(startKey) ? in.need(startKey).toMap().keySet() : Set.of());
+    }
 
     private void checkCombination(Members in) {
       new MixedParameters()

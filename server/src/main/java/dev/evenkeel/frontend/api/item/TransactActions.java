@@ -12,6 +12,7 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,12 @@ final class TransactActions {
 
     boolean returnsItem(Members in) {
       return "ALL_OLD".equals(in.get(onFailure));
+    }
+
+    ItemAccess describe(String action, Members in, Member<BinaryItem> itemOrKey) {
+      return new ItemAccess(action, in.need(tableName))
+          .items(() -> List.of(in.need(itemOrKey)))
+          .returns(action.equals(Check.ACTION) ? null : "NONE", in.get(onFailure));
     }
 
     /// Parses an action that specifies only a key and a condition.
@@ -110,6 +117,12 @@ final class TransactActions {
 
     private Put() {}
 
+    static ItemAccess describe(Members in, Expressions expressions) {
+      return PARAMETERS
+          .describe("dynamodb:PutItem", in, ITEM)
+          .condition(PARAMETERS.of(in, expressions)::condition);
+    }
+
     static ParsedAction parse(Members in, Expressions expressions) {
       ConditionParameters parsed = PARAMETERS.of(in, expressions);
       parsed.checkCombination();
@@ -136,6 +149,12 @@ final class TransactActions {
     static final Structure SHAPE = INPUT.build();
 
     private Update() {}
+
+    static ItemAccess describe(Members in, Expressions expressions) {
+      return PARAMETERS
+          .describe("dynamodb:UpdateItem", in, KEY)
+          .attributes(_ -> PARAMETERS.of(in, expressions).attributes(UPDATE_EXPRESSION, null));
+    }
 
     static ParsedAction parse(Members in, Expressions expressions) {
       ConditionParameters parameters = PARAMETERS.of(in, expressions);
@@ -166,6 +185,12 @@ final class TransactActions {
 
     private Delete() {}
 
+    static ItemAccess describe(Members in, Expressions expressions) {
+      return PARAMETERS
+          .describe("dynamodb:DeleteItem", in, KEY)
+          .condition(PARAMETERS.of(in, expressions)::condition);
+    }
+
     static ParsedAction parse(Members in, Expressions expressions) {
       return PARAMETERS.ofKey(in, expressions, KEY, ItemWrite.Change.Delete.INSTANCE, true);
     }
@@ -173,12 +198,19 @@ final class TransactActions {
 
   /// Checks a condition without changing the item.
   static final class Check {
+    private static final String ACTION = "dynamodb:ConditionCheckItem";
     private static final Structure.Builder INPUT = Structure.of("ConditionCheck");
     private static final Member<BinaryItem> KEY = INPUT.required("Key", ItemShapes.KEY);
     private static final Parameters PARAMETERS = Parameters.of(INPUT, true);
     static final Structure SHAPE = INPUT.build();
 
     private Check() {}
+
+    static ItemAccess describe(Members in, Expressions expressions) {
+      return PARAMETERS
+          .describe(ACTION, in, KEY)
+          .condition(PARAMETERS.of(in, expressions)::condition);
+    }
 
     static ParsedAction parse(Members in, Expressions expressions) {
       return PARAMETERS.ofKey(in, expressions, KEY, ItemWrite.Change.Check.INSTANCE, false);

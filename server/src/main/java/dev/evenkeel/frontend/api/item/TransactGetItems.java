@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -64,6 +65,19 @@ public final class TransactGetItems implements Operation.WithCaller {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members in, Needs needs) {
+    for (Members item : in.need(TRANSACT_ITEMS)) {
+      Members get = item.need(GET);
+      new ProjectionParameters(service.expressions(), get, PROJECTION)
+          .describe(new ItemAccess("dynamodb:GetItem", get.need(TABLE_NAME)))
+          .items(() -> List.of(get.need(KEY)))
+          .within(name())
+          .consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY))
+          .declare(needs);
+    }
   }
 
   @Override

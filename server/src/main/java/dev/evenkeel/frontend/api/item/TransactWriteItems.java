@@ -6,6 +6,7 @@ import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -67,6 +68,29 @@ final class TransactWriteItems implements Operation.WithCaller {
   }
 
   @Override
+  public void needs(Members in, Needs needs) {
+    for (Members item : in.need(TRANSACT_ITEMS)) {
+      requireOneAction(item);
+      describe(item)
+          .within(name())
+          .consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY))
+          .declare(needs);
+    }
+  }
+
+  private ItemAccess describe(Members item) {
+    if (item.has(PUT)) {
+      return TransactActions.Put.describe(item.need(PUT), expressions);
+    }
+    if (item.has(UPDATE)) {
+      return TransactActions.Update.describe(item.need(UPDATE), expressions);
+    }
+    return item.has(DELETE)
+        ? TransactActions.Delete.describe(item.need(DELETE), expressions)
+        : TransactActions.Check.describe(item.need(CONDITION_CHECK), expressions);
+  }
+
+  @Override
   public Response run(Members in, Caller caller) {
     List<TransactActions.ParsedAction> parsed = parse(in.need(TRANSACT_ITEMS));
     parsed.forEach(each -> service.count(caller, each.tableName(), true));
@@ -95,22 +119,7 @@ final class TransactWriteItems implements Operation.WithCaller {
 
   /// Parses the actions and performs the checks that do not need the tables.
   private List<TransactActions.ParsedAction> parse(List<Members> items) {
-    for (Members item : items) {
-      int actions = 0;
-      for (Member<Members> kind : List.of(CONDITION_CHECK, PUT, DELETE, UPDATE)) {
-        actions += item.has(kind) ? 1 : 0;
-      }
-      if (actions > 1) {
-        throw ApiException.validation(
-            "TransactItems can only contain one of Check, Put, Update or Delete");
-      }
-      if (actions == 0) {
-        throw ValidationMessages.ofConstraint(
-            "",
-            TRANSACT_ITEMS.name(),
-            "TransactWriteRequest should contain Delete or Put or Update or ConditionCheck");
-      }
-    }
+    items.forEach(TransactWriteItems::requireOneAction);
     List<TransactActions.ParsedAction> parsed = new ArrayList<>();
     long bytes = 0;
     for (Members item : items) {
@@ -122,6 +131,23 @@ final class TransactWriteItems implements Operation.WithCaller {
       throw ApiException.transactionTooLarge();
     }
     return parsed;
+  }
+
+  private static void requireOneAction(Members item) {
+    int actions = 0;
+    for (Member<Members> kind : List.of(CONDITION_CHECK, PUT, DELETE, UPDATE)) {
+      actions += item.has(kind) ? 1 : 0;
+    }
+    if (actions > 1) {
+      throw ApiException.validation(
+          "TransactItems can only contain one of Check, Put, Update or Delete");
+    }
+    if (actions == 0) {
+      throw ValidationMessages.ofConstraint(
+          "",
+          TRANSACT_ITEMS.name(),
+          "TransactWriteRequest should contain Delete or Put or Update or ConditionCheck");
+    }
   }
 
   private TransactActions.ParsedAction parse(Members item) {

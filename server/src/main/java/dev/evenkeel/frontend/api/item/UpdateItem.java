@@ -4,12 +4,14 @@ import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.expression.Update;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.List;
 import java.util.SequencedMap;
 
 /// Updates an item's attributes, creating the item if necessary.
@@ -64,6 +66,18 @@ final class UpdateItem implements Operation {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members in, Needs needs) {
+    new ItemAccess("dynamodb:UpdateItem", in.need(TABLE_NAME))
+        .items(() -> List.of(in.need(KEY)))
+        .attributes(_ ->
+            new ConditionParameters(service.expressions(), in, CONDITION)
+                .attributes(UPDATE_EXPRESSION, ATTRIBUTE_UPDATES))
+        .returns(in.get(RETURN_VALUES, "NONE"), in.get(RETURN_ON_FAILURE))
+        .consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY))
+        .declare(needs);
   }
 
   @Override

@@ -1,6 +1,10 @@
 package dev.evenkeel.frontend.api.scaling;
 
+import dev.evenkeel.frontend.api.AuditLog;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.wire.Members;
+import org.jspecify.annotations.Nullable;
 
 /// An Application Auto Scaling operation.
 interface ScalingOperation extends Operation.Blocking {
@@ -13,5 +17,18 @@ interface ScalingOperation extends Operation.Blocking {
   @Override
   default String id() {
     return "AutoScaling." + name();
+  }
+
+  /// Auto scaling changes a table's capacity on the caller's behalf, so a change to its settings
+  /// also needs the permission to update the table.
+  @Override
+  default void needs(Members request, Needs needs) {
+    needs.resource("application-autoscaling", "scalable-target/*");
+    @Nullable String resource = request.text("ResourceId");
+    if (AuditLog.isChange(name()) && resource != null) {
+      String[] parts = resource.split("/", -1);
+      needs.table(
+          "dynamodb:UpdateTable", parts[Math.min(1, parts.length - 1)], null, Needs.Keys.NONE);
+    }
   }
 }

@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.partiql.BoundStatement;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.item.AdmittedRouter;
@@ -71,6 +72,16 @@ final class BatchExecuteStatement implements Operation.WithCaller {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members in, Needs needs) {
+    for (Members each : in.need(STATEMENTS)) {
+      new StatementAccess(preparation)
+          .of(each.need(STATEMENT), each.get(PARAMETERS, List.of()), each.get(RETURN_ON_FAILURE))
+          .ifPresent(
+              access -> access.consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY)).declare(needs));
+    }
   }
 
   /// A statement that was either parsed or rejected.

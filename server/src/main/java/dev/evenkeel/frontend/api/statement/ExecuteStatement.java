@@ -5,6 +5,7 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.partiql.BoundStatement;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.Response;
@@ -68,6 +69,14 @@ final class ExecuteStatement implements Operation {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members in, Needs needs) {
+    new StatementAccess(preparation)
+        .of(in.need(STATEMENT), in.get(PARAMETERS, List.of()), in.get(RETURN_ON_FAILURE))
+        .ifPresent(
+            access -> access.consumedCapacity(in.get(RETURN_CONSUMED_CAPACITY)).declare(needs));
   }
 
   @Override

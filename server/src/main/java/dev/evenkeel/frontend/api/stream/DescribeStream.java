@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.stream;
 
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.table.TableJson;
@@ -55,6 +56,11 @@ final class DescribeStream implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.resource(request.need(STREAM_ARN));
   }
 
   @Override

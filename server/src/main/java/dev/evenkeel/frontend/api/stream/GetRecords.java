@@ -9,6 +9,7 @@ import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.StreamSettings.View;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -62,6 +63,11 @@ final class GetRecords implements Operation.WithCaller {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.resource(ShardIterator.streamArn(request.need(ITERATOR)));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.stream;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -46,6 +47,11 @@ final class GetShardIterator implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.resource(request.need(STREAM_ARN));
   }
 
   @Override

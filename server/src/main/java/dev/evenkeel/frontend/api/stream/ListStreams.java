@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.stream;
 
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -42,6 +43,11 @@ final class ListStreams implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.listing(request.get(TABLE_NAME), "/stream/*");
   }
 
   @Override

@@ -13,6 +13,7 @@ import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.CapacityRules;
@@ -120,6 +121,20 @@ final class CreateTable implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    String table = request.need(TABLE_NAME);
+    List<Members> tags = request.get(TAGS, List.of());
+    Needs.Keys keys = TagRules.conditionKeys(tags);
+    needs.table(table, null, keys);
+    if (!tags.isEmpty()) {
+      needs.table("dynamodb:TagResource", table, null, keys);
+    }
+    if (request.has(POLICY)) {
+      needs.table("dynamodb:PutResourcePolicy", table, null, keys);
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.TableShapes;
@@ -34,6 +35,11 @@ final class DeleteTable implements Operation.Blocking {
   @Override
   public Structure input() {
     return INPUT.shape;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(request.need(INPUT.tableName));
   }
 
   @Override

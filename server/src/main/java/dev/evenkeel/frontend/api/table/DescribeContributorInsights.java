@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.TableSettings.Insights;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.TableShapes;
@@ -33,6 +34,11 @@ final class DescribeContributorInsights implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(request.need(TABLE_NAME), request.get(INDEX_NAME), Needs.Keys.NONE);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.TableShapes;
@@ -26,6 +27,11 @@ final class DescribeKinesisStreamingDestination implements Operation.Blocking {
   @Override
   public Structure input() {
     return INPUT.shape;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(request.need(INPUT.tableName));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -23,6 +24,11 @@ final class DescribeLimits implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.unscoped();
   }
 
   @Override

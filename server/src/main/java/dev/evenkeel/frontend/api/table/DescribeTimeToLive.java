@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.Expiry;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.TableShapes;
@@ -27,6 +28,11 @@ final class DescribeTimeToLive implements Operation.Blocking {
   @Override
   public Structure input() {
     return INPUT.shape;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(request.need(INPUT.tableName));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -11,6 +12,11 @@ import dev.evenkeel.frontend.api.wire.Structure;
 ///
 /// @param list the name of the response member that holds the list
 record EmptyListOperation(String name, Structure input, String list) implements Operation.Blocking {
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.unscoped();
+  }
+
   @Override
   public Response run(Members request) {
     return Response.ok(JsonOut.start().array(list).endArray());

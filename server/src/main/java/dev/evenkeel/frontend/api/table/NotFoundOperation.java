@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -13,6 +14,11 @@ import java.util.function.Function;
 /// @param error builds the error
 record NotFoundOperation(String name, Structure input, Function<Members, ApiException> error)
     implements Operation.Blocking {
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(request.text("TableName"));
+  }
+
   @Override
   public Response run(Members request) {
     throw error.apply(request);

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.frontend.policy.InvalidPolicyException;
+import dev.evenkeel.frontend.policy.Policy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -61,6 +63,15 @@ final class PolicyDocument {
     }
     normalized.put("Statement", statements(document.get("Statement")));
     return JsonTree.write(normalized);
+  }
+
+  /// @throws ApiException a ValidationException if the policy cannot be enforced
+  static Policy parse(String canonical) {
+    try {
+      return Policy.parse(canonical, Policy.Type.RESOURCE);
+    } catch (InvalidPolicyException e) {
+      throw malformed(e.reason());
+    }
   }
 
   private static Map<?, ?> document(String given) {

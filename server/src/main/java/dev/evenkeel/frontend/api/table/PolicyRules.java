@@ -1,22 +1,35 @@
 package dev.evenkeel.frontend.api.table;
 
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.ResourcePolicy;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Authorizer;
+import dev.evenkeel.frontend.api.Needs;
+import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.policy.Access;
+import dev.evenkeel.frontend.policy.Decision;
+import dev.evenkeel.frontend.policy.Policy;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Validation shared by the resource policy operations. Policies are stored but not enforced.
-/// Without access keys, all requests are allowed. With access keys, a policy is rejected instead of
-/// being silently ignored.
+/// Validation shared by the resource policy operations. Until an upgrade is finalized, a policy
+/// cannot be enforced. It is then rejected if the server has access keys, and stored without effect
+/// otherwise.
 ///
 /// @param requiresAccessKey whether requests currently require an access key
-record PolicyRules(BooleanSupplier requiresAccessKey) {
+public record PolicyRules(
+    BooleanSupplier requiresAccessKey, ClusterVersion version, Authorizer authorizer) {
+  private static final System.Logger LOG = System.getLogger(PolicyRules.class.getName());
+
   static final Shape<String> REVISION_ID = Shape.string(1, 255);
   private static final String NOT_FOUND =
       "Resource-based policy not found for the provided ResourceArn: ";
@@ -24,18 +37,40 @@ record PolicyRules(BooleanSupplier requiresAccessKey) {
   /// Validates a policy document and returns the policy to store.
   ///
   /// @param before the policy being replaced, which is kept if it is equivalent
-  /// @throws ApiException a ValidationException if the document is invalid or access keys are in
-  ///   use
+  /// @throws ApiException a ValidationException if the document is invalid or cannot be enforced
   ResourcePolicy written(String text, @Nullable ResourcePolicy before, long nowMillis) {
     String document = PolicyDocument.canonical(text);
+    Policy parsed = PolicyDocument.parse(document);
     if (requiresAccessKey.getAsBoolean()) {
-      throw ApiException.notSupported("A resource policy combined with access keys");
+      version.require(Feature.ACCESS_CONTROL);
     }
-    if (before != null && before.document().equals(document)) {
+    @Nullable Map<String, String> ids =
+        version.allowsNow(Feature.ACCESS_CONTROL) ? authorizer.principalIds(parsed) : null;
+    if (before != null && before.equals(new ResourcePolicy(document, before.revision(), ids))) {
       return before;
     }
+    parsed
+        .warnings()
+        .forEach(warning -> LOG.log(System.Logger.Level.WARNING, "a table's policy: " + warning));
     long revision = before == null ? nowMillis : Math.max(nowMillis, before.revision() + 1);
-    return new ResourcePolicy(document, revision);
+    return new ResourcePolicy(document, revision, ids);
+  }
+
+  /// Rejects a new policy that its author could not replace.
+  void checkNoLockout(Origin origin, Table next) {
+    String action = "dynamodb:PutResourcePolicy";
+    Consumer<Access> check =
+        access -> {
+          if (!Decision.of(origin.principal(), access).isAllowed()) {
+            ApiException denial =
+                ApiException.of(
+                    ApiException.Kind.ACCESS_DENIED,
+                    "The new resource policy will not allow you to update the resource policy in the future.");
+            authorizer.audit().denial(origin, action, next.arn(), denial);
+            throw denial;
+          }
+        };
+    authorizer.needs(origin, action, check).table(action, next, null, Needs.Keys.NONE);
   }
 
   /// Checks the request's expected revision against the table's current policy.

@@ -1,5 +1,8 @@
 package dev.evenkeel.frontend.api.table;
 
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.TableShapes;
@@ -10,17 +13,15 @@ import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Clock;
 
 /// Sets a table's resource policy, replacing any existing one.
-final class PutResourcePolicy implements Operation.Blocking {
+final class PutResourcePolicy implements Operation.WithCaller {
   private static final Structure.Builder INPUT = Structure.of("PutResourcePolicyInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
   private static final Member<String> POLICY = INPUT.required("Policy", Shape.string());
   private static final Member<String> EXPECTED =
       INPUT.optional("ExpectedRevisionId", PolicyRules.REVISION_ID);
 
-  static {
-    // Ignored: policies are not enforced, so they cannot lock anyone out.
-    INPUT.optional("ConfirmRemoveSelfResourceAccess", Shape.bool());
-  }
+  private static final Member<Boolean> CONFIRMS_LOCKOUT =
+      INPUT.optional("ConfirmRemoveSelfResourceAccess", Shape.bool());
 
   private static final Structure SHAPE = INPUT.build();
 
@@ -45,7 +46,12 @@ final class PutResourcePolicy implements Operation.Blocking {
   }
 
   @Override
-  public Response run(Members request) {
+  public void needs(Members request, Needs needs) {
+    needs.table(request.need(ARN));
+  }
+
+  @Override
+  public Response run(Members request, Caller caller) {
     String name = tables.arns().resource(request.need(ARN));
     return PolicyRules.revision(
         tables
@@ -54,8 +60,13 @@ final class PutResourcePolicy implements Operation.Blocking {
                 table -> {
                   TableStates.checkNotDeleted(table);
                   PolicyRules.checkExpected(request, EXPECTED, table);
-                  return table.withPolicy(
-                      rules.written(request.need(POLICY), table.policy(), clock.wallMillis()));
+                  Table next =
+                      table.withPolicy(
+                          rules.written(request.need(POLICY), table.policy(), clock.wallMillis()));
+                  if (!request.get(CONFIRMS_LOCKOUT, false)) {
+                    rules.checkNoLockout(caller.origin(), next);
+                  }
+                  return next;
                 })
             .policy());
   }

@@ -18,12 +18,13 @@ public final class TableOperations {
   public record Endpoint(Supplier<String> address, BooleanSupplier requiresAccessKey) {}
 
   /// @param enforces whether throughput limits are enforced
-  public static List<Operation> of(TableService service, Endpoint endpoint, boolean enforces) {
+  public static List<Operation> of(
+      TableService service, Endpoint endpoint, PolicyRules policies, boolean enforces) {
     Environment environment = service.environment();
     TableResolver tables = service.tables();
     TableJson json = service.json();
     TableWaiter waiter = service.waiter();
-    PolicyRules policies = new PolicyRules(endpoint.requiresAccessKey());
+
     List<Operation.Blocking> operations = new ArrayList<>(PlaceholderOperations.operations(tables));
     operations.addAll(
         List.of(

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.TableShapes;
@@ -33,6 +34,11 @@ final class TagResource implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(request.need(ARN), null, TagRules.conditionKeys(request.need(TAGS)));
   }
 
   @Override

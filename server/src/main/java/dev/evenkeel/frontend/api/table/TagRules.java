@@ -3,8 +3,10 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.schema.TableShapes.Tag;
 import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.policy.ConditionKey;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,6 +38,16 @@ final class TagRules {
     }
     checkCount(tags.size());
     return tags;
+  }
+
+  /// Returns the condition keys for a request's tags, which are validated only if a policy refers
+  /// to them.
+  static Needs.Keys conditionKeys(List<Members> requested) {
+    return (context, _) ->
+        key ->
+            key.kind() == ConditionKey.Kind.REQUEST_TAG || key.kind() == ConditionKey.Kind.TAG_KEYS
+                ? context.withRequestTags(tags(requested)).values(key)
+                : context.values(key);
   }
 
   /// Validates and returns a tag key.

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.TableShapes;
@@ -9,6 +10,7 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.frontend.policy.ConditionKey;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -35,6 +37,17 @@ final class UntagResource implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(
+        request.need(ARN),
+        null,
+        (context, _) ->
+            context.withAll(
+                ConditionKey.Kind.TAG_KEYS,
+                request.need(KEYS).stream().map(TagRules::key).toList()));
   }
 
   @Override

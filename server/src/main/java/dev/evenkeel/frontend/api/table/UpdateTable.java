@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSettings;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.CapacityRules;
@@ -92,6 +93,11 @@ final class UpdateTable implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(request.need(TABLE_NAME));
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.DerivedState;
 import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -42,6 +43,11 @@ final class UpdateTimeToLive implements Operation.Blocking {
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(request.need(TABLE_NAME));
   }
 
   @Override

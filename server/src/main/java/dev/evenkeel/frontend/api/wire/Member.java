@@ -12,6 +12,9 @@ public final class Member<T> {
   /// The member's zero-based position in the structure.
   final int ordinal;
 
+  /// Set only while the structure is being declared.
+  private boolean isSensitive;
+
   Member(String name, Shape<T> shape, boolean required, int ordinal) {
     this.name = name;
     this.shape = shape;
@@ -22,6 +25,16 @@ public final class Member<T> {
   /// The name on the wire.
   public String name() {
     return name;
+  }
+
+  /// Marks a member that may contain item data or secrets, and so is never logged.
+  public Member<T> sensitive() {
+    isSensitive = true;
+    return this;
+  }
+
+  boolean isSensitive() {
+    return isSensitive;
   }
 
   Shape<T> shape() {

@@ -1,6 +1,10 @@
 package dev.evenkeel.frontend.api.wire;
 
 import dev.evenkeel.data.model.ApiException;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The member values of a structure, parsed from one request. Immutable after parsing.
@@ -58,6 +62,44 @@ public final class Members {
   public boolean has(Member<?> member) {
     checkOwner(member);
     return values[member.ordinal] != null;
+  }
+
+  /// Returns a string member by name, or null if the request or its structure has none.
+  public @Nullable String text(String name) {
+    for (Member<?> member : structure.members()) {
+      if (member.name().equals(name) && values[member.ordinal] instanceof String text) {
+        return text;
+      }
+    }
+    return null;
+  }
+
+  /// Returns the members as a [JsonTree], with null in place of items, keys, attribute values and
+  /// sensitive members.
+  public Map<String, @Nullable Object> toTree() {
+    Map<String, @Nullable Object> tree = new LinkedHashMap<>();
+    for (Member<?> member : structure.members()) {
+      if (has(member)) {
+        tree.put(member.name(), member.isSensitive() ? null : toTree(values[member.ordinal]));
+      }
+    }
+    return tree;
+  }
+
+  private static @Nullable Object toTree(@Nullable Object value) {
+    return switch (value) {
+      case Members members -> members.toTree();
+      case List<?> list -> list.stream().map(Members::toTree).toList();
+      case Map<?, ?> map -> {
+        Map<Object, @Nullable Object> tree = new LinkedHashMap<>();
+        map.forEach((name, each) -> tree.put(name, toTree(each)));
+        yield tree;
+      }
+      case Double number -> Double.isFinite(number) ? BigDecimal.valueOf(number) : null;
+      case Number number -> BigDecimal.valueOf(number.longValue());
+      case String _, Boolean _ -> value;
+      case null, default -> null;
+    };
   }
 
   void set(Member<?> member, Object value) {

@@ -166,6 +166,9 @@ record ConfigurationFiles(Inventory inventory) {
         export EVENKEEL_ENDPOINT=%4$s
         export AWS_ENDPOINT_URL_DYNAMODB=%4$s
         export AWS_ENDPOINT_URL_DYNAMODB_STREAMS=%4$s
+        export AWS_ENDPOINT_URL_APPLICATION_AUTO_SCALING=%4$s
+        export AWS_ENDPOINT_URL_IAM=%4$s
+        export AWS_ENDPOINT_URL_STS=%4$s
         # Update this path if you move the directory.
         export AWS_CA_BUNDLE=%5$s
         """,

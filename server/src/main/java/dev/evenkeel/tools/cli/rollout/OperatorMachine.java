@@ -4,7 +4,7 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.StatusClient;
-import dev.evenkeel.tools.client.Trust;
+import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.rollout.Progress;
 import dev.evenkeel.tools.rollout.Rollout;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lock null in a dry run, which neither restarts nor saves
 record OperatorMachine(
     CommandContext context,
-    Trust trust,
+    Target target,
     SavedRollout rollout,
     StateFile file,
     StateFile.@Nullable Lock lock)
@@ -85,7 +85,8 @@ record OperatorMachine(
   @Override
   public String metrics(Member member) throws IOException {
     try {
-      return new StatusClient(member.url(), trust).get("/metrics", METRICS_TIMEOUT);
+      return new StatusClient(member.url(), target.trust(), target.credentials())
+          .get("/metrics", METRICS_TIMEOUT);
     } catch (CommandException e) {
       throw new IOException(e.getMessage(), e);
     }

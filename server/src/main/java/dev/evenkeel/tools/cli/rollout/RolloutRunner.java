@@ -57,7 +57,7 @@ abstract class RolloutRunner extends ClientCommand {
     return new Rollout.Context(
         cluster(target, rollout.endpoint()).with(rollout.plan().members()),
         new Timing(RealEnvironment.CLOCK, Thread::sleep),
-        new OperatorMachine(context(), target.trust(), rollout, file, lock));
+        new OperatorMachine(context(), target, rollout, file, lock));
   }
 
   static StateFile.Lock lock(StateFile file) throws IOException, CommandException {

@@ -4,11 +4,13 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +34,13 @@ public final class KeysCommand {
     return new CommandLine(new KeysCommand())
         .addSubcommand(new Add(launcher, context))
         .addSubcommand(new ListAll(launcher, context))
-        .addSubcommand(new Remove(launcher, context));
+        .addSubcommand(new Remove(launcher, context))
+        .addSubcommand(new RevokeIam(launcher, context));
   }
 
   /// Base class of the subcommands; opens the keys of the configured data directory.
   private abstract static sealed class KeysSubcommand implements Callable<Integer>
-      permits Add, ListAll, Remove {
+      permits Add, ListAll, Remove, RevokeIam {
     private final Launcher launcher;
     private final CommandContext context;
 
@@ -50,6 +53,11 @@ public final class KeysCommand {
 
     abstract void run(AccessKeys keys) throws IOException, CommandException;
 
+    /// Whether the command stores something that releases without access control cannot read.
+    boolean needsAccessControl() {
+      return false;
+    }
+
     void print(String line) {
       context.out().println(line);
     }
@@ -58,6 +66,9 @@ public final class KeysCommand {
     public Integer call() throws CommandException {
       Settings settings = options.reader(context).read();
       try {
+        if (needsAccessControl()) {
+          launcher.require(Feature.ACCESS_CONTROL, settings);
+        }
         run(launcher.accessKeys(settings));
       } catch (IOException e) {
         throw CommandException.failure(String.valueOf(e.getMessage()));
@@ -85,6 +96,21 @@ public final class KeysCommand {
         description = "Read the secret from this environment variable. Requires --id.")
     private @Nullable String secretVariable;
 
+    @Option(
+        names = "--policy",
+        paramLabel = "NAME",
+        description =
+            "Restrict the key to a built-in policy: administrator, operator, read-write, read-only or monitoring (default: a root key with full access).")
+    private @Nullable String policy;
+
+    @Option(
+        names = "--table",
+        paramLabel = "TABLE",
+        split = ",",
+        description =
+            "Restrict read-write or read-only to this table, or to a prefix such as 'orders*'. Repeatable.")
+    private List<String> tables = new ArrayList<>();
+
     private final CommandContext context;
 
     Add(Launcher launcher, CommandContext context) {
@@ -93,15 +119,31 @@ public final class KeysCommand {
     }
 
     @Override
+    boolean needsAccessControl() {
+      return policy != null;
+    }
+
+    @Override
     void run(AccessKeys keys) throws IOException, CommandException {
+      if (policy == null && !tables.isEmpty()) {
+        throw CommandException.usage("--table requires --policy read-write or --policy read-only");
+      }
+      AccessKey.@Nullable Grant grant =
+          policy == null ? null : new AccessKey.Grant(policy, List.copyOf(tables));
       if (id == null && secretVariable == null) {
-        AccessKey key = keys.add();
+        AccessKey key = keys.add(grant);
         print("AWS_ACCESS_KEY_ID=" + key.id());
         print("AWS_SECRET_ACCESS_KEY=" + key.secret());
       } else if (id != null && secretVariable != null) {
-        print("added " + keys.add(id, secret(secretVariable)).id());
+        print("added " + keys.add(id, secret(secretVariable), grant).id());
       } else {
         throw CommandException.usage("--id and --secret-env must be used together");
+      }
+      if (keys.list().stream().allMatch(key -> key.grant() != null)) {
+        context
+            .err()
+            .println(
+                "This directory has no root key. To get one, run 'evenkeel keys add' without --policy.");
       }
     }
 
@@ -125,7 +167,13 @@ public final class KeysCommand {
 
     @Override
     void run(AccessKeys keys) {
-      keys.list().forEach(key -> print(key.id() + "  " + key.created()));
+      for (AccessKey key : keys.list()) {
+        String restriction =
+            key.grant() instanceof AccessKey.Grant(var policy, var tables)
+                ? "  " + policy + "  " + String.join(",", tables)
+                : "";
+        print((key.id() + "  " + key.created() + restriction).strip());
+      }
     }
   }
 
@@ -148,6 +196,33 @@ public final class KeysCommand {
         print(
             "No access keys remain. A server that listens on 127.0.0.1 now accepts any credentials; a server that listens on another address rejects every request.");
       }
+    }
+  }
+
+  @Command(
+      name = "revoke-iam",
+      description = "Invalidate every access key and role session that IAM and STS have issued.",
+      mixinStandardHelpOptions = true)
+  private static final class RevokeIam extends KeysSubcommand {
+    @Option(names = "--yes", required = true, description = "Confirm. This cannot be undone.")
+    private boolean isConfirmed;
+
+    RevokeIam(Launcher launcher, CommandContext context) {
+      super(launcher, context);
+    }
+
+    @Override
+    void run(AccessKeys keys) throws IOException, CommandException {
+      List<AccessKey> secrets = keys.clusterSecrets();
+      if (!isConfirmed || secrets.isEmpty()) {
+        throw CommandException.failure(
+            "nothing was revoked: this data directory has no secret for IAM keys");
+      }
+      for (AccessKey secret : secrets) {
+        keys.remove(secret.id());
+      }
+      print(
+          "revoked all IAM access keys and role sessions; users, roles and policies are unchanged");
     }
   }
 }

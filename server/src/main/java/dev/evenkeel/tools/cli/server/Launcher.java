@@ -2,6 +2,7 @@ package dev.evenkeel.tools.cli.server;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -23,6 +24,9 @@ public interface Launcher {
   ///
   /// @throws CommandException if the keys cannot be read
   AccessKeys accessKeys(Settings settings) throws CommandException;
+
+  /// Fails if the data directory belongs to a cluster that has not enabled the feature yet.
+  default void require(Feature feature, Settings settings) throws CommandException {}
 
   /// Restores a lost node's access keys from the archive into the configured node.
   ///

@@ -4,26 +4,37 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.tools.client.Connections;
+import dev.evenkeel.tools.client.Credentials;
+import dev.evenkeel.tools.client.Profile;
+import dev.evenkeel.tools.client.Signer;
+import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.client.Trust;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /// An HTTP client for the status pages of a running node.
 ///
 /// @param endpoint the endpoint as given on the command line
 /// @param trust the certificates to trust if the endpoint uses HTTPS
-public record StatusClient(String endpoint, Trust trust) {
+/// @param credentials signs requests, for a node with `--private-monitoring`; may be null
+public record StatusClient(String endpoint, Trust trust, @Nullable Credentials credentials) {
   public static final String DEFAULT = "http://127.0.0.1:8000";
 
   /// Describes [#defaultEndpoint] in help text.
   public static final String DEFAULT_HELP = "EVENKEEL_ENDPOINT or " + DEFAULT;
 
   private static final int OK = 200;
+
+  public StatusClient(String endpoint, Trust trust) {
+    this(endpoint, trust, null);
+  }
 
   /// Returns the endpoint to use if the user names none.
   public static String defaultEndpoint(Map<String, String> variables) {
@@ -35,9 +46,18 @@ public record StatusClient(String endpoint, Trust trust) {
   public static StatusClient at(String endpoint, Map<String, String> variables)
       throws CommandException {
     try {
-      return new StatusClient(endpoint, Trust.of(variables));
+      return new StatusClient(endpoint, Trust.of(variables), credentials(variables));
     } catch (IOException e) {
       throw CommandException.failure(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Most nodes need no credentials, so unusable ones are no reason to fail.
+  private static @Nullable Credentials credentials(Map<String, String> variables) {
+    try {
+      return Profile.find(variables, null).credentials();
+    } catch (IOException _) {
+      return null;
     }
   }
 
@@ -58,6 +78,12 @@ public record StatusClient(String endpoint, Trust trust) {
     try {
       HttpURLConnection connection = Connections.open(page, trust, timeout);
       connection.setRequestMethod(method);
+      if (credentials != null && method.equals("GET")) {
+        Signer signer =
+            new Signer(
+                credentials, "local", new Target(page, "", null).host(), InstantSource.system());
+        Connections.sign(connection, path, signer.signPage(path), signer.sessionToken());
+      }
       if (method.equals("POST")) {
         connection.setDoOutput(true);
         connection.setFixedLengthStreamingMode(0);
@@ -67,6 +93,10 @@ public record StatusClient(String endpoint, Trust trust) {
       String body = new String(Connections.readBody(connection), UTF_8);
       if (status == HttpURLConnection.HTTP_UNAVAILABLE && path.equals("/status")) {
         throw CommandException.failure("the node is starting or waiting for a quorum; retry later");
+      }
+      if (status == HttpURLConnection.HTTP_UNAUTHORIZED && credentials == null) {
+        throw CommandException.failure(
+            page + " requires an access key; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
       }
       if (status != OK) {
         boolean hasMessage =

@@ -1,0 +1,122 @@
+package dev.evenkeel.frontend.api;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.IamEntity;
+import dev.evenkeel.cluster.catalogue.TableSelection;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.ResourcePolicy;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.policy.Access;
+import dev.evenkeel.frontend.policy.Context;
+import dev.evenkeel.frontend.policy.Decision;
+import dev.evenkeel.frontend.policy.Policy;
+import dev.evenkeel.frontend.policy.Principal;
+import dev.evenkeel.frontend.policy.StoredPolicies;
+import dev.evenkeel.platform.environment.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a caller may perform an action, and records denials. It uses only this process's
+/// view of the catalogue, and never blocks. Thread-safe.
+public final class Authorizer {
+  private final Catalogue catalogue;
+  private final Arns arns;
+  private final Clock clock;
+  private final AuditLog audit;
+  private final StoredPolicies policies = new StoredPolicies();
+  private final TableSelection tablesWithPolicies;
+
+  public Authorizer(Catalogue catalogue, Arns arns, Clock clock, AuditLog audit) {
+    this.catalogue = catalogue;
+    this.arns = arns;
+    this.clock = clock;
+    this.audit = audit;
+    this.tablesWithPolicies =
+        catalogue.select(table -> table.policy() != null && table.policy().isEnforced());
+  }
+
+  public StoredPolicies policies() {
+    return policies;
+  }
+
+  public AuditLog audit() {
+    return audit;
+  }
+
+  /// Checks every permission that a request needs.
+  ///
+  /// @param action the operation's own action
+  /// @throws ApiException an AccessDeniedException for the first one that is missing
+  public void check(Origin origin, String action, Consumer<Needs> declaration) {
+    if (!origin.principal().isRoot() || !tablesWithPolicies.isEmpty()) {
+      declaration.accept(needs(origin, action, access -> require(origin, access)));
+    }
+  }
+
+  /// Returns a declaration that passes each access to `sink` instead of checking it.
+  public Needs needs(Origin origin, String action, Consumer<Access> sink) {
+    return new Needs(this, origin, action, sink);
+  }
+
+  /// @throws ApiException an AccessDeniedException unless the access is allowed
+  public void require(Origin origin, Access access) {
+    Decision decision = Decision.of(origin.principal(), access);
+    if (!decision.isAllowed()) {
+      ApiException denial =
+          ApiException.of(
+              ApiException.Kind.ACCESS_DENIED, decision.message(origin.principal(), access));
+      audit.denial(origin, access.action(), access.resource(), denial);
+      throw denial;
+    }
+  }
+
+  /// Returns the condition keys that every request has.
+  public Context context(Origin origin) {
+    return key ->
+        switch (key.kind()) {
+          case SOURCE_IP -> origin.address() == null ? List.of() : List.of(origin.address());
+          case SECURE_TRANSPORT -> List.of(Boolean.toString(origin.isSecure()));
+          case CURRENT_TIME ->
+              List.of(Instant.ofEpochSecond(clock.wallMillis() / 1_000).toString());
+          case EPOCH_TIME -> List.of(Long.toString(clock.wallMillis() / 1_000));
+          case REQUESTED_REGION -> List.of(arns.region());
+          case RESOURCE_ACCOUNT -> List.of(Principal.ACCOUNT);
+          case VIA_SERVICE -> List.of("false");
+          default -> origin.principal().context().values(key);
+        };
+  }
+
+  /// Returns the table's policy, or null if it has none that is enforced.
+  @Nullable Policy policy(Table table) {
+    return table.policy() instanceof ResourcePolicy(var document, _, var ids) && ids != null
+        ? policies.of(document, Policy.Type.RESOURCE, ids)
+        : null;
+  }
+
+  /// Returns the unique IDs of the existing users and roles that a policy names, by ARN.
+  public Map<String, String> principalIds(Policy policy) {
+    Map<String, String> ids = new TreeMap<>();
+    for (String arn : policy.principals()) {
+      for (IamEntity.Kind kind : List.of(IamEntity.Kind.USER, IamEntity.Kind.ROLE)) {
+        @Nullable IamEntity entity =
+            catalogue.iam().find(kind, arn.substring(arn.lastIndexOf('/') + 1));
+        if (entity != null && Arns.of(entity).equals(arn)) {
+          ids.put(arn, entity.id());
+        }
+      }
+    }
+    return ids;
+  }
+
+  public Catalogue catalogue() {
+    return catalogue;
+  }
+
+  Arns arns() {
+    return arns;
+  }
+}

@@ -1,0 +1,125 @@
+package dev.evenkeel.frontend.api;
+
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.policy.Access;
+import dev.evenkeel.frontend.policy.ConditionKey;
+import dev.evenkeel.frontend.policy.Context;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Receives the permissions that one request needs; see [Operation#needs]. A method without an
+/// `action` parameter uses the operation's own action. Each method throws an AccessDeniedException
+/// if the caller does not have the permission.
+public final class Needs {
+  private static final String TABLE = ":table/";
+
+  private final Authorizer authorizer;
+  private final Origin origin;
+  private final String ownAction;
+  private final Consumer<Access> sink;
+
+  /// Adds the condition keys that describe a request to a table.
+  @FunctionalInterface
+  public interface Keys {
+    Keys NONE = (context, _) -> context;
+
+    /// @param table null if the table does not exist
+    Context add(Context context, @Nullable Table table);
+  }
+
+  Needs(Authorizer authorizer, Origin origin, String ownAction, Consumer<Access> sink) {
+    this.authorizer = authorizer;
+    this.origin = origin;
+    this.ownAction = ownAction;
+    this.sink = sink;
+  }
+
+  /// Requires an action that has no resource.
+  public void unscoped() {
+    resource("*");
+  }
+
+  /// Requires an action on a resource that has no tags and no policy.
+  public void resource(String arn) {
+    sink.accept(new Access(ownAction, arn, null, authorizer.context(origin)));
+  }
+
+  /// Requires an action on a resource of a related service.
+  public void resource(String service, String resource) {
+    resource(authorizer.arns().of(service, resource));
+  }
+
+  /// Requires the permission to list resources.
+  ///
+  /// @param table null for all tables
+  /// @param suffix follows the table's name, for example `/stream/*`
+  public void listing(@Nullable String table, String suffix) {
+    resource(arn(table == null ? null : find(table), table == null ? "*" : table) + suffix);
+  }
+
+  /// Requires an action on a table, or without a resource if the request names no table.
+  public void table(@Nullable String nameOrArn) {
+    if (nameOrArn == null) {
+      unscoped();
+    } else {
+      table(nameOrArn, null, Keys.NONE);
+    }
+  }
+
+  public void table(String nameOrArn, @Nullable String index, Keys keys) {
+    table(ownAction, nameOrArn, index, keys);
+  }
+
+  /// Requires an action on the table that the request will use, however it spells the table.
+  ///
+  /// @param index null for the table itself
+  public void table(String action, String nameOrArn, @Nullable String index, Keys keys) {
+    @Nullable Table table = find(nameOrArn);
+    if (table == null) {
+      sink.accept(
+          new Access(
+              action,
+              withIndex(arn(null, nameOrArn), index),
+              null,
+              keys.add(authorizer.context(origin), null)));
+    } else {
+      table(action, table, index, keys);
+    }
+  }
+
+  public void table(String action, Table table, @Nullable String index, Keys keys) {
+    boolean isRoot = origin.principal().isRoot();
+    if (isRoot && action.endsWith("ResourcePolicy")) {
+      // As in AWS, no policy can keep the root principal from replacing it.
+      return;
+    }
+    Context context =
+        keys.add(
+            authorizer.context(origin).withNamed(ConditionKey.Kind.RESOURCE_TAG, table.tags()),
+            table);
+    sink.accept(
+        new Access(action, withIndex(table.arn(), index), authorizer.policy(table), context));
+    if (table.isInternal()) {
+      sink.accept(new Access("evenkeel:UseInternalTable", table.arn(), null, context));
+    }
+  }
+
+  private static String withIndex(String tableArn, @Nullable String index) {
+    return index == null ? tableArn : tableArn + "/index/" + index;
+  }
+
+  /// A table keeps its ARN if the region is renamed, and both ARNs then refer to it.
+  private @Nullable Table find(String nameOrArn) {
+    @Nullable Table table = authorizer.catalogue().find(nameOrArn);
+    return table == null ? authorizer.catalogue().find(name(nameOrArn)) : table;
+  }
+
+  private String arn(@Nullable Table table, String nameOrArn) {
+    return table == null ? authorizer.arns().table(name(nameOrArn)) : table.arn();
+  }
+
+  private static String name(String nameOrArn) {
+    int at = nameOrArn.indexOf(TABLE);
+    return at < 0 ? nameOrArn : nameOrArn.substring(at + TABLE.length());
+  }
+}

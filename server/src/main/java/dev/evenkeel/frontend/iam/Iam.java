@@ -1,0 +1,151 @@
+package dev.evenkeel.frontend.iam;
+
+import dev.evenkeel.cluster.catalogue.IamEntity;
+import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
+import dev.evenkeel.cluster.catalogue.IamStore;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.Authorizer;
+import dev.evenkeel.frontend.api.Operations;
+import dev.evenkeel.frontend.api.admin.JsonOperation;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.frontend.auth.Credential;
+import dev.evenkeel.frontend.auth.Issuer;
+import dev.evenkeel.frontend.auth.Sessions;
+import dev.evenkeel.platform.environment.Environment;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Assembles this package for one process.
+public final class Iam {
+  private static final Structure.Builder KEYS_INPUT = Structure.of("PutOidcKeysInput");
+  private static final Member<String> ISSUER = KEYS_INPUT.required("Issuer", Shape.string(1, 255));
+  private static final Member<String> KEYS =
+      KEYS_INPUT.optional("Keys", Shape.string(1, 64 << 10)).sensitive();
+  private static final Structure KEYS_SHAPE = KEYS_INPUT.build();
+
+  private final Entities entities;
+  private final Authorizer authorizer;
+  private final Issuer issuer;
+  private final Principals principals;
+  private final Sessions.Revocations signOuts;
+  private final QueryDispatcher dispatcher;
+  private final List<JsonOperation> adminOperations;
+
+  /// Reads a small document over HTTPS.
+  @FunctionalInterface
+  public interface Fetcher {
+    String get(URI url) throws IOException;
+  }
+
+  /// What the package needs from outside the database.
+  ///
+  /// @param fetcher reads the keys of identity providers
+  /// @param audit see [AuditLog]
+  public record Options(
+      AccessKeys keys, Issuer issuer, Fetcher fetcher, @Nullable Consumer<String> audit) {}
+
+  public Iam(
+      Environment environment,
+      Options options,
+      IamStore store,
+      Authorizer authorizer,
+      Operations.Faults faults) {
+    this.entities = new Entities(store, environment);
+    this.authorizer = authorizer;
+    this.issuer = options.issuer;
+    this.principals = new Principals(options.keys, options.issuer, entities, authorizer.policies());
+    this.signOuts = new ConsoleSignOuts(entities);
+    List<QueryOperation> all = new ArrayList<>();
+    all.addAll(new UserOperations(entities, options.issuer).all());
+    all.addAll(new RoleOperations(entities, authorizer).all());
+    all.addAll(new PermissionOperations(entities, Kind.USER).all());
+    all.addAll(new PermissionOperations(entities, Kind.ROLE).all());
+    all.addAll(new PolicyOperations(entities).all());
+    all.addAll(new ProviderOperations(entities).all());
+    for (Kind kind : Kind.values()) {
+      all.addAll(new TagOperations(entities, kind).all());
+    }
+    all.addAll(
+        new StsOperations(
+                entities,
+                options.issuer,
+                authorizer.policies(),
+                new WebIdentities(entities, options.fetcher))
+            .all());
+    this.dispatcher = new QueryDispatcher(all, entities, authorizer, environment.tasks(), faults);
+    this.adminOperations =
+        List.of(
+            new CheckPolicy(entities, principals, authorizer).operation(),
+            new JsonOperation("PutOidcKeys", KEYS_SHAPE, this::putKeys));
+  }
+
+  public Authorizer authorizer() {
+    return authorizer;
+  }
+
+  public Credential.Source credentials() {
+    return principals;
+  }
+
+  public Sessions.Revocations signOuts() {
+    return signOuts;
+  }
+
+  public QueryDispatcher dispatcher() {
+    return dispatcher;
+  }
+
+  public List<JsonOperation> adminOperations() {
+    return adminOperations;
+  }
+
+  /// Creates the cluster secret ahead of its first use, because a router cannot create it, and
+  /// every process needs it. May block.
+  public void prepareSecret() {
+    if (entities.store().isEnabled()) {
+      issuer.current();
+    }
+  }
+
+  /// Describes a table whose policy was stored before policies were enforced.
+  public static String unenforced(Table table) {
+    return "the policy of table "
+        + table.name()
+        + " has no effect, because it was stored before policies were enforced; review it, and put it again";
+  }
+
+  /// Stores the keys of a provider that cannot be fetched. Without `Keys`, they are fetched again.
+  private JsonOut putKeys(Members request) {
+    String name = request.need(ISSUER).replaceFirst("^" + ProviderOperations.SCHEME, "");
+    String keys = request.has(KEYS) ? WebIdentities.publicKeys(request.need(KEYS)) : "";
+    @Nullable IamEntity provider = entities.view().find(Kind.PROVIDER, name);
+    if (provider == null
+        || !entities
+            .store()
+            .change(
+                provider,
+                current ->
+                    current.with(
+                        new IamEntity.Provider(
+                            current.provider().clientIds(),
+                            current.provider().thumbprints(),
+                            keys)))) {
+      throw ApiException.validation(
+          "identity provider '"
+              + name
+              + "' not found; create it with 'aws iam create-open-id-connect-provider'");
+    }
+    return JsonOut.start().string("provider", Arns.of(provider));
+  }
+}

@@ -1,0 +1,192 @@
+package dev.evenkeel.frontend.iam;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.evenkeel.cluster.catalogue.IamEntity;
+import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
+import dev.evenkeel.cluster.catalogue.IamEntity.PolicyRef;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.frontend.auth.Credential;
+import dev.evenkeel.frontend.auth.Issuer;
+import dev.evenkeel.frontend.policy.ConditionKey;
+import dev.evenkeel.frontend.policy.Context;
+import dev.evenkeel.frontend.policy.Policy;
+import dev.evenkeel.frontend.policy.Principal;
+import dev.evenkeel.frontend.policy.Principal.Attachment;
+import dev.evenkeel.frontend.policy.Principal.Source;
+import dev.evenkeel.frontend.policy.StoredPolicies;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Resolves an access key to its secret and its principal. Thread-safe, and never blocks.
+///
+/// Results are cached, and are valid only for the state of the view that they were built from. A
+/// revocation therefore takes effect as soon as the view has it.
+public final class Principals implements Credential.Source {
+  private static final int CACHED_MAX = 20_000;
+
+  private final AccessKeys keys;
+  private final Issuer issuer;
+  private final Entities entities;
+  private final StoredPolicies policies;
+
+  /// By access key ID.
+  private final Cache<String, Cached> cache =
+      Caffeine.newBuilder().maximumSize(CACHED_MAX).executor(Runnable::run).build();
+
+  /// @param basis the entry of the key file that the secret is, or is derived from
+  /// @param token the session token, or null if the key needs none
+  private record Cached(
+      Credential credential,
+      long generation,
+      AccessKey basis,
+      @Nullable String token,
+      long expirySeconds) {}
+
+  Principals(AccessKeys keys, Issuer issuer, Entities entities, StoredPolicies policies) {
+    this.keys = keys;
+    this.issuer = issuer;
+    this.entities = entities;
+    this.policies = policies;
+  }
+
+  static String secret(AccessKey clusterSecret, IamEntity.Key key) {
+    return Issuer.derive(clusterSecret, "access key", key.id());
+  }
+
+  @Override
+  public @Nullable Credential find(String keyId, @Nullable String token) {
+    long generation = entities.view().generation();
+    @Nullable Cached found = cache.getIfPresent(keyId);
+    if (found == null || found.generation != generation || !isValid(found, token)) {
+      found = resolve(keyId, token, generation);
+      if (found == null) {
+        return null;
+      }
+      cache.put(keyId, found);
+    }
+    if (found.token != null && entities.nowMillis() / 1_000 >= found.expirySeconds) {
+      throw ApiException.of(
+          ApiException.Kind.EXPIRED_TOKEN, "The security token included in the request is expired");
+    }
+    return found.credential;
+  }
+
+  private boolean isValid(Cached cached, @Nullable String token) {
+    String basis = cached.basis.id();
+    return (cached.token == null || cached.token.equals(token))
+        && (cached.basis.equals(keys.find(basis)) || cached.basis.equals(issuer.find(basis)));
+  }
+
+  private @Nullable Cached resolve(String keyId, @Nullable String token, long generation) {
+    @Nullable AccessKey stored = keys.find(keyId);
+    if (stored != null) {
+      return new Cached(new Credential(stored, of(stored)), generation, stored, null, 0);
+    }
+    @Nullable IamEntity user = entities.view().owner(keyId);
+    if (user != null) {
+      for (IamEntity.Key key : user.user().keys()) {
+        @Nullable AccessKey basis = issuer.find(key.issuer());
+        if (key.id().equals(keyId) && key.isActive() && basis != null) {
+          AccessKey derived = new AccessKey(keyId, secret(basis, key), Instant.EPOCH);
+          return new Cached(
+              new Credential(derived, ofUser(user, keyId)), generation, basis, null, 0);
+        }
+      }
+    }
+    return token == null ? null : resolveSession(keyId, token, generation);
+  }
+
+  private @Nullable Cached resolveSession(String keyId, String token, long generation) {
+    SessionToken.@Nullable Signed signed = SessionToken.verify(token, issuer);
+    if (signed == null) {
+      return null;
+    }
+    SessionToken session = signed.session();
+    @Nullable IamEntity role = entities.view().find(Kind.ROLE, session.role());
+    if (role == null || !role.id().equals(session.roleId()) || !session.accessKey().equals(keyId)) {
+      return null;
+    }
+    Credential credential =
+        new Credential(
+            new AccessKey(keyId, signed.secret(), Instant.EPOCH), ofSession(role, session));
+    return new Cached(
+        credential, generation, signed.clusterSecret(), token, session.expirySeconds());
+  }
+
+  private Principal of(AccessKey key) {
+    AccessKey.@Nullable Grant grant = key.grant();
+    if (grant == null) {
+      return Principal.root(key.id());
+    }
+    String arn = Principal.IAM + "user" + Entities.KEY_PATH + key.id();
+    return new Principal(
+        arn,
+        null,
+        "key:" + key.id(),
+        key.id(),
+        List.of(
+            new Attachment(Source.IDENTITY, grant.toString(), policies.identity(grant.document()))),
+        Principal.context("User", arn, key.id()).with(ConditionKey.Kind.USER_NAME, key.id()));
+  }
+
+  Principal ofUser(IamEntity user, String keyId) {
+    String arn = Arns.of(user);
+    Context context =
+        Principal.context("User", arn, user.id())
+            .withNamed(ConditionKey.Kind.PRINCIPAL_TAG, user.tags())
+            .with(ConditionKey.Kind.USER_NAME, user.name());
+    return new Principal(arn, null, user.id(), keyId, attachments(user), context);
+  }
+
+  Principal ofSession(IamEntity role, SessionToken session) {
+    List<Attachment> all = attachments(role);
+    if (!session.policy().isEmpty()) {
+      all.add(new Attachment(Source.SESSION, "inline", policies.identity(session.policy())));
+    }
+    session.managedPolicies().forEach(each -> all.add(managed(Source.SESSION, each)));
+    String roleArn = Arns.of(role);
+    Context context =
+        Principal.context("AssumedRole", roleArn, session.userId())
+            .with(
+                ConditionKey.Kind.TOKEN_ISSUE_TIME,
+                Instant.ofEpochSecond(session.issuedSeconds()).toString())
+            .with(
+                ConditionKey.Kind.FEDERATED_PROVIDER,
+                session.provider().isEmpty() ? null : session.provider())
+            .withNamed(ConditionKey.Kind.PRINCIPAL_TAG, role.tags())
+            .withNamed(ConditionKey.Kind.CLAIM, session.claims());
+    return new Principal(session.arn(), roleArn, role.id(), session.accessKey(), all, context);
+  }
+
+  private List<Attachment> attachments(IamEntity owner) {
+    IamEntity.Permissions permissions = owner.permissions();
+    List<Attachment> all = new ArrayList<>();
+    permissions
+        .inline()
+        .forEach((name, document) ->
+            all.add(new Attachment(Source.IDENTITY, name, policies.identity(document))));
+    permissions.attached().forEach(each -> all.add(managed(Source.IDENTITY, each)));
+    @Nullable PolicyRef boundary = permissions.boundary();
+    if (boundary != null) {
+      all.add(managed(Source.BOUNDARY, boundary));
+    }
+    return all;
+  }
+
+  /// A deleted boundary or session policy still restricts: it allows nothing.
+  private Attachment managed(Source source, PolicyRef reference) {
+    @Nullable IamEntity found = entities.find(reference);
+    return new Attachment(
+        source,
+        reference.arn(),
+        found == null
+            ? Policy.EMPTY
+            : policies.identity(found.policy().defaultVersion().document()));
+  }
+}

@@ -1,0 +1,204 @@
+package dev.evenkeel.node;
+
+import static dev.evenkeel.node.AccessClient.IAM;
+import static dev.evenkeel.node.AccessClient.TABLE;
+import static dev.evenkeel.node.AccessClient.allow;
+import static dev.evenkeel.node.AccessClient.await;
+import static dev.evenkeel.node.AccessClient.policy;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.tools.cli.server.Launcher;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests access control across restarts, and the parts of it that are not API operations.
+class AccessLifecycleTest {
+  @TempDir private Path directory;
+
+  @Test
+  void credentialsSurviveARestartAndNoFileContainsTheirSecrets() throws Exception {
+    try (KeyedNode node = new KeyedNode(directory)) {
+      AccessClient user = node.root().newUser("kept", allow("*", "*"));
+      node.restart();
+      user.at(node.root().endpoint()).createTable("things", "").ok();
+      try (Stream<Path> files = Files.walk(directory)) {
+        for (Path file :
+            files
+                .filter(each ->
+                    each.toString().matches(".*(json|log|sst)") && Files.isRegularFile(each))
+                .toList()) {
+          assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+              .doesNotContain(user.secret());
+        }
+      }
+
+      assertThat(node.run(node.root(), "keys", "revoke-iam", "--yes").status()).isZero();
+      await(
+          "the key is revoked",
+          () ->
+              user.at(node.root().endpoint()).read("things").equals("UnrecognizedClientException"));
+      assertThat(node.root().iam("ListAccessKeys", "UserName", "kept").get("Status"))
+          .isEqualTo("Inactive");
+      assertThat(
+              node.root().as(node.root().iam("CreateAccessKey", "UserName", "kept")).read("things"))
+          .isEqualTo("OK");
+    }
+  }
+
+  @Test
+  void aServerWithoutKeysRestrictsOnlyTheCredentialsThatItIssued() throws Exception {
+    try (Launcher.Running node =
+        new NodeLauncher()
+            .start(SettingsFixture.of(directory, "in-memory=true", "region=elsewhere"), _ -> {})) {
+      AccessClient anyone =
+          new AccessClient(
+              URI.create("http://127.0.0.1:" + node.address().getPort()), "any", "any", "");
+      assertThat(anyone.as("", "").iam("GetCallerIdentity").get("Arn")).isEqualTo(IAM + "root");
+      AccessClient user = anyone.newUser("tried", allow("dynamodb:ListTables", "*"));
+      anyone.createTable("things", "").ok();
+      assertThat(List.of(user.call("ListTables", "{}").code(), user.read("things")))
+          .containsExactly("OK", "AccessDeniedException");
+      anyone.iam("DeleteAccessKey", "UserName", "tried", "AccessKeyId", user.id()).ok();
+      assertThat(user.read("things")).isEqualTo("UnrecognizedClientException");
+    }
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void aConsoleSessionHasItsKeysPermissionsUntilItIsSignedOut() throws Exception {
+    try (KeyedNode node = new KeyedNode(directory)) {
+      AccessClient user = node.root().newUser("viewer", allow("dynamodb:ListTables", "*"));
+      String cookie = signIn(user);
+      assertThat(console(user, cookie, "ListTables")).contains("TableNames");
+      assertThat(console(user, cookie, "DescribeLimits")).contains("AccessDeniedException");
+
+      user.http("DELETE", "/console/session", "", "Cookie", cookie);
+      String next = signIn(user);
+      node.restart();
+      assertThat(console(node.root(), cookie, "ListTables")).contains("MissingAuthenticationToken");
+      assertThat(console(node.root(), next, "ListTables")).contains("TableNames");
+    }
+  }
+
+  private static String signIn(AccessClient user) {
+    HttpResponse<String> response =
+        user.http(
+            "POST",
+            "/console/session",
+            "{\"id\":\"%s\",\"secret\":\"%s\"}".formatted(user.id(), user.secret()));
+    return response.headers().firstValue("Set-Cookie").orElseThrow().split(";", -1)[0];
+  }
+
+  private static String console(AccessClient at, String cookie, String operation) {
+    return at.http(
+            "POST",
+            "/console/api",
+            "{}",
+            "Cookie",
+            cookie,
+            "X-Amz-Target",
+            "DynamoDB_20120810." + operation)
+        .body();
+  }
+
+  @Test
+  void privateMonitoringNeedsAKeyWithThePermission() throws Exception {
+    try (KeyedNode node = new KeyedNode(directory, "private-monitoring=true")) {
+      AccessClient monitor = node.addKey("--policy", "monitoring");
+      AccessClient application = node.addKey("--policy", "read-write");
+      for (String page : List.of("/status", "/metrics")) {
+        assertThat(monitor.http("GET", page, "").statusCode()).isEqualTo(401);
+        assertThat(List.of(monitor, application, monitor.as(monitor.id(), application.secret())))
+            .map(reader ->
+                reader
+                    .http(
+                        "GET",
+                        page,
+                        "",
+                        "Authorization",
+                        "Basic "
+                            + Base64.getEncoder()
+                                .encodeToString(
+                                    (reader.id() + ":" + reader.secret()).getBytes(UTF_8)))
+                    .statusCode())
+            .containsExactly(200, 403, 401);
+      }
+      assertThat(monitor.http("GET", "/health", "").body()).isEqualTo("{\"status\":\"ready\"}\n");
+      assertThat(node.run(monitor, "status", "--json").text()).contains("\"nodes\"");
+      assertThat(node.run(application, "status").text())
+          .contains("not authorized to perform: evenkeel:GetStatus");
+    }
+  }
+
+  @Test
+  void theAuditLogHasChangesAndDenialsButNoItemsOrSecrets() throws Exception {
+    try (KeyedNode node = new KeyedNode(directory)) {
+      AccessClient root = node.root();
+      root.createTable("things", "").ok();
+      root.createTable("things", "");
+      root.call("PutItem", "{'TableName':'things','Item':{'p':{'S':'private'}}}").ok();
+      root.call("DescribeTable", "{'TableName':'things'}").ok();
+      root.call(
+              "EvenkeelAdmin_1.SplitPartition",
+              "{'TableName':'things','Key':{'p':{'S':'private'}}}")
+          .ok();
+      String at = HexFormat.of().formatHex("private".getBytes(UTF_8));
+      root.call("EvenkeelAdmin_1.SplitPartition", "{'TableName':'none','At':'" + at + "'}");
+      AccessClient user = root.newUser("nobody");
+      assertThat(node.auditLog())
+          .filteredOn(line -> !line.contains("ReloadKeys"))
+          .map(line ->
+              line.replaceAll(".*\"action\":\"([^\"]*)\",\"result\":\"([^\"]*)\".*", "$1 $2"))
+          .containsExactly(
+              "dynamodb:CreateTable Success",
+              "dynamodb:CreateTable ResourceInUseException",
+              "evenkeel:SplitPartition Success",
+              "evenkeel:SplitPartition ResourceNotFoundException",
+              "iam:CreateUser Success",
+              "iam:CreateAccessKey Success");
+      assertThat(node.auditLog().getFirst())
+          .contains(
+              "\"principal\":\""
+                  + IAM
+                  + "root\",\"accessKeyId\":\""
+                  + root.id()
+                  + "\",\"sourceIp\":\"127.0.0.1\"",
+              "\"TableName\":\"things\"");
+
+      for (int i = 0; i < 30; i++) {
+        user.call("GetItem", "{'TableName':'things','Key':{'p':{'S':'private'}}}");
+      }
+      root.as(root.id(), user.secret()).read("things");
+      root.http("POST", "/console/session", "{\"id\":\"none\",\"secret\":\"private\"}");
+      root.iam(
+              "CreatePolicy",
+              "PolicyName",
+              "padded",
+              "PolicyDocument",
+              " ".repeat(100_000) + policy(allow("iam:TagRole", "*")))
+          .ok();
+      String added = node.addKey("--policy", "read-only").id() + " (read-only)";
+      for (String part :
+          List.of(
+              "InvalidSignatureException", "suppressed", "evenkeel:SignIn", "iam:TagRole", added)) {
+        await(part + " is logged", () -> node.auditLog().toString().contains(part));
+      }
+      assertThat(node.auditLog())
+          .anyMatch(line -> line.contains("\"resource\":\"" + TABLE + "things\""))
+          .noneMatch(
+              line -> line.contains("private") || line.contains(at) || line.contains(user.secret()))
+          .hasSizeLessThan(30);
+    }
+  }
+}
