@@ -18,5 +18,5 @@ export default [
       quotes: ['off'],
     },
   },
-  { files: ['console/**'], languageOptions: { globals: { ...globals.node } } },
+  { files: ['console/**', 'conformance/**'], languageOptions: { globals: { ...globals.node } } },
 ];

@@ -25,6 +25,9 @@ final class ControlPlane implements AutoCloseable {
   static final Path CHART = Workspace.PROJECT.resolve("deploy/helm/evenkeel");
   static final String CORE = "/api/v1/namespaces/db/";
 
+  /// The issuer of service account tokens. Nothing listens there.
+  static final String ISSUER = "https://127.0.0.1:1";
+
   private final Workspace workspace;
   private final List<Process> processes = new ArrayList<>();
   private final String token = UUID.randomUUID().toString();
@@ -69,10 +72,10 @@ final class ControlPlane implements AutoCloseable {
           --tls-cert-file=api.crt --tls-private-key-file=api.key --token-auth-file=tokens.csv
           --authorization-mode=RBAC --service-cluster-ip-range=10.96.0.0/24
           --service-account-key-file=api.key --service-account-signing-key-file=api.key
-          --service-account-issuer=test --disable-admission-plugins=TaintNodesByCondition
+          --service-account-issuer=%s --disable-admission-plugins=TaintNodesByCondition
           --feature-gates=PodTopologyLabelsAdmission=true
         """
-            .formatted(store, port));
+            .formatted(store, port, ISSUER));
     Workspace.await("the API server is ready", this::isReady);
     apply(
         """

@@ -1,0 +1,69 @@
+package dev.evenkeel.conformance.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.conformance.SecuredNode;
+import dev.evenkeel.conformance.Tool;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Manages tables and identities with OpenTofu and the AWS provider. Both must be installed in one
+/// conda environment, whose `bin` directory is on the `PATH`.
+@Tag("clients")
+class OpenTofuTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+  /// The provider accepts only the names of AWS's regions.
+  private static final String REGION = "us-east-1";
+
+  private static final String MORE =
+      "-var=actions=[\"dynamodb:GetItem\",\"dynamodb:DeleteItem\",\"dynamodb:Scan\"]";
+
+  @Test
+  void appliesChangesAndDestroys(@TempDir Path directory) throws Exception {
+    Tool.in(directory).require("OpenTofu is not installed", TIMEOUT, List.of("tofu", "version"));
+    Files.copy(Path.of("src/test/applications/opentofu/main.tf"), directory.resolve("main.tf"));
+    try (SecuredNode node = new SecuredNode(directory, REGION)) {
+      Tool tofu =
+          node.tool(REGION)
+              .with("AWS_ACCESS_KEY_ID", node.root().id())
+              .with("AWS_SECRET_ACCESS_KEY", node.root().secret());
+      tofu.require(
+          "the AWS provider is not installed",
+          TIMEOUT,
+          List.of(
+              "sh",
+              "-c",
+              "tofu init -plugin-dir=\"$(dirname \"$(command -v tofu)\")/../plugins\""));
+
+      run(tofu, "apply", "-auto-approve");
+      run(tofu, "plan", "-detailed-exitcode");
+      String[] key = run(tofu, "output", "-raw", "credentials").split(" ", -1);
+      Tool app =
+          node.tool(REGION).with("AWS_ACCESS_KEY_ID", key[0]).with("AWS_SECRET_ACCESS_KEY", key[1]);
+      List<String> scan = List.of("aws", "dynamodb", "scan", "--table-name", "orders");
+      assertThat(app.run(TIMEOUT, scan).errors()).contains("AccessDeniedException");
+
+      run(tofu, "apply", "-auto-approve", MORE);
+      run(tofu, "plan", "-detailed-exitcode", MORE);
+      app.run(TIMEOUT, scan).orFail();
+
+      assertThat(run(tofu, "destroy", "-auto-approve", MORE)).contains("11 destroyed");
+      assertThat(node.root().iam("ListUsers").ok().all("UserName")).isEmpty();
+    }
+  }
+
+  private static String run(Tool tofu, String command, String... arguments) throws Exception {
+    return tofu.run(
+            TIMEOUT,
+            Stream.concat(Stream.of("tofu", command, "-no-color"), Stream.of(arguments)).toList())
+        .orFail()
+        .output();
+  }
+}
